@@ -134,6 +134,7 @@ function diffSchema() {
   const schedule = z.strictObject({
     ...common,
     undeployed,
+    condition: z.optional(z.string()),
     unknown: z.optional(z.enum(['unreadable', 'unselected'])),
     before: z.optional(verdict()),
     after: z.optional(verdict()),
@@ -179,6 +180,7 @@ function diffSchema() {
           otherwise: z.array(z.enum(OUTCOMES)),
           afterwards: z.optional(z.enum(OUTCOMES)),
           undeployed,
+          condition: z.optional(z.string()),
           cause: z.optional(z.string()),
         }),
       ),

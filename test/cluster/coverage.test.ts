@@ -181,7 +181,10 @@ describeOnServer('coverage', () => {
     expect((await sent.next()).filter(isWrite)).toEqual([]);
   });
 
-  describe.each(['-f', '--repo'])('diff %s against the cluster', (flag) => {
+  describe.each([
+    ['-f', 'unprotected'],
+    ['--repo', 'recommended'],
+  ])('diff %s --fail-on %s against the cluster', (flag, guard) => {
     const paused = volsync({ paused: true });
     const misspelled = volsync({ restic: { repository: 'typo' } });
 
@@ -196,7 +199,8 @@ describeOnServer('coverage', () => {
         stringify({ ...one, metadata: { ...one.metadata, namespace: 'synced' } }),
       );
       const cwd = await temporaryFolder({ 'app.yaml': texts.join('---\n') });
-      const flags = [flag, '.', '--fail-on', 'unprotected', '--kubeconfig', accounts.both, '-o', 'json'];
+      const flags = [flag, '.', '--fail-on', guard, '--kubeconfig', accounts.both, '-o', 'json'];
+      flags.push('--acknowledge', 'stops');
       const { code, stdout, stderr } = await runMinutehand(['diff', '--base', 'cluster', ...flags], { cwd });
       expect(JSON.parse(stdout).coverage, stderr).toEqual(
         cause && [expect.objectContaining({ message: expect.stringContaining(cause) })],

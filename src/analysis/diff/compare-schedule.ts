@@ -185,11 +185,13 @@ function unseenName(
  * show it.
  */
 function deploymentOf(outcome: ObjectOutcome | undefined): Partial<ScheduleDiff> {
-  const { undeployed, deletion, results } = outcome ?? {};
+  const { undeployed, deletion, results, condition, isRejected } = outcome ?? {};
   // A new object has no missed slot to catch up on.
   const isNew = deletion?.isCertain && results?.[0] === 'recreated';
   return {
     ...(undeployed && { undeployed }),
+    ...(condition && { condition }),
+    ...(isRejected && { isRejected }),
     ...(isLeftRunning(undeployed) && { change: 'removed' }),
     ...((isPostponed(undeployed) || isNew) && { merge: NO_EFFECTS }),
   };
@@ -217,6 +219,7 @@ export function compareSchedule(id: string, context: DiffContext): ScheduleDiff 
   const { type, key } = named;
   const unknown = unknownReason(before.presenceOf(id), after.presenceOf(id));
   const { fields, ...found } = editsOf(id, type, context);
+  const outcome = context.outcomes?.get(id);
   const compared: ScheduleDiff = {
     type,
     key,
@@ -228,12 +231,12 @@ export function compareSchedule(id: string, context: DiffContext): ScheduleDiff 
     ...(old === undefined ? {} : { before: old.changes.verdict }),
     ...(fresh === undefined ? {} : { after: fresh.changes.verdict }),
     timetables: { before: timetableOf(old), after: timetableOf(fresh) },
-    ...effectsOf(old, fresh, { unknown, firingsOf, window }),
+    ...effectsOf(old, outcome?.isRejected && old ? old : fresh, { unknown, firingsOf, window }),
     ...found,
     neverFires: unknown === undefined && hasNoFutureSlot(fresh) && !hasNoFutureSlot(old),
     fields,
     acknowledged: acknowledgedBy(source ?? oldSource),
-    ...deploymentOf(context.outcomes?.get(id)),
+    ...deploymentOf(outcome),
   };
   return hasDifferences(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
 }

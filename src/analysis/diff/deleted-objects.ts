@@ -35,7 +35,7 @@ function takesData({ before, deletion }: ObjectOutcome): boolean {
 }
 
 function deletionSentence(
-  { key, deletion, results, undeployed }: ObjectOutcome,
+  { key, deletion, results, undeployed, condition }: ObjectOutcome,
   subject: string,
   isCertain: boolean,
 ): string {
@@ -43,7 +43,8 @@ function deletionSentence(
   const again = results[0] === 'recreated' ? ' and created again' : '';
   const race = deletion?.isCertain ? '' : '; the result depends on which controller is faster';
   const delay = isHeld({ undeployed }) ? `; ${undeployed?.message}` : '';
-  return `${subject} ${isCertain ? 'is' : 'may be'} deleted${through}${again}, because ${deletion?.why.replace(`${keyText(key)} `, 'it ')}${race}${delay}`;
+  const proviso = condition ? `, if ${condition}` : '';
+  return `${subject} ${isCertain ? 'is' : 'may be'} deleted${through}${again}${proviso}, because ${deletion?.why.replace(`${keyText(key)} `, 'it ')}${race}${delay}`;
 }
 
 function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {

@@ -100,6 +100,7 @@ function toSchedule(one: ScheduleDiff): ScheduleDiffDocument {
     change,
     ...(unknown === undefined ? {} : { unknown }),
     ...(one.undeployed === undefined ? {} : { undeployed: one.undeployed }),
+    ...(one.condition === undefined ? {} : { condition: one.condition }),
     ...(before === undefined ? {} : { before: toVerdictDocument(before) }),
     ...(after === undefined ? {} : { after: toVerdictDocument(after) }),
     runsBefore,

@@ -44,6 +44,10 @@ export interface ScheduleDiff {
   readonly target?: string;
   /** Set if Flux or Argo CD does not apply the change on merge. */
   readonly undeployed?: Undeployed;
+  /** What must happen in the cluster before the change is applied. */
+  readonly condition?: string;
+  /** The API server rejects the edit, so the schedule goes on as it is. */
+  readonly isRejected?: boolean;
   /** Set if one side could not be evaluated. No effects are reported then. */
   readonly unknown?: 'unreadable' | 'unselected';
   /** The position in the head, or else in the base. */

@@ -36,7 +36,7 @@ function fires(firings: number, runs: number, verdict: Verdict | undefined): boo
 /** Whether the schedule had future firings and now has none, for any reason. */
 export function stopsFiring(one: ScheduleDiff): boolean {
   const { firings, runsBefore, runsAfter, before, after, unknown } = one;
-  if (unknown !== undefined || !fires(firings.before, runsBefore, before)) return false;
+  if (unknown !== undefined || one.isRejected || !fires(firings.before, runsBefore, before)) return false;
   // An object that awaits pruning counts as stopped now, because no later commit will show its deletion.
   return one.undeployed?.reason === 'awaits-prune' || !fires(firings.after, runsAfter, after);
 }
@@ -76,13 +76,18 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
   unprotected: ({ coverage = [] }) => coverage.filter(isLoss).map(({ key }) => ({ key })),
 };
 
+/** Leaves out the unresolved objects that are new, and the new files that are reported as unlisted. */
+function withoutNewInputs(diff: Diff): Diff {
+  const added = new Set(diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])));
+  const unlisted = new Set(diff.broken.map(({ code, place }) => code === 'UnlistedFile' && place?.file));
+  const unresolved = diff.unresolved.filter(({ object, file }) =>
+    object ? !added.has(keyId(object)) : !unlisted.has(file),
+  );
+  return { ...diff, unresolved };
+}
+
 function matchesOf(guard: Guard, diff: Diff): readonly Match[] {
-  if (guard.name !== 'peak') {
-    const spared = new Set(
-      guard.sparesNew ? diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])) : [],
-    );
-    return MATCHES[guard.name](diff).filter(({ key }) => !key || !spared.has(keyId(key)));
-  }
+  if (guard.name !== 'peak') return MATCHES[guard.name](guard.sparesNew ? withoutNewInputs(diff) : diff);
   const [peak] = diff.peaks;
   return (peak?.after?.starts ?? 0) > Math.max(guard.above, peak?.before?.starts ?? 0) ? [{}] : [];
 }

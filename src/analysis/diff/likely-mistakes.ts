@@ -10,6 +10,8 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   StepTooLarge: true,
   UnknownKey: true,
   UnsetVariable: true,
+  UnlistedFile: true,
+  MissingReference: true,
   UnknownManager: true,
   InvalidHandover: true,
   // A field that resembles no known one may come from a newer CRD.

@@ -17,6 +17,7 @@ export interface ObjectResult {
   /** The result for a held object once it is released. */
   readonly afterwards?: Outcome | undefined;
   readonly undeployed?: Undeployed | undefined;
+  readonly condition?: string | undefined;
   /** Why it is deleted. */
   readonly cause?: string | undefined;
 }
@@ -42,6 +43,7 @@ export function objectResults(
         isNew: before === undefined,
         ...result,
         undeployed,
+        condition: one.condition,
         cause: deletion?.why,
       };
     });

@@ -9,11 +9,21 @@ import { builtInResource } from '#core/object/built-in-resources.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { changedChildren, fieldOf, hasSameContent, itemsOf } from './inventory.ts';
-import { type Condition, type Controller, ignoredFields, mark, markOf, setting, when } from './rule.ts';
+import { changedChildren, fieldOf, hasSameContent, itemsOf, type Sides } from './inventory.ts';
+import {
+  type Condition,
+  type Controller,
+  ignoredFields,
+  mark,
+  markOf,
+  type SyncFailure,
+  setting,
+  when,
+} from './rule.ts';
 
 const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 const HOOKS = [mark('argocd.argoproj.io/hook', /^(?!Skip$).+/), mark('helm.sh/hook', /^(?!crd-install$).+/)];
+const SKIPPED = mark('argocd.argoproj.io/hook', /^Skip$/);
 
 function optionsOf(application: Manifest): readonly string[] {
   return itemsOf(application, 'spec.syncPolicy.syncOptions').map(String);
@@ -124,6 +134,56 @@ const outsideProject: Condition = (owner, { key, lacksNamespace }, { head }) => 
   return isPermitted ? undefined : `${keyText(project.key)} does not permit ${keyText(key)}`;
 };
 
+const becomesEmpty = when(
+  (owner, _, { head }) =>
+    !!head.get(owner) && head.childrenOf(owner).length === 0 && !automates(owner, 'allowEmpty'),
+  'would be empty, and does not have allowEmpty: true',
+);
+
+function refusedWipe(owner: Manifest, sides: Sides): SyncFailure | undefined {
+  const why = sides.base.childrenOf(owner).length > 0 && becomesEmpty(owner, owner, sides);
+  return why && automates(owner, 'prune')
+    ? {
+        what: `Argo CD refuses to sync, because ${why}`,
+        fix: 'remove the Application, or set allowEmpty: true',
+      }
+    : undefined;
+}
+
+/** A replacement would clear the volume name of a bound claim, which is immutable. */
+function replacedClaim(owner: Manifest, sides: Sides): SyncFailure | undefined {
+  const rejected = sides.head
+    .childrenOf(owner)
+    .find(
+      (one) =>
+        one.key.kind === 'PersistentVolumeClaim' &&
+        sides.base.get(one) &&
+        option('Replace=true')(owner, one, sides) &&
+        !forced(owner, one, sides) &&
+        !fieldOf(one, 'spec.volumeName') &&
+        !(optionsOf(owner).includes('ApplyOutOfSyncOnly=true') && hasSameContent(sides.base.get(one), one)),
+    );
+  if (rejected === undefined || changedChildren(owner, sides).length === 0) return undefined;
+  return {
+    what: `the sync fails, because Replace=true cannot replace ${keyText(rejected.key)} once it is bound`,
+    fix: 'set Replace=true only on the objects that need it',
+    rejected,
+  };
+}
+
+/** The phase of a sync: before, with or after the ordinary objects. Argo CD maps Helm's hooks to its own. */
+function phaseOf(object: Manifest): number {
+  const hook = markOf(object, 'argocd.argoproj.io/hook') || markOf(object, 'helm.sh/hook');
+  if (/PreSync|pre-(?:install|upgrade)/.test(hook)) return -1;
+  return /^$|\bSync\b/.test(hook) ? 0 : 1;
+}
+
+/** A hook runs in every sync, and another Job only when it is created. */
+const waitsForJob: NonNullable<Controller['waitsForJob']> = (job, object, _, sides) =>
+  (HOOKS.some((hook) => hook(job, job, sides)) || !hasSameContent(sides.base.get(job), job)) &&
+  phaseOf(job) <= 0 &&
+  (phaseOf(job) - phaseOf(object) || waveOf(job) - waveOf(object)) < 0;
+
 function preserve({ key }: Manifest): string {
   return `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(key)}`;
 }
@@ -135,7 +195,7 @@ export const APPLICATION: Controller = {
       'suspended',
       (owner, _, sides) => mark('argocd.argoproj.io/skip-reconcile', /^true$/)(owner, owner, sides),
     ],
-    [['create', 'update'], 'skipped', mark('argocd.argoproj.io/hook', /^Skip$/)],
+    [['create', 'update'], 'skipped', SKIPPED],
     ...HOOKS.map((hook) => [['create', 'update'], 'skipped', withoutSync(hook)] as const),
     [['update'], 'skipped', respected],
     [['update'], 'skipped', withoutSync(IGNORED)],
@@ -155,15 +215,7 @@ export const APPLICATION: Controller = {
     [['prune'], 'awaits-prune', option('Prune=confirm')],
     [['prune'], 'awaits-prune', withoutSync(EXTRANEOUS)],
     [['prune'], 'awaits-prune', when((owner) => !automates(owner, 'prune'), 'does not prune automatically')],
-    [
-      ['prune'],
-      'awaits-prune',
-      when(
-        (owner, _, { head }) =>
-          !!head.get(owner) && head.childrenOf(owner).length === 0 && !automates(owner, 'allowEmpty'),
-        'would be empty, and does not have allowEmpty: true',
-      ),
-    ],
+    [['prune'], 'awaits-prune', becomesEmpty],
     [['delete'], 'not-pruned', when((owner) => !cascades(owner), 'has no resources finalizer')],
     [['delete'], 'not-pruned', option('Delete=false')],
     [['delete'], 'not-pruned', mark('helm.sh/resource-policy', /^keep$/)],
@@ -176,6 +228,9 @@ export const APPLICATION: Controller = {
     waveOf(object) <= waveOf(rejected) &&
     !(step === 'prune' && `${optionsOf(owner)} ${markOf(object, SYNC_OPTIONS)}`.includes('PruneLast=true')),
   forbids: outsideProject,
+  failsSync: (owner, sides) => refusedWipe(owner, sides) ?? replacedClaim(owner, sides),
+  waitsForJob,
+  ignores: SKIPPED,
   replaces: [forcedReplace, ...HOOKS],
   restores: (application) => automates(application, 'selfHeal'),
   createsNamespace: (application) =>

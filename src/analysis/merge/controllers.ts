@@ -2,20 +2,27 @@ import type { Manifest } from '#core/model/manifest.ts';
 import { type Undeployed, undeployed } from '#core/model/undeployed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { APPLICATION, APPLICATION_SET } from './argo-cd.ts';
-import { KUSTOMIZATION } from './flux.ts';
+import { KUSTOMIZATION, RESOURCE_SET } from './flux.ts';
 import { HELM_RELEASE } from './helm.ts';
 import { type Inventory, isSameObject, itemsOf, type ManifestRef, type Sides } from './inventory.ts';
 import type { Controller, Step } from './rule.ts';
 
-const CONTROLLERS: ReadonlyMap<string, Controller> = new Map([
-  ['kustomize.toolkit.fluxcd.io/Kustomization', KUSTOMIZATION],
-  ['helm.toolkit.fluxcd.io/HelmRelease', HELM_RELEASE],
-  ['argoproj.io/Application', APPLICATION],
-  ['argoproj.io/ApplicationSet', APPLICATION_SET],
+const CONTROLLERS: ReadonlyMap<string, readonly [group: string, Controller]> = new Map([
+  ['Kustomization', ['kustomize.toolkit.fluxcd.io', KUSTOMIZATION]],
+  ['ResourceSet', ['fluxcd.controlplane.io', RESOURCE_SET]],
+  ['HelmRelease', ['helm.toolkit.fluxcd.io', HELM_RELEASE]],
+  ['Application', ['argoproj.io', APPLICATION]],
+  ['ApplicationSet', ['argoproj.io', APPLICATION_SET]],
 ]);
 
 export function controllerOf({ key }: ManifestRef): Controller | undefined {
-  return CONTROLLERS.get(`${key.group}/${key.kind}`);
+  const [group, controller] = CONTROLLERS.get(key.kind) ?? [];
+  return group === key.group ? controller : undefined;
+}
+
+/** Why the object's controller never applies it, whatever is in the cluster. */
+export function whyIgnored(object: Manifest): string | undefined {
+  return object.parent && controllerOf(object.parent)?.ignores?.(object.parent, object);
 }
 
 /** Why the owner's controller leaves out a step for an object, if it does. */
@@ -36,6 +43,8 @@ export function exceptionTo(
 export interface Hold {
   readonly exception: Undeployed;
   readonly isCertain: boolean;
+  /** Set if the step is taken when this happens in the cluster, which no manifest shows. */
+  readonly condition?: string | undefined;
 }
 
 /**
@@ -60,6 +69,8 @@ export function exceptionOnMerge(
 
 export function dependenciesOf(owner: Manifest): readonly ManifestRef[] {
   const { cluster, key } = owner;
+  // A ResourceSet can depend on objects of any kind, which are often not in Git.
+  if (key.kind === 'ResourceSet') return [];
   return itemsOf(owner, 'spec.dependsOn').map((one) => ({
     cluster,
     key: {

@@ -31,11 +31,13 @@ function ignoredPaths(owner: Manifest, { key }: Manifest): readonly string[] {
   });
 }
 
+const IGNORED = mark(`${PREFIX}/ssa`, /^Ignore$/i);
+
 export const KUSTOMIZATION: Controller = {
   exceptions: [
     [['sync'], 'suspended', setting('suspend', true)],
     [['create', 'update'], 'skipped', mark(`${PREFIX}/reconcile`, /^disabled$/i)],
-    [['create', 'update'], 'skipped', mark(`${PREFIX}/ssa`, /^Ignore$/i)],
+    [['create', 'update'], 'skipped', IGNORED],
     [['update'], 'skipped', mark(`${PREFIX}/ssa`, /^IfNotPresent$/i)],
     [['update'], 'skipped', ignoredFields(ignoredPaths)],
     [['prune'], 'not-pruned', setting('prune', false)],
@@ -49,7 +51,31 @@ export const KUSTOMIZATION: Controller = {
   // These form the first stage of an apply.
   continuesAfterRejection: ({ key }, step) =>
     step !== 'prune' && ['CustomResourceDefinition', 'Namespace', 'ClusterRole'].includes(key.kind),
+  ignores: IGNORED,
   restores: () => true,
   protection: (owner) =>
     `set prune: false${fieldOf(owner, 'spec.deletionPolicy') ? ' and deletionPolicy: Orphan' : ''} on ${keyText(owner.key)}`,
+};
+
+const OPERATOR = 'fluxcd.controlplane.io';
+
+function ofOwner(condition: Condition): Condition {
+  return (owner, _, sides) => condition(owner, owner, sides);
+}
+
+const PAUSED = ofOwner(mark(`${OPERATOR}/reconcile`, /^disabled$/));
+const FORCED = mark(`${OPERATOR}/force`, /^enabled$/);
+
+/** Source: `apply` and `uninstall` in internal/controller/resourceset_controller.go of the Flux Operator. */
+export const RESOURCE_SET: Controller = {
+  exceptions: [
+    [['sync'], 'suspended', PAUSED],
+    [['delete'], 'not-pruned', PAUSED],
+    [['prune', 'delete'], 'not-pruned', mark(`${OPERATOR}/prune`, /^disabled$/)],
+  ],
+  racesWithOwnSpec: false,
+  forces: [ofOwner(FORCED), FORCED],
+  continuesAfterRejection: KUSTOMIZATION.continuesAfterRejection,
+  restores: () => true,
+  protection: (_, { key }) => `annotate ${keyText(key)} with ${OPERATOR}/prune: disabled`,
 };

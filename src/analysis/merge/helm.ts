@@ -81,6 +81,9 @@ export const HELM_RELEASE: Controller = {
       : undefined;
   },
   continuesAfterRejection: () => 'maybe',
+  waitsForJob: (job, object, _, { base }) =>
+    markOf(job, HOOK).includes(job.parent && base.get(job.parent) ? 'pre-upgrade' : 'pre-install') &&
+    !markOf(object, HOOK).includes('pre-'),
   restores: (release) => fieldOf(release, 'spec.driftDetection.mode') === 'enabled',
   createsNamespace: (release) =>
     fieldOf(release, 'spec.install.createNamespace') === true ? namespaceOf(release) : undefined,

@@ -1,9 +1,10 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import { isPostponed, undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { controllerOf, dependenciesOf, exceptionOnMerge, type Hold } from './controllers.ts';
 import type { InterimFinder } from './interim.ts';
-import { fieldOf, hasSameContent, perObject, type Sides } from './inventory.ts';
+import { fieldOf, hasSameContent, itemsOf, perObject, type Sides } from './inventory.ts';
 import type { Step } from './rule.ts';
 
 export interface HoldInput extends Sides {
@@ -11,6 +12,8 @@ export interface HoldInput extends Sides {
   readonly rejected: ReadonlySet<Manifest>;
   /** The Flux and Argo CD objects that fail before they apply anything, and whether they do so at once. */
   readonly failing: ReadonlyMap<Manifest, boolean>;
+  /** The objects that fail their build unless a condition holds in the cluster. */
+  readonly doubtful: ReadonlyMap<Manifest, string>;
   readonly interimOf: InterimFinder;
 }
 
@@ -24,11 +27,43 @@ export interface Holds {
 }
 
 function strongest(holds: readonly (Hold | undefined)[]): Hold | undefined {
-  return holds.find((one) => one?.isCertain) ?? holds.find(Boolean);
+  return (
+    holds.find((one) => one?.isCertain) ?? holds.find((one) => one && !one.condition) ?? holds.find(Boolean)
+  );
+}
+
+function unless(condition: string | undefined): Hold | undefined {
+  return condition ? { exception: undeployed('blocked', condition), isCertain: false, condition } : undefined;
+}
+
+function untilSuccess(job: Manifest | undefined): Hold | undefined {
+  return unless(job && `${keyText(job.key)} succeeds`);
 }
 
 export function findHolds(input: HoldInput): Holds {
-  const { base, head, rejected, failing, interimOf } = input;
+  const { base, head, rejected, failing, doubtful, interimOf } = input;
+
+  const jobsOf = perObject<readonly Manifest[]>([], (owner) =>
+    head.childrenOf(owner).filter(({ key }) => key.group === 'batch' && key.kind === 'Job'),
+  );
+  const doubtIn = perObject<Hold | undefined>(undefined, (owner) =>
+    unless(
+      head
+        .childrenOf(owner)
+        .map((one) => doubtful.get(one))
+        .find(Boolean),
+    ),
+  );
+
+  /** The new Job that a dependency's health checks wait for. */
+  function awaitedJob(dependency: Manifest): Manifest | undefined {
+    const isChecked = ({ key }: Manifest): boolean =>
+      fieldOf(dependency, 'spec.wait') === true ||
+      itemsOf(dependency, 'spec.healthChecks').some(
+        (one) => memberAt(one, 'kind') === 'Job' && memberAt(one, 'name') === key.name,
+      );
+    return jobsOf(dependency).find((job) => !hasSameContent(base.get(job), job) && isChecked(job));
+  }
 
   function failureOf(owner: Manifest): Hold | undefined {
     const isCertain = failing.get(owner);
@@ -53,16 +88,17 @@ export function findHolds(input: HoldInput): Holds {
     const hold = strongest([
       ofBuild(dependency),
       ...children.flatMap((one) => [failureOf(one), rejectionIn(one)]),
+      untilSuccess(awaitedJob(dependency)),
     ]);
     if (hold === undefined) return undefined;
-    const { exception, isCertain } = hold;
+    const { exception } = hold;
     const needsRevision =
       owner.key.kind === 'Kustomization' &&
       fieldOf(owner, 'spec.sourceRef.name') === fieldOf(dependency, 'spec.sourceRef.name');
     const isWaiting =
       exception.reason === 'blocked' || (isPostponed(exception) && (needsRevision || !base.get(dependency)));
     const message = `${exception.message}, and ${keyText(owner.key)} depends on it`;
-    return isWaiting ? { exception: { ...exception, message }, isCertain } : undefined;
+    return isWaiting ? { ...hold, exception: { ...exception, message } } : undefined;
   }
 
   /** Why the owner does not even start to apply. */
@@ -77,7 +113,8 @@ export function findHolds(input: HoldInput): Holds {
     ]),
   );
 
-  const ofBuild: Holds['ofBuild'] = (owner) => strongest([beforeApply(owner), rejectionIn(owner)]);
+  const ofBuild: Holds['ofBuild'] = (owner) =>
+    strongest([beforeApply(owner), rejectionIn(owner), doubtIn(owner)]);
 
   /** An owner whose own edit is held back goes on with its old spec, which may or may not lead to the same step. */
   function oldSpecHold(step: Step, owner: Manifest, object: Manifest): Hold | undefined {
@@ -101,6 +138,12 @@ export function findHolds(input: HoldInput): Holds {
       beforeApply(owner),
       rejection && { ...rejection, isCertain: !continues },
       step === 'prune' ? undefined : exceptionOnMerge(step, owner, object, input),
+      doubtIn(owner),
+      untilSuccess(
+        jobsOf(owner).find(
+          (job) => job !== object && controllerOf(owner)?.waitsForJob?.(job, object, step, input),
+        ),
+      ),
     ]);
   };
 

@@ -7,9 +7,11 @@ import { type Deletion, type DeletionInput, fateFinder } from './deletions.ts';
 import { findHolds, type Holds } from './holds.ts';
 import { type InterimInput, interimFinder } from './interim.ts';
 import { hasSameContent, type ManifestRef, perObject, type Sides } from './inventory.ts';
+import { type MountInput, missingMounts } from './mounts.ts';
 import { buildProblem, type Problem } from './problem.ts';
 import { manifestProblems, rejectionFinder, type ServerChecks } from './rejections.ts';
 import { type RequirementInput, unmetRequirements } from './requirements.ts';
+import type { SyncFailure } from './rule.ts';
 
 export const OUTCOMES = ['unchanged', 'applied', 'held', 'kept', 'deleted', 'recreated'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
@@ -24,16 +26,19 @@ export interface ObjectOutcome extends ManifestRef {
   readonly results: Results;
   /** Why it is kept, or why the result does not follow on merge. */
   readonly undeployed?: Undeployed | undefined;
+  /** What must happen in the cluster before the result follows, such as the success of a Job. */
+  readonly condition?: string | undefined;
+  /** The API server rejects the update. */
+  readonly isRejected?: boolean;
   readonly deletion?: Deletion | undefined;
 }
 
 export interface MergeInput
   extends InterimInput,
     Pick<DeletionInput, 'isHidden'>,
+    Pick<MountInput, 'mayCreate' | 'wasHidden'>,
     Pick<RequirementInput, 'mayHide'> {
   readonly checks: ServerChecks;
-  /** Whether the base could not render the place that an object of the head comes from. */
-  readonly wasHidden: (fresh: Manifest) => boolean;
   /** The Flux and Argo CD objects of the head whose build newly fails. */
   readonly failing: readonly Manifest[];
   /** More objects of the head that the API server rejects. */
@@ -70,21 +75,35 @@ function cascadeProblems(outcomes: readonly ObjectOutcome[], { head }: Sides): r
   });
 }
 
+function syncFailures(sides: Sides): readonly (SyncFailure & { readonly owner: Manifest })[] {
+  return sides.head.all.flatMap((owner) => {
+    const failure = controllerOf(owner)?.failsSync?.(owner, sides);
+    return failure ? { ...failure, owner } : [];
+  });
+}
+
 function withoutDeletion(before: Manifest, after: Manifest | undefined): Outcome {
   if (after === undefined) return 'kept';
   return hasSameContent(before, after) ? 'unchanged' : 'applied';
 }
 
 /** A certain hold postpones the results. An uncertain one is one more result of a race. */
-function withHold(results: Results, hold: Hold | undefined): Pick<ObjectOutcome, 'results' | 'undeployed'> {
-  if (hold?.isCertain === false) return { results: [...results, 'held'] };
+function withHold(
+  results: Results,
+  hold: Hold | undefined,
+): Pick<ObjectOutcome, 'results' | 'undeployed' | 'condition'> {
+  if (hold?.isCertain === false) return { results: [...results, 'held'], condition: hold.condition };
   // It is not known which edits come from the new values, and which from the chart.
   const isPartial = hold?.exception.reason === 'partly-deployed';
   return { results: isPartial ? [...results, 'held'] : results, undeployed: hold?.exception };
 }
 
+function isKeptBack(hold: Hold | undefined): boolean {
+  return hold !== undefined && hold.condition === undefined;
+}
+
 function isBlocked(hold: Hold | undefined): boolean {
-  return hold?.exception.reason === 'blocked';
+  return isKeptBack(hold) && hold?.exception.reason === 'blocked';
 }
 
 function isCertainlyHeld(hold: Hold | undefined): boolean {
@@ -102,6 +121,7 @@ function outcomeFinder(
   { base, head }: Sides,
   fateOf: ReturnType<typeof fateFinder>,
   holds: Holds,
+  rejected: ReadonlySet<Manifest>,
 ): (old: Manifest) => ObjectOutcome {
   const holdOfDeletion = (old: Manifest): Hold | undefined => {
     const { by, isUnstoppable, subject = old } = fateOf(old).deletion ?? {};
@@ -141,7 +161,16 @@ function outcomeFinder(
     const { key, cluster } = before;
     if (deletion === undefined) {
       const hold = after && calm === 'applied' ? holds.ofObject(after) : undefined;
-      return { key, cluster, before, after, ...withHold([calm], hold), ...(!after && { undeployed: kept }) };
+      const isRejected = after !== undefined && rejected.has(after) && isCertainlyHeld(hold);
+      return {
+        key,
+        cluster,
+        before,
+        after,
+        isRejected,
+        ...withHold([calm], hold),
+        ...(!after && { undeployed: kept }),
+      };
     }
     const results: Results = [...afterDeletion(before), ...(deletion.isCertain ? [] : [calm])];
     return { key, cluster, before, after, deletion, ...withHold(results, holdOfDeletion(before)) };
@@ -173,6 +202,7 @@ export function predictMerge(input: MergeInput): Merge {
       return rejectionsOf(fresh, fateOf(old).deletion ? undefined : old);
     }),
     ...unmetRequirements({ ...input, fateOf }),
+    ...missingMounts({ ...input, fateOf }),
   ];
   const {
     parent = [],
@@ -187,11 +217,20 @@ export function predictMerge(input: MergeInput): Merge {
   });
   const failingOwners = (owners: readonly Manifest[], isCertain: boolean) =>
     owners.map((one) => [one, isCertain] as const);
+  const failedSyncs = syncFailures(input);
+  const rejected = new Set([
+    ...parent.map(({ object }) => object),
+    ...input.rejected,
+    ...failedSyncs.flatMap((one) => one.rejected ?? []),
+  ]);
   const holds = findHolds({
     base,
     head,
     interimOf,
-    rejected: new Set([...parent.map(({ object }) => object), ...input.rejected]),
+    rejected,
+    doubtful: new Map(
+      problems.flatMap(({ object, condition }) => (condition ? [[object, condition] as const] : [])),
+    ),
     failing: new Map([
       ...failingOwners([...homeless, ...later.map(({ object }) => object)], false),
       ...failingOwners([...input.failing, ...itself.map(({ object }) => object)], true),
@@ -200,18 +239,24 @@ export function predictMerge(input: MergeInput): Merge {
   const outcomes = [
     ...base.all
       .filter((old) => head.get(old) || !isHidden(old) || fateOf(old).deletion)
-      .map(outcomeFinder(input, fateOf, holds))
+      .map(outcomeFinder(input, fateOf, holds, rejected))
       .filter(({ results }) => results[0] !== 'unchanged'),
     ...added.map((after): ObjectOutcome => {
       const { key, cluster } = after;
       return { key, cluster, before: undefined, after, ...withHold(['applied'], holds.ofObject(after)) };
     }),
   ];
+  const isStopped = (one: Manifest): boolean =>
+    controllerOf(one) !== undefined &&
+    isBlocked(holds.ofBuild(one)) &&
+    (base.get(one) !== undefined || !isKeptBack(holds.ofObject(one)));
   return {
     outcomes,
-    problems: [...problems, ...cascadeProblems(outcomes, input)],
-    blocked: head.all.filter(
-      (one) => controllerOf(one) && isBlocked(holds.ofBuild(one)) && (base.get(one) || !holds.ofObject(one)),
-    ),
+    problems: [
+      ...problems,
+      ...cascadeProblems(outcomes, input),
+      ...failedSyncs.map(({ owner, what, fix }) => buildProblem(owner, what, fix, { severity: 'warning' })),
+    ],
+    blocked: [...new Set([...head.all.filter(isStopped), ...failedSyncs.map(({ owner }) => owner)])],
   };
 }

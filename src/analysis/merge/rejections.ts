@@ -1,5 +1,6 @@
 import type { Finding } from '#core/kind/kind.ts';
 import type { Manifest } from '#core/model/manifest.ts';
+import { isAppliedByFlux, manifestFaults } from '#core/model/manifest-faults.ts';
 import { builtInResource } from '#core/object/built-in-resources.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import { versionOf } from '#core/object/resource.ts';
@@ -59,8 +60,8 @@ export function manifestProblems(
   side: Inventory,
   { check }: ServerChecks,
 ): readonly Problem[] {
-  const { key, parent, unset, lacksNamespace } = object;
-  const isFlux = parent?.key.kind === 'Kustomization';
+  const { key } = object;
+  const isFlux = isAppliedByFlux(object);
   const problems = check(object, side.definitionOf(object)).flatMap((finding): Problem | [] => {
     const problem = { ...finding, object };
     if (finding.code !== 'UnknownField') return problem;
@@ -69,26 +70,10 @@ export function manifestProblems(
     const why = isFlux ? 'the API server rejects it' : 'it may be dropped without an error';
     return { ...problem, why, severity: isFlux ? finding.severity : 'warning' };
   });
-  if (isFlux && lacksNamespace && isNamespaced(object, side)) {
-    const what = 'Flux rejects an object without a namespace';
+  for (const { code, what, fix } of manifestFaults(object, () => isNamespaced(object, side)))
     problems.push(
-      buildProblem(object, what, 'set metadata.namespace, or targetNamespace in its Kustomization'),
+      buildProblem(object, what, fix, { code, severity: code === 'UnsetVariable' ? 'warning' : 'error' }),
     );
-  }
-  for (const name of unset) {
-    const what = `nothing sets \${${name}}, so Flux replaces it with nothing or rejects the build`;
-    problems.push(
-      buildProblem(
-        object,
-        what,
-        `set it in the Kustomization, or write $\${${name}} if it is not a Flux variable`,
-        {
-          code: 'UnsetVariable',
-          severity: 'warning',
-        },
-      ),
-    );
-  }
   return problems.map((one) => ({ ...one, isOwn: true }));
 }
 

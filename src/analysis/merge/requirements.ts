@@ -159,6 +159,7 @@ function missingDefinitions({ base, head, mayHide }: RequirementInput): readonly
         code: 'Unresolved',
         severity: 'warning',
         isOwn: true,
+        condition: `the cluster has a CRD for ${one.key.kind}`,
       });
     });
 }

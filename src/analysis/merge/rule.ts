@@ -23,6 +23,13 @@ export type Condition = (owner: Manifest, object: Manifest, sides: Sides) => str
 /** The controller leaves out these steps if the condition holds. */
 export type Exception = readonly [steps: readonly Step[], reason: UndeployedReason, condition: Condition];
 
+export interface SyncFailure {
+  readonly what: string;
+  readonly fix: string;
+  /** The object that the API server rejects. */
+  readonly rejected?: Manifest;
+}
+
 /** The behaviour of one kind of Flux or Argo CD object. */
 export interface Controller {
   /** The first one that matches counts. */
@@ -52,6 +59,12 @@ export interface Controller {
   ) => boolean | 'maybe';
   /** A reason for which it refuses the whole build because of this object. */
   readonly forbids?: Condition;
+  /** A reason for which a sync fails, although the build is valid. */
+  readonly failsSync?: (owner: Manifest, sides: Sides) => SyncFailure | undefined;
+  /** Whether it waits for a Job of the build to succeed before it takes this step. */
+  readonly waitsForJob?: (job: Manifest, object: Manifest, step: Step, sides: Sides) => boolean;
+  /** It never applies an object with this mark. */
+  readonly ignores?: ReturnType<typeof mark>;
   /** Whether it creates an object again that something else has deleted. */
   readonly restores: (owner: Manifest) => boolean;
   /** The namespace that it creates if that is missing. */
@@ -74,7 +87,10 @@ export function markOf(object: Manifest, name: string): string {
 }
 
 /** An annotation or label of the object matches. */
-export function mark(name: string, pattern: RegExp): Condition {
+export function mark(
+  name: string,
+  pattern: RegExp,
+): (owner: Manifest, object: Manifest, sides?: Sides) => string | undefined {
   return (_, object) => {
     const isMentioned = object.text.includes(name) || object.output.metadata !== undefined;
     const [found] = (isMentioned && pattern.exec(markOf(object, name))) || [];

@@ -38,8 +38,8 @@ function isInScope({ object }: SourcedObject, { selection, ports }: DiffRequest)
 
 /** The selected objects that the head adds or changes. */
 export function addedOrChangedObjects(
-  base: ComparedSide,
-  head: ComparedSide,
+  base: Pick<ComparedSide, 'sources'>,
+  head: Pick<ComparedSide, 'sources'>,
   request: DiffRequest,
 ): readonly ChangedObject[] {
   const before = new Map(base.sources.map((source) => [idOf(source), source]));

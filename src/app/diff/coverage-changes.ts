@@ -105,12 +105,12 @@ async function clusterRows(
   return [base, rowsOf(sides.head, [...head.values()], { base, dependencies })];
 }
 
-/** Finds the data that a change deletes or leaves without an adequate backup. Clusters are read only for `--fail-on unprotected`. */
+/** Finds the data that a change deletes or leaves without an adequate backup. Clusters are read only for the guard `unprotected`. */
 export async function findCoverageChanges(
   all: readonly Sides[],
   request: DiffRequest,
 ): Promise<{ readonly coverage: readonly CoverageChange[]; readonly deletions: readonly DeletedObject[] }> {
-  const { read, now, selection, options } = request;
+  const { read, now, selection, guards } = request;
   const kinds = scheduleKinds(read);
   const gapOf = longestGapFinder(now);
   const rowsOf: RowReader = ({ reconciliation: { entries, changeSet } }, objects, more) =>
@@ -132,7 +132,7 @@ export async function findCoverageChanges(
     const [{ source }] = sides.inputs;
     if (source.kind !== 'cluster')
       return sides.targets ? repositoryRows(sides, sides.targets, rowsOf) : fileRows(sides, request, rowsOf);
-    return options.guards?.some(({ name }) => name === 'unprotected')
+    return guards.some(({ name }) => name === 'unprotected')
       ? clusterRows(sides, source, request, rowsOf)
       : [NO_DATA, NO_DATA];
   };

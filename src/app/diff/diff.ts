@@ -2,7 +2,7 @@ import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import { compareSides } from '#analysis/diff/compare.ts';
 import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
 import { toDiffDocument } from '#analysis/diff/diff-document.ts';
-import { acceptedFindings, expandGuards, trippedGuards } from '#analysis/diff/guard.ts';
+import { acceptedFindings, trippedGuards } from '#analysis/diff/guard.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
 import { objectResults } from '#analysis/diff/object-results.ts';
 import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
@@ -37,7 +37,7 @@ import { repositorySides, type TargetSides } from './repository-sides.ts';
 import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
 import { sameMeaning } from './same-meaning.ts';
 import { hasFailedReads, revisionOf, type SideInput, type SideSource } from './side.ts';
-import { withRuleViolations, withValidation } from './validate-changes.ts';
+import { unevaluatedProblems, withRuleViolations, withValidation } from './validate-changes.ts';
 
 export interface DiffResult extends UseCaseResult<ReturnType<typeof toDiffDocument>> {
   readonly comparison: Diff;
@@ -114,7 +114,7 @@ export async function diff(
     diagnostics: [...read.configWarnings, ...diagnostics, ...warnings],
     notices: [
       ...(comparison.unresolved.length > 0 ? [] : nothingComparedNotices(request.selection, ticks)),
-      ...guardNotices(comparison, { ...options, acknowledge: acknowledgements }),
+      ...guardNotices(comparison, request.guards, acknowledgements),
     ],
     comparison,
     tripped,
@@ -136,7 +136,7 @@ async function applyGuards(
     readonly warnings: readonly Diagnostic[];
   }
 > {
-  const guards = expandGuards(request.options.guards ?? []);
+  const { guards } = request;
   const trailers = await readCommitTrailers(base, head, request);
   const acknowledgements = [...(request.options.acknowledge ?? []), ...trailers.acknowledgements];
   const tripped = trippedGuards(guards, found, acknowledgements);
@@ -175,7 +175,10 @@ async function decideTarget(
   const [base, head, policyErrors] = await withRuleViolations(...checked, touched, request);
   const rejected = rejectedIds(head, touched);
   const corrected = merge && rejected.size > 0 && { merge: merge.rejecting(rejected) };
-  return { ...sides, ...corrected, base, head, inputs, ticks, policyErrors };
+  const more =
+    merge && sides.targets ? await unevaluatedProblems(sides.targets, head, ticks[1], request) : [];
+  const diagnostics = [...head.diagnostics, ...more];
+  return { ...sides, ...corrected, base, head: { ...head, diagnostics }, inputs, ticks, policyErrors };
 }
 
 async function readSides(

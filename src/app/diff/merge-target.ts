@@ -1,3 +1,10 @@
+import {
+  canDeployToNamespace,
+  evidentlyCreates,
+  inspectUnrendered,
+  likelyCreates,
+  type UnrenderedInput,
+} from '#analysis/coverage/unrendered.ts';
 import { type Inventory, indexManifests } from '#analysis/merge/inventory.ts';
 import { type MergeInput, type ObjectOutcome, predictMerge } from '#analysis/merge/outcomes.ts';
 import type { Problem } from '#analysis/merge/problem.ts';
@@ -53,6 +60,15 @@ function comesFrom(inputs: Target['unresolved']): (object: Manifest) => boolean 
     ids.size > 0 &&
     !isContents(object.key) &&
     ownerChainIds(object as RenderedObject).some((id, index) => index > 0 && ids.has(id));
+}
+
+/** A chart names its claims after the release. It has one if its values request storage, or supply no claim. */
+function createsMounted(input: UnrenderedInput, key: ObjectKey): boolean {
+  if (key.kind === 'Secret' || input.chartNames === undefined) return likelyCreates(input, key);
+  const hasClaim = input.storage.length > 0 || input.claims.length === 0;
+  return (
+    evidentlyCreates(input, key) || (hasClaim && canDeployToNamespace(input, key) && input.mentions(key.name))
+  );
 }
 
 function inventoryOf(cluster: Cluster, unrendered: ReadonlySet<string>): Inventory {
@@ -128,6 +144,7 @@ export function mergeTarget(
             id !== keyId(key) &&
             (HIDING_REASONS.includes(reason) || (kind === 'Namespace' && reason === 'remote-base')),
         ),
+      mayCreate: (key) => unresolved.map(inspectUnrendered).some((one) => createsMounted(one, key)),
       failing: named(idsOf(opened, ['build-failed', 'missing-path'])),
       rejected: named(ids),
     });

@@ -1,11 +1,10 @@
 import { type Acknowledgement, acknowledgementText, isGuardName } from '#analysis/diff/acknowledgement.ts';
-import type { Diff } from '#analysis/diff/diff.ts';
+import type { Diff, Guard } from '#analysis/diff/diff.ts';
 import type { TrailerAcknowledgement } from '#analysis/diff/trailers.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';
 import { type Notice, notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { keyId, keyText } from '#core/object/key.ts';
-import type { DiffOptions } from './request.ts';
 
 /** Reports an empty comparison, so that a mistyped path or selector does not look like "no change". */
 export function nothingComparedNotices(selection: Selection, ticks: readonly Tick[]): Notice[] {
@@ -22,12 +21,12 @@ export function nothingComparedNotices(selection: Selection, ticks: readonly Tic
 /** Describes an acknowledgement that matches no changed object. */
 function unmatchedAcknowledgement(
   given: Acknowledgement | TrailerAcknowledgement,
-  { schedules, referents, unresolved, coverage = [] }: Diff,
+  { schedules, referents, unresolved, coverage = [], deletions = [], broken }: Diff,
 ): string | undefined {
   const { namespace = '', object, name } = given;
-  const keys = [...schedules, ...referents, ...coverage]
+  const keys = [...schedules, ...referents, ...coverage, ...deletions]
     .map(({ key }) => key)
-    .concat(unresolved.flatMap((one) => one.object ?? []))
+    .concat([...unresolved, ...broken].flatMap((one) => one.object ?? []))
     .filter((key) => key.name === object);
   if (object === undefined || keys.some((key) => key.namespace === namespace)) return undefined;
   const [intended] = keys;
@@ -38,7 +37,11 @@ function unmatchedAcknowledgement(
 }
 
 /** Reports guards that cannot trip, and acknowledgements that match nothing. */
-export function guardNotices(comparison: Diff, { guards = [], acknowledge = [] }: DiffOptions): Notice[] {
+export function guardNotices(
+  comparison: Diff,
+  guards: readonly Guard[],
+  acknowledge: readonly Acknowledgement[],
+): Notice[] {
   const messages: string[] = [];
   const needHistory = guards
     .map(({ name }) => name)

@@ -82,6 +82,12 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
   return {
     ...target,
     objects: visible(target.objects, () => other.objects),
+    unevaluated: [
+      ...(target.unevaluated ?? []),
+      ...target.objects.filter(
+        ({ isSchedule, lineage: [id = ''] }) => isSchedule && open.has(id) && !own.has(id),
+      ),
+    ],
     collected: () => visible(target.collected(), other.collected),
     uncompared: () => (open.size === 0 ? [] : target.collected().filter(isHidden)),
     unresolved: target.unresolved
@@ -162,8 +168,14 @@ export async function repositorySides(
       const [old, fresh] = pairs[index] ?? [a, b];
       const clusters = [withArgoCluster(a, before.targets), withArgoCluster(b, after.targets)] as const;
       const merge = mergeTarget([old, fresh], clusters, { checks, interim: before.interim ?? new Map() });
-      if (index > 0 && !matters(old) && !matters(merge.head)) return [];
-      const sources = { base: sourceOf(old, base), head: sourceOf(merge.head, head) };
+      if (
+        index > 0 &&
+        merge.outcomes.size + merge.rejections.length === 0 &&
+        ![old, merge.head].some(matters)
+      )
+        return [];
+      const diagnostics = [...merge.head.diagnostics, ...((index === 0 && after.unlisted) || [])];
+      const sources = { base: sourceOf(old, base), head: sourceOf({ ...merge.head, diagnostics }, head) };
       return { ...sources, merge, targets: [old, merge.head], ...label(b) };
     }),
     unresolved: distinctChanges([

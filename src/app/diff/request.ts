@@ -1,5 +1,6 @@
 import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
+import { expandGuards } from '#analysis/diff/guard.ts';
 import { type OpenedCapture, openCapture } from '#app/capture/read-capture.ts';
 import { readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
@@ -35,7 +36,9 @@ export type DiffOptions = ValidateOptions &
 /** The context that both sides share. */
 export interface DiffRequest {
   readonly ports: Ports;
-  readonly options: DiffOptions;
+  readonly options: Omit<DiffOptions, 'guards'>;
+  /** Without presets. */
+  readonly guards: readonly Guard[];
   readonly read: TickSettings & { readonly collect: readonly string[] };
   readonly now: Instant;
   readonly selection: Selection;
@@ -61,6 +64,7 @@ export async function loadDiffRequest(
   return {
     ports,
     options,
+    guards: expandGuards(options.guards ?? []),
     read: {
       ...read,
       collect: kindsNeededForCoverage(scheduleKinds(read)),

@@ -1,15 +1,17 @@
-import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import { type ComparedSide, problemsNotIn } from '#analysis/diff/lookup.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { buildCheckContext } from '#app/validate/check-context.ts';
 import { checkObject, checkUpdate } from '#app/validate/check-object.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
+import { type Diagnostic, type DiagnosticCode, diagnosticsByObject } from '#core/model/diagnostic.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import type { ChangedObject } from './changed-objects.ts';
+import { addedOrChangedObjects, type ChangedObject } from './changed-objects.ts';
 import { idOf } from './live-state.ts';
+import type { TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
 
 function identity({ code, object, path = [], what }: Diagnostic): string {
@@ -78,6 +80,38 @@ export async function withValidation(
   const validated = await validateSide(fresh, head, after, request);
   const diagnostics = [...validated.diagnostics, ...updateErrors(touched, request)];
   return [await validateSide(olds, base, before, request), { ...validated, diagnostics }];
+}
+
+/** The findings that do not depend on other objects or on the name. */
+const OWN_CODES: readonly DiagnosticCode[] = [
+  'InvalidSchedule',
+  'UnknownTimeZone',
+  'NeverFires',
+  'SecondsFieldFirst',
+  'EveryMinute',
+  'StepTooLarge',
+  'InvalidField',
+  'UnknownField',
+];
+
+/** Validates the known values of the changed schedules that cannot be compared. Returns the new problems. */
+export async function unevaluatedProblems(
+  [{ unevaluated: olds = [] }, { unevaluated: all = [] }]: TargetPair,
+  head: ComparedSide,
+  tick: Tick,
+  request: DiffRequest,
+): Promise<readonly Diagnostic[]> {
+  const changed = addedOrChangedObjects({ sources: olds }, { sources: all }, request);
+  const check = async (sources: readonly SourcedObject[]): Promise<readonly Diagnostic[]> => {
+    const { diagnostics } = await validateSide(sources, { ...head, diagnostics: [] }, tick, request);
+    return diagnostics.filter(
+      ({ code, what }) => OWN_CODES.includes(code) && !what.includes(PLACEHOLDER_PREFIX),
+    );
+  };
+  return problemsNotIn(
+    await check(changed.map(({ source }) => source)),
+    await check(changed.flatMap(({ old }) => old ?? [])),
+  );
 }
 
 /** Adds CRD rule and admission policy violations for the changed objects. Transition rules see the old object. */

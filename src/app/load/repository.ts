@@ -1,3 +1,4 @@
+import { whyIgnored } from '#analysis/merge/controllers.ts';
 import type { TickSettings } from '#app/config/settings.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -71,6 +72,34 @@ function selectTargets(repositories: readonly Repository[], wanted: string): rea
   }));
 }
 
+/** Replaces the schedules that Flux or Argo CD is told never to apply with a note. */
+function withoutIgnored(target: Target): Target {
+  const notes = target.objects.flatMap(({ rendered, isSchedule }) => {
+    const why = isSchedule && whyIgnored(rendered);
+    return why
+      ? { object: rendered.key, place: target.locate(rendered, []), what: `${why}, so it is not deployed` }
+      : [];
+  });
+  if (notes.length === 0) return target;
+  const ids = new Set(notes.map(({ object }) => keyId(object)));
+  return {
+    ...target,
+    objects: target.objects.filter(({ rendered }) => !ids.has(keyId(rendered.key))),
+    collected: () => target.collected().filter(({ key }) => !ids.has(keyId(key))),
+    diagnostics: [
+      ...target.diagnostics,
+      ...notes.map(
+        ({ place, what }): Diagnostic => ({
+          code: 'FileSkipped',
+          severity: 'note',
+          what,
+          ...(place && { place }),
+        }),
+      ),
+    ],
+  };
+}
+
 /** Renders the head, and the base if there is one, with the head's settings. */
 export async function renderRepositories(
   ports: Ports,
@@ -102,7 +131,10 @@ export async function renderRepositories(
   }).finally(progress?.clear);
   if (ports.isStopped()) throw new MinutehandError('Stopped');
   if ('fault' in result) throw diagnosticError('InvalidInput', [{ ...result.fault, severity: 'error' }]);
-  return head.target === undefined ? result : selectTargets(result, head.target);
+  // In a diff, the merge rules report an ignored object.
+  const deployed =
+    base === undefined ? result.map((one) => ({ ...one, targets: one.targets.map(withoutIgnored) })) : result;
+  return head.target === undefined ? deployed : selectTargets(deployed, head.target);
 }
 
 function toDiagnostic({ reason, file, line, object, message }: Unresolved): Diagnostic {
@@ -239,8 +271,10 @@ export function mergeTargets(targets: readonly Target[]): Target {
     aliases: [],
     objects: copies.flatMap((same) => same.slice(0, 1)),
     collected: () => targets.flatMap(({ collected }) => collected()),
+    unevaluated: targets.flatMap(({ unevaluated = [] }) => unevaluated),
     manifests: targets.flatMap(({ manifests }) => manifests),
-    locate: (targets[0] ?? EMPTY_TARGET).locate,
+    locate: (object, path) =>
+      targets.find(({ manifests }) => manifests.includes(object))?.locate(object, path),
     unresolved: targets.flatMap(({ unresolved }) => unresolved),
     diagnostics: targets.flatMap(({ diagnostics }) => diagnostics),
   };

@@ -44,7 +44,15 @@ export function problemDiagnostics(
     ...target.unresolved.flatMap(({ id, reason }) => (reason === 'build-failed' ? id : [])),
   ]);
   return problems.flatMap(
-    ({ object, isOwn, blocks: _blocks, isFatal: _isFatal, path, ...finding }): Diagnostic | [] => {
+    ({
+      object,
+      isOwn,
+      blocks: _blocks,
+      isFatal: _isFatal,
+      condition: _condition,
+      path,
+      ...finding
+    }): Diagnostic | [] => {
       const isCovered =
         isOwn &&
         reported.has(keyId(object.key)) &&

@@ -99,6 +99,9 @@ export const DIAGNOSTIC_HELP = {
   FiringsChanged: 'The change moves, adds or removes firings of a schedule.',
   StopsFiring: 'The change stops a schedule from firing.',
   UnsetVariable: 'A manifest uses a variable that its Flux Kustomization does not set.',
+  UnlistedFile:
+    'A new file has a schedule, a claim or a Secret, but the kustomization in its directory does not list it.',
+  MissingReference: 'After the change, a workload names a claim or a Secret that nothing declares.',
   ObjectDeleted: 'The change deletes a claim or a database, or deletes a schedule and creates it again.',
   Unprotected: 'The change leaves data without an adequate backup.',
   InvalidTrailer:

@@ -1,8 +1,8 @@
-import { coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
+import { type CoverageChange, coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
 import type { CoverageRow } from '#analysis/coverage/coverage.ts';
 import type { DeletedObject } from '#analysis/diff/deleted-objects.ts';
 import type { Diff } from '#analysis/diff/diff.ts';
-import { plural } from '#core/text/plural.ts';
+import { listed, plural } from '#core/text/plural.ts';
 import { coverageRowName } from '#render/coverage/coverage-table.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 
@@ -64,6 +64,30 @@ function lineOf(
   };
 }
 
+/** From this number of rows, a shared cause is stated once. */
+const MIN_GROUPED = 4;
+const MAX_NAMED = 30;
+
+/** The finding without the names of the schedules, which often differ only because each claim has its own. */
+function causeOf({ change, message, target }: CoverageChange): string {
+  return JSON.stringify([change, target, message.replace(/\b[A-Z]\w+ [\w.-]+\/[\w.-]+: /g, '')]);
+}
+
+function linesOfCause(changes: readonly CoverageChange[]): readonly CoverageLine[] {
+  const isGrouped = changes.length >= MIN_GROUPED;
+  const others = changes.slice(1).map(coverageRowName);
+  const more = isGrouped
+    ? `. The same cause affects ${others.length} more: ${listed(others, MAX_NAMED)}`
+    : '';
+  return (isGrouped ? changes.slice(0, 1) : changes).map((one) =>
+    lineOf(
+      isLoss(one) ? 'Unprotected' : one.change === 'new' ? 'New data' : 'Longer gap',
+      one,
+      coverageSentence(one) + more,
+    ),
+  );
+}
+
 /** The most serious first. */
 const ORDER: readonly CoverageLine['label'][] = ['Data loss', 'Unprotected', 'Deleted data', 'Re-created'];
 
@@ -81,13 +105,7 @@ export function coverageLines(
         one.fix ? `${one.message}. To keep the data, ${one.fix}.` : one.message,
       ),
     ),
-    ...coverage.map((one) =>
-      lineOf(
-        isLoss(one) ? 'Unprotected' : one.change === 'new' ? 'New data' : 'Longer gap',
-        one,
-        coverageSentence(one),
-      ),
-    ),
+    ...[...Map.groupBy(coverage, causeOf).values()].flatMap(linesOfCause),
   ].sort((a, b) => rank(a) - rank(b));
   const [next] = lines.slice(limit);
   return next

@@ -33,7 +33,13 @@ import {
   sentenceOf,
   shownFields,
 } from './effect-lines.ts';
-import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
+import {
+  ACKNOWLEDGE_HINT,
+  failureText,
+  guardText,
+  NOT_ACKNOWLEDGEABLE,
+  trailerLines,
+} from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
 import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
 import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
@@ -167,6 +173,12 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
   ];
 }
 
+function acknowledgementBlocks(tripped: readonly Tripped[]): readonly string[] {
+  const trailers = trailerLines(tripped);
+  if (trailers.length > 0) return [ACKNOWLEDGE_HINT, codeBlock(trailers.join('\n'), 'text').trimEnd()];
+  return tripped.length > 0 ? [NOT_ACKNOWLEDGEABLE] : [];
+}
+
 function footOf(comparison: Diff): string {
   const basis = basisText(comparison);
   const lines = [
@@ -202,9 +214,7 @@ export function diffMarkdown(
     ...(target === undefined ? [] : [`Target: ${codeSpan(target)}`]),
     ...changeTable(changes, comparison.until - comparison.now),
     ...(findings.length > 0 ? [findings.join('\n')] : []),
-    ...(trailerLines(tripped).length > 0
-      ? [ACKNOWLEDGE_HINT, codeBlock(trailerLines(tripped).join('\n'), 'text').trimEnd()]
-      : []),
+    ...acknowledgementBlocks(tripped),
   ].join('\n\n');
   const sections = groupChanges(changes, bodyOf).map(sectionOf);
   return fitMarkdown({ marker, head, sections, fold: 'Details', foot: footOf(comparison) }, options);

@@ -15,7 +15,13 @@ import {
   referentEffectLines,
   sentenceOf,
 } from './effect-lines.ts';
-import { ACKNOWLEDGE_HINT, failureText, guardText, trailerLines } from './guard-lines.ts';
+import {
+  ACKNOWLEDGE_HINT,
+  failureText,
+  guardText,
+  NOT_ACKNOWLEDGEABLE,
+  trailerLines,
+} from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
 import { basisText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
@@ -73,9 +79,7 @@ function guardLines(
     ...accepted,
     palette.strong(hanging('', `${failureText(comparison, tripped)}.`, width)),
     ...tripped.map((one) => `${palette.bad('guard')}  ${guardText(one)}`),
-    ...(trailers.length === 0
-      ? ['', 'A failed build or an unreadable input cannot be acknowledged.']
-      : ['', ACKNOWLEDGE_HINT, ...trailers]),
+    ...(trailers.length === 0 ? ['', NOT_ACKNOWLEDGEABLE] : ['', ACKNOWLEDGE_HINT, ...trailers]),
   ];
 }
 

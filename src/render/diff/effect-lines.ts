@@ -332,6 +332,9 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
     ...(one.undeployed === undefined
       ? []
       : [{ label: 'on merge', text: maskedText(one.undeployed.message) }]),
+    ...(one.condition === undefined
+      ? []
+      : [{ label: 'on merge', text: maskedText(`the change is applied only if ${one.condition}`) }]),
     ...mergeLines(one),
     ...(one.neverFires
       ? [{ label: 'never', text: 'it has no future slots', guard: 'never-fires' } as const]

@@ -27,6 +27,7 @@ const FINDINGS: Readonly<Record<Exclude<GuardName, 'peak' | 'unprotected'>, read
   ],
 };
 
+export const NOT_ACKNOWLEDGEABLE = 'A failed build or an unreadable input cannot be acknowledged.';
 export const ACKNOWLEDGE_HINT =
   'If this is intended, add the following to the message of a commit in this change:';
 

@@ -8,8 +8,8 @@ type Located = { readonly target?: string | undefined };
  * report shows `target` once.
  */
 export function withShortTargets(diff: Diff): { readonly comparison: Diff; readonly target?: string } {
-  const { schedules, referents, unresolved, coverage = [] } = diff;
-  const all: readonly Located[] = [...schedules, ...referents, ...unresolved, ...coverage];
+  const { schedules, referents, unresolved, coverage = [], deletions = [] } = diff;
+  const all: readonly Located[] = [...schedules, ...referents, ...unresolved, ...coverage, ...deletions];
   const shorten = targetShortener(all);
   const [first, ...others] = new Set(all.map((one) => shorten(one).target));
   const target = others.length === 0 ? first : undefined;
@@ -21,6 +21,7 @@ export function withShortTargets(diff: Diff): { readonly comparison: Diff; reado
     referents: referents.map(rename),
     unresolved: unresolved.map(rename),
     coverage: coverage.map(rename),
+    deletions: deletions.map(rename),
   };
   return { comparison, ...(target !== undefined && { target }) };
 }

@@ -3,7 +3,7 @@ import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { parseMap, type RenderedDocument } from './documents.ts';
-import { deepMerge, mapAt, omit, textAt } from './fields.ts';
+import { deepMerge, mapAt, memoized, omit, textAt } from './fields.ts';
 import { substitute } from './flux/substitute.ts';
 import type { RenderedObject } from './rendered-object.ts';
 import type { Workspace } from './workspace.ts';
@@ -36,10 +36,12 @@ function headerOf(text: string): JsonObject | undefined {
   return { apiVersion, metadata: { name, namespace: namespace ?? '' } };
 }
 
-function isClusterScoped(group: string, kind: string, { types }: Workspace): boolean {
-  const known =
-    types.find((type) => type.group === group && type.kind === kind) ?? builtInResource(group, kind);
-  return known?.namespaced === false;
+function isClusterScoped(group: string, kind: string, { types, once }: Workspace): boolean {
+  return once(`scope ${group} ${kind}`, () => {
+    const known =
+      types.find((type) => type.group === group && type.kind === kind) ?? builtInResource(group, kind);
+    return known?.namespaced === false;
+  });
 }
 
 function withMetadata(
@@ -51,6 +53,39 @@ function withMetadata(
     ...(namespace && { namespace }),
   });
   return { ...omit(parsed, 'sops'), metadata };
+}
+
+type Identity = Pick<RenderedObject, 'apiVersion' | 'key' | 'lacksNamespace'>;
+
+function identityOf(
+  parsed: JsonObject,
+  kind: string,
+  defaultNamespace: string | undefined,
+  workspace: Workspace,
+): Identity {
+  const apiVersion = textAt(parsed, 'apiVersion');
+  const group = groupOf(apiVersion);
+  const isNamespaced = !isClusterScoped(group, kind, workspace);
+  const stated = textAt(parsed, 'metadata', 'namespace') || defaultNamespace;
+  const namespace = isNamespaced ? stated || (group.includes('fluxcd') ? 'flux-system' : 'default') : '';
+  const key = { group, kind, namespace, name: textAt(parsed, 'metadata', 'name') };
+  return { apiVersion, key, lacksNamespace: isNamespaced && !stated };
+}
+
+/** Reads the identity without parsing, and only once, because both sides of a diff share the unchanged documents. */
+function identityInHeader(
+  document: RenderedDocument,
+  namespace: string | undefined,
+  workspace: Workspace,
+): Identity | undefined {
+  const known = workspace.once(
+    `identities ${namespace}`,
+    () => new Map<RenderedDocument, Identity | undefined>(),
+  );
+  return memoized(known, document, () => {
+    const header = headerOf(document.text);
+    return header && identityOf(header, document.kind, namespace, workspace);
+  });
 }
 
 /** The prototype of the many objects that are only parsed if a change concerns them. */
@@ -69,33 +104,17 @@ export function toRenderedObject(
   { workspace, doubts }: Reading,
   { variant = 'marked', isLazy = false }: ReadOptions = {},
 ): RenderedObject {
-  const { output } = source;
+  const { output, parent, inputs, cluster } = source;
   const { kind } = document;
-  const substituted = substitute(document.text, output.variables);
-  for (const [marker, doubt] of substituted.doubts) doubts.set(marker, doubt);
-  const text = substituted[variant];
-  const name = document.file ?? `a rendered ${kind}`;
+  const substituted = output.variables && substitute(document.text, output.variables);
+  for (const [marker, doubt] of substituted?.doubts ?? []) doubts.set(marker, doubt);
+  const text = substituted?.[variant] ?? document.text;
+  const unset = substituted?.unset.size ? [...substituted.unset] : NONE;
+  const rest = { parent, inputs, cluster, output, document, text, unset };
   // A variable can make any document malformed.
-  const header = isLazy && text === document.text ? headerOf(text) : undefined;
-  const parsed = header ?? parseMap(text, name, workspace);
-  const apiVersion = textAt(parsed, 'apiVersion');
-  const group = groupOf(apiVersion);
-  const isNamespaced = !isClusterScoped(group, kind, workspace);
-  const stated = textAt(parsed, 'metadata', 'namespace') || output.namespace;
-  const namespace = isNamespaced ? stated || (group.includes('fluxcd') ? 'flux-system' : 'default') : '';
-  const object = {
-    parent: source.parent,
-    inputs: source.inputs,
-    cluster: source.cluster,
-    output,
-    document,
-    apiVersion,
-    text,
-    unset: substituted.unset.size === 0 ? NONE : [...substituted.unset],
-    lacksNamespace: isNamespaced && !stated,
-    key: { group, kind, namespace, name: textAt(parsed, 'metadata', 'name') },
-  };
-  return header
-    ? Object.setPrototypeOf(object, UNPARSED)
-    : Object.assign(object, { value: withMetadata(parsed, object) });
+  const known = isLazy && text === document.text && identityInHeader(document, output.namespace, workspace);
+  if (known) return Object.assign(Object.create(UNPARSED), rest, known);
+  const parsed = parseMap(text, document.file ?? `a rendered ${kind}`, workspace);
+  const identity = identityOf(parsed, kind, output.namespace, workspace);
+  return Object.assign(rest, identity, { value: withMetadata(parsed, { key: identity.key, output }) });
 }

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { excludeMatcher } from '#source/files/exclude.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
@@ -19,6 +20,7 @@ import { type Identity, identityOfClone, inferRepositoryIdentity } from './ident
 import { type InterimBuilds, renderInterimBuilds } from './interim.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
 import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
+import { findUnlistedFiles } from './unlisted.ts';
 import { findUnrenderedFiles, type UnrenderedFile } from './unreached.ts';
 import { renderRecursively, type WalkContext } from './walk.ts';
 import { openWorkspace, type Tool, type Workspace, type WorkspaceOptions } from './workspace.ts';
@@ -35,6 +37,8 @@ export interface Repository {
   readonly targets: readonly Target[];
   /** Set in a diff. */
   readonly interim?: InterimBuilds | undefined;
+  /** Set in a diff. */
+  readonly unlisted?: readonly Diagnostic[] | undefined;
   /** Files that no entry point reaches and that can affect schedules. The ID of each is its path. */
   readonly unreached: readonly UnrenderedFile[];
   /** The unreached files may still be deployed, by a Flux or Argo CD object that could not be rendered. */
@@ -148,9 +152,11 @@ export async function readRepositories(
     const targets = groupIntoTargets(rendered);
     const [before, after] = rendered;
     const interim = before && after && (await renderInterimBuilds(before, after));
+    const unlisted = before && after && findUnlistedFiles(before, after);
     return rendered.map(({ unreached, isOpenEnded, isRendered }, index) => ({
       targets: targets[index] ?? [],
       interim,
+      unlisted,
       unreached,
       isOpenEnded,
       isRendered,

@@ -4,6 +4,7 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
+import { registeredClusters } from './argo-cd/destination.ts';
 import { type Delivery, nameClusters, targetName } from './clusters.ts';
 import type { RenderedEntryPoint } from './entry-points.ts';
 import { at, omit } from './fields.ts';
@@ -43,6 +44,8 @@ export interface Target {
   readonly uncompared?: () => readonly Collected[];
   /** In a diff, the unrendered charts that leave Git but stay installed. */
   readonly leftInstalled?: readonly UnresolvedInput[];
+  /** The schedules that have an unknown value. In a diff, also those that have one on the other side. */
+  readonly unevaluated?: readonly SourcedObject[];
   /** The objects of all kinds. */
   readonly manifests: readonly RenderedObject[];
   readonly locate: (object: RenderedObject, path: FieldPath) => Place | undefined;
@@ -305,6 +308,15 @@ function toTarget(
       .filter(({ file }) => file === undefined || !context.isExcluded(file))
       .map((item) => toUnresolved(item, share.root, context)),
   );
+  const unevaluated = shares
+    .flatMap((share) => share.unresolvedRenders)
+    .flatMap(({ owner, reason }): SourcedObject | [] => {
+      const reading =
+        owner && reason === 'unknown-variable' && isSchedule(owner, context) && readObject(owner.value);
+      return reading && 'object' in reading
+        ? { object: reading.object, placeOf: (path) => locate(owner, path, root, context) }
+        : [];
+    });
   const manifests = shares.flatMap((share) =>
     share.root.manifests.filter(({ cluster }) => cluster === share.cluster),
   );
@@ -324,12 +336,24 @@ function toTarget(
   return {
     name,
     objects,
+    unevaluated,
     collected: () => collected,
     manifests,
     locate: (object, path) => locate(object, path, root, context),
     unresolved,
     diagnostics,
   };
+}
+
+/** A remote destination can be selected by its server too. */
+function withServerAlias(name: string, context: Context): readonly string[] {
+  const servers = name.includes('@') ? [...registeredClusters(context)] : [];
+  return [
+    name,
+    ...servers.flatMap(([server, one]) =>
+      name.endsWith(`@${one}`) ? name.slice(0, -one.length) + server : [],
+    ),
+  ];
 }
 
 function targetsOf({ context, groups }: Side, clusters: ReadonlyMap<string, string>): readonly Target[] {
@@ -352,7 +376,7 @@ function targetsOf({ context, groups }: Side, clusters: ReadonlyMap<string, stri
         shared,
         context,
       ),
-      aliases: aliases.get(name) ?? [name],
+      aliases: (aliases.get(name) ?? [name]).flatMap((alias) => withServerAlias(alias, context)),
     }));
 }
 

@@ -1,4 +1,5 @@
 import pLimit, { type LimitFunction } from 'p-limit';
+import { manifestFaults } from '#core/model/manifest-faults.ts';
 import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
@@ -14,7 +15,8 @@ import {
 import { buildFailed, catchUnresolvable, RepositoryError, Unresolvable } from './errors.ts';
 import { memoized, pick } from './fields.ts';
 import { planHelmReleaseRender } from './flux/helm-release.ts';
-import { planKustomizationRender, planResourceSetRender } from './flux/kustomization.ts';
+import { planKustomizationRender } from './flux/kustomization.ts';
+import { planResourceSetRender } from './flux/resource-set.ts';
 import { UNKNOWN_VALUE_PATTERN } from './flux/substitute.ts';
 import { type ObjectSource, toRenderedObject } from './read-rendered.ts';
 import {
@@ -49,9 +51,6 @@ const CONCURRENT_RENDERS = 100;
 const DECISIVE =
   /^metadata\.name(?:space)?$|^spec\.(?!jobTemplate|template).*(?:schedule|policyRef|selector|repository\.|concurrency|deadline)/i;
 const DECISIVE_FOR_GITOPS = /^spec\.(?:path|components.*|sourceRef\..*|source\.path|values\..*\benabled)$/;
-
-const NO_NAMESPACE =
-  'Flux rejects an object without a namespace; set metadata.namespace, or targetNamespace in its Kustomization';
 
 export interface WalkResult {
   readonly objects: RenderedObject[];
@@ -147,17 +146,6 @@ function enqueue(object: RenderedObject, planner: RenderPlanner, walk: Walk): re
   }
 }
 
-/** Reports unset variables, which are usually shell variables in a script. The schedule is still forecast. */
-function unsetVariables(owner: RenderedObject): readonly UnresolvedRender[] {
-  return owner.unset.map((name) => ({
-    id: `${idOf(owner)} \${${name}}`,
-    reason: 'unset-variable',
-    message: `nothing sets \${${name}}, so Flux replaces it with nothing or rejects the build; write $\${${name}} to keep it`,
-    content: name,
-    owner,
-  }));
-}
-
 /** Queues a Flux or Argo CD object for rendering, or stores any other relevant object. Returns what is unresolved. */
 function classify(owner: RenderedObject, source: ObjectSource, walk: Walk): readonly UnresolvedRender[] {
   const { document } = owner;
@@ -182,10 +170,24 @@ function classify(owner: RenderedObject, source: ObjectSource, walk: Walk): read
     ? undefined
     : describeUnsupportedSchedule(owner.key, content.spec, walk.workspace.types);
   if (unsupported !== undefined) return report(unsupported);
-  if (isKnown && owner.lacksNamespace && source.parent?.key.kind === 'Kustomization')
-    return report({ reason: 'build-failed', message: NO_NAMESPACE });
-  if (isKnownKind(kind, walk.workspace)) walk.objects.push(likely);
-  return isKnown ? unsetVariables(owner) : [];
+  const faults = isKnown ? manifestFaults(owner, () => true) : [];
+  // A schedule with an unset variable, which is usually a shell variable in a script, is still forecast.
+  if (isKnownKind(kind, walk.workspace) && faults.every(({ variable }) => variable))
+    walk.objects.push(likely);
+  return faults.flatMap(({ what, fix, variable }): UnresolvedRender[] => {
+    const message = `${what}; ${fix}`;
+    return variable === undefined
+      ? report({ reason: 'build-failed', message })
+      : [
+          {
+            id: `${idOf(owner)} \${${variable}}`,
+            reason: 'unset-variable',
+            message,
+            content: variable,
+            owner,
+          },
+        ];
+  });
 }
 
 /** Reads one document, and evaluates it if it can affect schedules. */

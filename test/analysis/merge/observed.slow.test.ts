@@ -19,33 +19,16 @@ const merges = globSync('test/fixtures/observed/*/[!_]*.yaml')
 
 /** Where the diff differs from the recording. None of these misses a deletion. */
 const KNOWN_DIFFERENCES = {
-  // The repository cannot show whether a cluster has a CRD, so this is only a warning.
-  'argo-cd/add-resource-without-crd': [
-    'PersistentVolumeClaim shop/data was kept, not deleted',
-    'Topic shop/orders was held, not created,updated',
-    'CronJob shop/report was held, not created,updated',
-    'failed: [Application argocd/shop], guards: []',
-  ],
-  // Replace=true fails on a bound claim at every sync, whatever the commit changes.
-  'argo-cd/edit-in-application-with-force-and-replace': ['failed: [Application argocd/shop], guards: []'],
-  'argo-cd/edit-in-application-with-replace': ['failed: [Application argocd/shop], guards: []'],
-  // A Job fails when it runs, which no manifest shows.
-  'argo-cd/add-failing-hook': [
-    'PersistentVolumeClaim shop/data was kept, not deleted',
-    'CronJob shop/report was held, not created,updated',
-    'failed: [Application argocd/shop], guards: []',
-  ],
+  // No manifest shows whether the cluster has a CRD, or whether a Job succeeds. The diff states that condition.
+  'argo-cd/add-resource-without-crd': ['failed: [Application argocd/shop], guards: []'],
+  'argo-cd/add-failing-hook': ['failed: [Application argocd/shop], guards: []'],
   'flux/fail-job-in-waiting-dependency': [
-    'CronJob shop/report was held, not created,updated',
     'failed: [Kustomization flux-system/apps,Kustomization flux-system/infra], guards: []',
   ],
   // An owner that is left behind or suspended keeps a failed status. Its objects are predicted correctly.
   'argo-cd/set-remove-directory-with-create-update': ['failed: [Application argocd/shop], guards: []'],
   'flux/suspend-dependent-and-remove-claim': ['failed: [Kustomization flux-system/apps], guards: []'],
-  // The sync is refused. The diff reports that as `awaits-prune`, and not as an error.
-  'argo-cd/empty-directory': ['failed: [Application argocd/shop], guards: [stops]'],
-  // The crds directory of a chart is not rendered.
-  'argo-cd/helm-skip-crds': ['CustomResourceDefinition queues.example.com was kept, not unchanged'],
+  // The crds directory of a HelmRelease's chart is not rendered.
   'flux/helm-remove-release-with-crd-and-hook': [
     'CustomResourceDefinition queues.example.com was kept, not unchanged',
   ],

@@ -311,7 +311,9 @@ const waitsFor = (name: string, index: object = {}): Files => ({
   'index/store.yaml': flux('store'),
   'store/empty.yaml': '',
 });
-const SET = manifest('fluxcd.controlplane.io/v1', 'ResourceSet', 'set', { spec: {} });
+const SET = manifest('fluxcd.controlplane.io/v1', 'ResourceSet', 'set', {
+  spec: { inputsFrom: [{ name: 'pull-requests' }] },
+});
 const NO_STORE = { 'index/store.yaml': '' };
 
 it.each<readonly [string, Files, Files, findings: string[], guards: string]>([

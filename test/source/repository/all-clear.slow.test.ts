@@ -97,7 +97,7 @@ it.each([
   },
 );
 
-const WITH_SCHEDULES = readdirSync(CASES).filter((name) => !/resourceset|helmrelease/.test(name));
+const WITH_SCHEDULES = readdirSync(CASES).filter((name) => !name.includes('helmrelease'));
 
 it.each(WITH_SCHEDULES)(
   'diff never reports "no change" for an edit that changes a schedule in the fixture %s',

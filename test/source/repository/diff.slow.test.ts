@@ -46,7 +46,7 @@ for (const [tool, base] of Object.entries({ Flux: BASE, 'Argo CD': ARGO_BASE }))
       'an invalid schedule is an error',
       { 'app/job.yaml': cronJob('job', '0 25 * * *') },
       'changed job',
-      'invalid,stops',
+      'invalid',
     ],
   ])(`${tool}: %s`, async (_, edits, change, guard) => {
     const { found, guards } = await diff(base, edits);

@@ -13,9 +13,8 @@ interface Want {
   readonly unresolved: readonly string[];
 }
 
-/** These schedules need a remote chart or a ResourceSet renderer. One unresolved entry replaces them. */
+/** These schedules need a remote chart. One unresolved entry replaces them. */
 const NOT_OFFLINE: Readonly<Record<string, readonly string[]>> = {
-  'flux-resourceset': ['quill', 'easel'],
   'helmrelease-app-template': ['gleaner'],
 };
 
@@ -57,7 +56,7 @@ it.each([
   ['flux-component-fan-out', 'removed atlas', 'stops'],
   ['flux-file-outside-root', 'changed sort', ''],
   ['flux-generated-kustomization', 'changed feed', ''],
-  ['flux-resourceset', 'changed resource-set', 'unresolved'],
+  ['flux-resourceset', 'changed quill', ''],
   ['flux-substitute-from', 'changed bell', ''],
   ['helmrelease-app-template', 'changed remote-chart', 'unresolved'],
   ['helmrelease-remote-chart', 'changed remote-chart', 'unresolved'],

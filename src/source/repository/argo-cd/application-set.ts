@@ -4,18 +4,18 @@ import { leavesOf } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import { helmTemplate, readInputFile } from '#source/repository/builders/helm.ts';
+import { evaluateTemplates, type TemplateJob } from '#source/repository/builders/go-template.ts';
+import { readInputFile } from '#source/repository/builders/helm.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { parseValue } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { gitSource } from '#source/repository/git-source.ts';
-import { HELM } from '#source/repository/remote.ts';
 import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
-import { digest } from '#source/repository/workspace.ts';
+import { selectorMatcher } from '#source/repository/selector.ts';
 import { argoGlobMatcher } from './application.ts';
-import { ApplicationSet, GeneratorOptions, GitGenerator, type PathRule, Selector } from './objects.ts';
+import { ApplicationSet, GeneratorOptions, GitGenerator, type PathRule } from './objects.ts';
 
 const MAX_APPLICATIONS = 10_000;
 
@@ -24,19 +24,6 @@ interface Context extends Scope {
   /** The template option `missingkey=error`. */
   readonly isStrict: boolean;
 }
-
-/** Helm serves as the Go template engine: like Argo CD, it has the Sprig functions. */
-const TEMPLATE_CHART = new Map([
-  [
-    'templates/_functions.tpl',
-    '{{ define "normalize" }}{{ regexReplaceAll "[^-a-z0-9.]" (lower .) "-" | trunc 253 | trimAll "-." }}{{ end }}',
-  ],
-  ['Chart.yaml', 'apiVersion: v2\nname: template\nversion: 1.0.0\n'],
-  [
-    'templates/out.yaml',
-    'results:\n{{- range .Values.jobs }}\n- {{ tpl .text .parameters | toJson }}\n{{- end }}\n',
-  ],
-]);
 
 function mapStrings(value: Json, map: (text: string) => string): Json {
   if (typeof value === 'string') return map(value);
@@ -84,7 +71,7 @@ async function fill(
     return each((text, set) =>
       text.replace(/\{\{([^{}]*)\}\}/g, (tag, name: string) => scalar(at(set, name.trim()), tag)),
     );
-  const jobs: JsonObject[] = [];
+  const jobs: TemplateJob[] = [];
   const simple = each((text, parameters) => {
     if (isStrict) requireKeys(text, parameters);
     jobs.push({ text: withArgoFunctions(text), parameters });
@@ -93,17 +80,13 @@ async function fill(
     );
   });
   if (!JSON.stringify(simple).includes('{{')) return simple;
-  const values = JSON.stringify({ jobs });
-  const output = await catchUnresolvable(
-    () =>
-      workspace.cachedRun(HELM, `template ${digest(values)}`, () =>
-        helmTemplate(TEMPLATE_CHART, { name: 'template', namespace: '', values: [values] }, workspace),
-      ),
+  const texts = await catchUnresolvable(
+    () => evaluateTemplates(jobs, workspace),
     ({ message }) => {
       throw new Unresolvable('generator', `the template cannot be evaluated: ${message}`);
     },
   );
-  const results = listAt(parseValue(output, 'the template'), 'results').values();
+  const results = texts.values();
   return each(() => textAt(results.next().value));
 }
 
@@ -220,18 +203,8 @@ async function unfiltered(generator: JsonObject, context: Context): Promise<read
 }
 
 async function generate(generator: JsonObject, context: Context): Promise<readonly JsonObject[]> {
-  const { matchLabels, matchExpressions } = parseAs(Selector, generator['selector'], 'selector');
-  const rules = [
-    ...Object.entries(matchLabels).map(([key, value]) => ({ key, operator: 'In', values: [String(value)] })),
-    ...matchExpressions,
-  ];
-  return (await unfiltered(generator, context)).filter((set) =>
-    rules.every(({ key, operator, values }) => {
-      const value = flattened(set)[key];
-      const holds = value !== undefined && (!operator.endsWith('In') || values.includes(String(value)));
-      return holds !== operator.includes('Not');
-    }),
-  );
+  const matches = selectorMatcher(generator['selector']);
+  return (await unfiltered(generator, context)).filter((set) => matches(flattened(set)));
 }
 
 async function render(

@@ -27,8 +27,9 @@ import {
 import { Unresolvable } from '#source/repository/errors.ts';
 import { deepMerge, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { dropExternalFilePaths, gitSource } from '#source/repository/git-source.ts';
-import { isRemote, normalizeUrl } from '#source/repository/remote.ts';
+import { isRemote } from '#source/repository/remote.ts';
 import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
+import { destinationName } from './destination.ts';
 import { Application, ApplicationSource } from './objects.ts';
 
 const SKIP_FILE = '+argocd:skip-file-rendering';
@@ -109,7 +110,7 @@ async function renderHelm(
     name: helm.releaseName || app.name,
     namespace: helm.namespace || namespace,
     values,
-    flags: [...flags, ...capabilityFlags(helm)],
+    flags: [...flags, ...capabilityFlags(helm), ...(helm.skipCrds ? [] : ['--include-crds'])],
   };
   return renderChart(release, scope);
 }
@@ -232,11 +233,10 @@ async function render(given: JsonObject, source: ApplicationSource, app: App): P
   const rendering = await (name === ''
     ? renderPath(given, app, scope)
     : renderHelm(chart, source, app, scope));
-  const cluster = destination.name || normalizeUrl(destination.server);
   return {
     ...dropExternalFilePaths(scope, rendering),
     namespace: destination.namespace,
-    cluster: /^(?:in-cluster$|kubernetes\.default\b)/.test(cluster) ? '' : cluster,
+    cluster: destinationName(destination, home),
   };
 }
 

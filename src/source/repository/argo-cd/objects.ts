@@ -21,6 +21,7 @@ export const ApplicationSource = fields({
     namespace: text,
     valueFiles: texts,
     ignoreMissingValueFiles: flag,
+    skipCrds: flag,
     values: text,
     valuesObject: ifSet(mapField),
     parameters: list(fields({ name: text, value: text, forceString: flag })),
@@ -78,9 +79,4 @@ export const GeneratorOptions = fields({
   elementsYaml: text,
   generators: list(mapField),
   mergeKeys: texts,
-});
-
-export const Selector = fields({
-  matchLabels: mapField,
-  matchExpressions: list(fields({ key: text, operator: text, values: texts })),
 });

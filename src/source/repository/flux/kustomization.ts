@@ -9,8 +9,8 @@ import {
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { ancestors, type Checkout, joinPaths } from '#source/repository/checkout.ts';
 import { parseAs } from '#source/repository/declare.ts';
-import { buildFailed, Unresolvable } from '#source/repository/errors.ts';
-import { mapAt, omit, pick, textAt } from '#source/repository/fields.ts';
+import { buildFailed } from '#source/repository/errors.ts';
+import { mapAt, omit, textAt } from '#source/repository/fields.ts';
 import { dropExternalFilePaths } from '#source/repository/git-source.ts';
 import type {
   FindRendered,
@@ -19,7 +19,7 @@ import type {
   RenderPlan,
   Scope,
 } from '#source/repository/rendered-object.ts';
-import { Kustomization, ResourceSet, Source } from './objects.ts';
+import { Kustomization, Source } from './objects.ts';
 import {
   countMissing,
   keysOf,
@@ -47,11 +47,27 @@ const DEFAULT_IGNORE = [
   '.flux.yaml',
 ].join('\n');
 
+/** Matches every path that `DEFAULT_IGNORE` matches, and takes far less time. */
+const MAY_BE_IGNORED = /(?:^|\/)\.|appveyor|cloudbuild|codeship/;
+
+const directoriesByCheckout = new WeakMap<Checkout, ReadonlySet<string>>();
+
+/** The directories that have a `.sourceignore`. */
+function ignoreDirectories(checkout: Checkout): ReadonlySet<string> {
+  const found =
+    directoriesByCheckout.get(checkout) ??
+    new Set(
+      checkout.files.flatMap((file) => (/(?:^|\/)\.sourceignore$/.test(file) ? posix.dirname(file) : [])),
+    );
+  directoriesByCheckout.set(checkout, found);
+  return found;
+}
+
 /** Rules of deeper `.sourceignore` files win, and the source's `spec.ignore` wins over all. */
 function isIgnored(path: string, sourceRules: string, { checkout, workspace }: Scope): boolean {
-  const files = ancestors(path).filter((one) =>
-    checkout.has(one === '.' ? '.sourceignore' : `${one}/.sourceignore`),
-  );
+  const directories = ignoreDirectories(checkout);
+  if (directories.size === 0 && sourceRules === '' && !MAY_BE_IGNORED.test(path)) return false;
+  const files = ancestors(path).filter((one) => directories.has(one));
   const layers = [
     ['.', sourceRules],
     ...files.map((one) => [one, checkout.text(joinPaths(one, '.sourceignore'))]),
@@ -178,30 +194,4 @@ export function planKustomizationRender(object: RenderedObject): RenderPlan {
     missing: (find) => countMissing([spec.sourceRef, ...spec.postBuild.substituteFrom], object, find),
     renders: [(scope) => render(spec, object, scope)],
   };
-}
-
-/** Prefers the provider's file path as its key in `content`, so that a diff can point to the edited line. */
-function providerLabel({ document: { file }, key }: RenderedObject, content: JsonObject): string {
-  return file === undefined || file in content ? key.name : file;
-}
-
-export function planResourceSetRender({ key, value }: RenderedObject): RenderPlan {
-  const { inputsFrom } = parseAs(ResourceSet, value['spec'], 'spec');
-  const describe = ({ content, find }: Scope): never => {
-    content['spec'] = pick(
-      mapAt(value, 'spec'),
-      'inputs',
-      'inputsFrom',
-      'inputStrategy',
-      'resources',
-      'resourcesTemplate',
-      'steps',
-    );
-    for (const { name } of inputsFrom)
-      for (const provider of find('ResourceSetInputProvider', key.namespace, name || undefined))
-        content[providerLabel(provider, content)] = pick(provider.value, 'spec');
-    throw new Unresolvable('resource-set', 'ResourceSets are only expanded by a --renderer such as flate');
-  };
-  // Providers can be selected by label, so all other objects go first.
-  return { missing: () => Number.MAX_SAFE_INTEGER, renders: [describe] };
 }

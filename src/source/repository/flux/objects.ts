@@ -85,7 +85,20 @@ export const ArtifactGenerator = fields({
   artifacts: list(Artifact),
 });
 
-export const ResourceSet = fields({ inputsFrom: list(named) });
+const templates = { resources: list(mapField), resourcesTemplate: text };
+
+/** See https://fluxoperator.dev/docs/crd/resourceset/. */
+export const ResourceSet = fields({
+  ...templates,
+  steps: list(fields(templates)),
+  commonMetadata: mapField,
+  inputs: list(mapField),
+  inputsFrom: list(fields({ name: text, selector: mapField })),
+  inputStrategy: fields({ name: text, includeEmptyProviders: flag }),
+});
+export type ResourceSet = z.output<typeof ResourceSet>;
+
+export const InputProvider = fields({ type: text, defaultValues: mapField });
 
 /** A ConfigMap, a Secret or a SealedSecret. */
 export const ConfigMapOrSecret = fields({
