@@ -26,6 +26,10 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [list]
+  # The run history, which is in Minutehand's namespace.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [list]
   # Forecast-only kinds and their runs. Without these rules, commands warn and omit them.
   - apiGroups: [argoproj.io]
     resources: [cronworkflows, workflows]

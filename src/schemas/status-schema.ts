@@ -1,6 +1,28 @@
 import * as z from 'zod/mini';
 import { type Diagnosis, HEALTH_STATES } from '#analysis/health/health.ts';
+import { type HistoryState, SLOT_OUTCOMES } from '#analysis/history/records.ts';
 import { count, type DocumentOf, objectRef, openEnum, published, time } from './schema-parts.ts';
+
+function historySchema() {
+  const slot = z.strictObject({
+    slot: time(),
+    outcome: z.enum(SLOT_OUTCOMES),
+    count: z.optional(count()),
+    lastSlot: z.optional(time()),
+    series: z.optional(z.string()),
+    manual: z.optional(z.boolean()),
+    startedAt: z.nullable(time()),
+    durationSeconds: z.nullable(count()),
+    cause: z.optional(z.string()),
+  });
+  return z.strictObject({
+    since: time(),
+    counts: z.record(z.enum(SLOT_OUTCOMES), count()),
+    successRate: z.nullable(z.number()),
+    usualDurationSeconds: z.nullable(count()),
+    slots: z.array(slot),
+  });
+}
 
 function statusSchema() {
   const schedule = z.strictObject({
@@ -26,11 +48,15 @@ function statusSchema() {
       }),
     ),
     warnings: z.optional(z.array(z.string())),
+    history: z.optional(historySchema()),
   });
   return z.strictObject({
     formatVersion: z.literal(1),
     now: time(),
     complete: z.boolean(),
+    history: z.optional(
+      z.strictObject({ state: openEnum<HistoryState['state']>(), message: z.optional(z.string()) }),
+    ),
     counts: z.record(z.enum(HEALTH_STATES), count()),
     schedules: z.array(schedule),
   });
@@ -42,6 +68,7 @@ export function statusJsonSchema(): object {
 
 /** Null means that a value is not recorded. */
 export type StatusDocument = DocumentOf<typeof statusSchema>;
+export type HistoryDocument = DocumentOf<typeof historySchema>;
 export type HealthDocument = Pick<
   StatusDocument['schedules'][number],
   'health' | 'reason' | 'message' | 'since' | 'cause' | 'logs'

@@ -60,6 +60,8 @@ export interface MemoryStore extends Store {
   readonly loseReply: (nth: number) => void;
   /** Runs `act` just before the nth write, to simulate another client. */
   readonly beforeWrite: (nth: number, act: () => void) => void;
+  /** Drops the faults that no write has reached. */
+  readonly clearFaults: () => void;
   readonly setListing: (
     type: ResourceType,
     listing: Exclude<Listing, { state: 'read' }> | 'readable',
@@ -168,6 +170,7 @@ function knobsOf(scene: Scene): Knobs {
     crashAfterWrite: (nth) => addFault(scene, nth, { crash: 'after' }),
     loseReply: (nth) => addFault(scene, nth, { lost: true }),
     beforeWrite: (nth, before) => addFault(scene, nth, { before }),
+    clearFaults: () => scene.faults.clear(),
     setListing: (type, listing) => {
       if (listing === 'readable') scene.listings.delete(typeId(type));
       else scene.listings.set(typeId(type), listing);

@@ -41,7 +41,7 @@ const EXCEPTIONS = {
 const ORDER = {
   '#core/':
     'text time object slot model run kind checks change decide forecast reconcile read-plan manual capture',
-  '#analysis/': 'explain health coverage telemetry notify timeline simulation merge diff',
+  '#analysis/': 'explain history health coverage telemetry notify timeline simulation merge diff',
   '#render/': 'text diagnostics plan explain simulation manual',
   '#store/cluster/': 'http auth read write lease',
 };
@@ -85,6 +85,7 @@ test.each([
   ['#core/reconcile/a.ts', '#analysis/health/b.ts'],
   ['#drivers/job/a.ts', '#analysis/health/b.ts'],
   ['#analysis/health/a.ts', '#analysis/diff/b.ts'],
+  ['#analysis/history/a.ts', '#analysis/health/b.ts'],
   ['#analysis/diff/a.ts', 'node:fs'],
   ['#api/a.ts', '#kinds/index.ts'],
   ['#admission/a.ts', '#store/port.ts'],

@@ -56,7 +56,9 @@ aggregationRule: {{- toYaml $source.applications | nindent 2 }}
 {{- $names = append $names (gt (int $.Values.shards) 1 | ternary (printf "%s-%d" $name .) $name) }}
 {{- end }}
 {{- end }}
-{{- range $leaseRules }}{{ if .resourceNames }}{{ $_ := set . "resourceNames" $names }}{{ end }}{{ end }}
+{{- $_ := set (first $leaseRules) "resourceNames" $names }}
+{{- /* The other rules are for the run history. */}}
+{{- if not (include "minutehand.health" .) }}{{ $leaseRules = slice $leaseRules 0 2 }}{{ end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -1,3 +1,5 @@
+import { withRecordedRuns } from '#analysis/history/recall.ts';
+import type { ScheduleHistory } from '#analysis/history/records.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { splitLogs } from '#core/decide/pod-cause.ts';
 import type { EntryList } from '#core/forecast/entries.ts';
@@ -12,42 +14,73 @@ import {
   type Evidence,
   HEALTH_STATES,
   type HealthContext,
+  type HistoryFacts,
   type RunFacts,
   type ScheduleHealth,
   STATE_BY_REASON,
 } from './health.ts';
+import type { AppliedVerdict } from './series-view.ts';
+import type { RunSeries } from './track.ts';
+import { withHistory } from './with-history.ts';
 
-export interface HealthInput
-  extends EntryList,
-    Partial<Pick<HealthContext, 'evidence' | 'isExcerpt' | 'history'>> {
+export interface HealthInput extends EntryList, Partial<Pick<HealthContext, 'evidence' | 'isExcerpt'>> {
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
   readonly observed?: Observed;
+  readonly storedHistory?: ((id: string, uid: string) => ScheduleHistory | undefined) | undefined;
+  /** Starts a history for each schedule that has no stored one. */
+  readonly startsHistory?: boolean | undefined;
+  /** What the tick that has just ended did, by `keyId`. */
+  readonly applied?: ReadonlyMap<string, AppliedVerdict> | undefined;
 }
 
 /** Allows for a restart of the scheduler. */
 const MIN_TOLERANCE = 300;
 const NO_EVIDENCE: Evidence = { pods: () => undefined, warnings: () => [] };
 
-function diagnose({ key, verdict }: ScheduleChanges, input: HealthInput): Diagnosis & RunFacts {
-  const { changeSet, entries, observed = new Map(), evidence = NO_EVIDENCE, isExcerpt, history } = input;
+function diagnose(
+  { key, uid, verdict }: ScheduleChanges,
+  input: HealthInput,
+): Diagnosis & RunFacts & HistoryFacts {
+  const { changeSet, entries, observed = new Map(), evidence = NO_EVIDENCE, isExcerpt } = input;
   const { code, detail } = effectiveVerdict(verdict);
-  const tolerance = Math.max(MIN_TOLERANCE, changeSet.graceSeconds);
-  const context = {
+  const id = keyId(key);
+  const entry = entries.get(id);
+  const stored = input.storedHistory?.(id, uid);
+  const seen = new Map<string, RunSeries>();
+  const context: HealthContext = {
     now: changeSet.now,
-    tolerance,
+    tolerance: Math.max(MIN_TOLERANCE, changeSet.graceSeconds),
     observed,
     referents: referentsOf(observed),
     evidence,
     isExcerpt,
-    history,
+    recall: (series, runs) =>
+      withRecordedRuns(
+        runs,
+        stored?.series.find(({ name }) => name === series),
+      ),
+    onSeries: (track) => track.object === entry?.schedule.object && seen.set(track.name, track),
   };
-  const entry = entries.get(keyId(key));
-  const health = entry && (entry.decision ? entryHealth(entry, context) : externalHealth(entry, context));
-  const facts = { ...health, cause: undefined, logs: undefined };
+  const health =
+    entry &&
+    (entry.decision
+      ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context)
+      : externalHealth(entry, context));
+  const facts = { ...health, cause: undefined, logs: undefined, history: stored };
   if (code === 'invalid')
     return { ...facts, reason: 'Invalid', message: detail ?? 'the schedule is invalid' };
   if (code === 'deleting') return { ...facts, reason: 'Deleting', message: 'the schedule is being deleted' };
-  return health ?? { reason: 'Unreadable', message: detail ?? 'its runs could not be read' };
+  if (entry === undefined || health === undefined)
+    return { reason: 'Unreadable', message: detail ?? 'its runs could not be read', history: stored };
+  if (!(stored || input.startsHistory) || seen.size === 0) return health;
+  const assessed = {
+    entry,
+    diagnosis: health,
+    isObserved: verdict.code === 'observed',
+    applied: input.applied?.get(id),
+    context,
+  };
+  return { ...health, ...withHistory(stored, [...seen.values()], assessed) };
 }
 
 export function assessSchedule(schedule: ScheduleChanges, input: HealthInput): ScheduleHealth {

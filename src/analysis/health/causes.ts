@@ -66,13 +66,17 @@ export function inspectRun(
 
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
 export function explainRun(track: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
+  if (run.recorded?.isGone) return { cause: run.recorded.cause };
   const { cause } = inspectRun(track, run, evidence);
-  const own = track.messageOf(run).replace(cause ? /: Job (has reached|was active longer).*/ : /$/, '');
+  // The history has the cause from the time when the pods existed.
+  const ofPods = cause?.text ?? run.recorded?.cause;
+  const own = track.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');
   // An operator's message may only count the failed Jobs, whose events have the reason.
   const warning = () =>
     own && run.object.kind === 'Job' ? undefined : nearestWarning(track, run, evidence, !own);
-  const text = cause?.text ?? warning() ?? '';
-  const parts = own.includes(text) ? [own] : [own, text];
+  const text = ofPods ?? warning() ?? '';
+  const isInRecord = cause === undefined && run.recorded?.cause?.startsWith(own.slice(0, 100));
+  const parts = own.includes(text) ? [own] : isInRecord ? [text] : [own, text];
   return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs };
 }
 

@@ -81,6 +81,7 @@ function trackOf(entry: Entry): RunSeries {
   const slots = timing && withoutLowerBound(timing);
   const { object, recordedSuccess, recordedFailures } = schedule;
   return {
+    name: '',
     object,
     runs,
     recordedSuccess,

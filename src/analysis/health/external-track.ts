@@ -119,11 +119,11 @@ export function forecastOnlySeries(
 ): RunSeries {
   const { schedule } = entry;
   const { catchUp } = schedule;
-  const [{ progress, runs: source, compiled }] = triggers;
+  const [{ name, progress, runs: source, compiled }] = triggers;
   const next = (after: Instant) => mergedSlots(triggers, after, undefined, 1)[0]?.slot;
   const previous = (at: Instant) => latestOf(triggers.map((trigger) => previousSlot(trigger, at)));
   const hasHistory = read?.some(({ phase }) => phase === 'succeeded');
-  const runs = (
+  const existing = (
     read
       ? withDeletedFailures(entry, triggers[0], read, previous, context)
       : statusRuns(entry, progress, context)
@@ -135,6 +135,7 @@ export function forecastOnlySeries(
       ...(hasHistory && run.phase === 'pending' && { phase: 'running', unstarted: true }),
     }),
   );
+  const runs = context.recall(name, existing);
   // Runs expire oldest first, so if an older success still exists, no newer one has expired.
   const isTraceless =
     read === undefined ||
@@ -143,9 +144,11 @@ export function forecastOnlySeries(
     (context.isExcerpt && read.length === 0);
   // Another trigger's success can cover this slot: a full maintenance includes a quick one.
   const endsInSuccess = entry.triggers.some((one) => one.progress?.lastSuccess === progress?.anchor);
-  const isUnstarted = read?.length === 0 && source !== undefined && hasNeverRun(entry, source, context);
+  const isUnstarted =
+    read !== undefined && runs.length === 0 && source !== undefined && hasNeverRun(entry, source, context);
   const recorded = progress?.recordsSuccess ? progress.anchor : progress?.started;
   return {
+    name,
     object: schedule.object,
     runs,
     next,
@@ -154,6 +157,7 @@ export function forecastOnlySeries(
     recordedSuccess: endsInSuccess ? progress?.anchor : progress?.lastSuccess,
     recordedSeconds: progress?.lastSeconds,
     recordedFailures: progress?.totals.succeeded === 0 ? progress.totals.failed : 0,
+    totals: progress?.totals,
     handled: lastEndedSlot(entry, previous) ?? latestOf([recorded, ...runs.map(({ slot }) => slot)]),
     absence: isTraceless ? 'nothing' : 'streak',
     missed: missedSlot(entry, triggers[0], { runs, next }, context.now, isUnstarted),

@@ -1,10 +1,12 @@
+import type { ScheduleHistory } from '#analysis/history/records.ts';
 import type { RestoreEvidence } from '#core/kind/restore-evidence.ts';
 import type { Observed } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { PodSelector } from '#core/run/phase.ts';
+import type { PodSelector, Run } from '#core/run/phase.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { RunSeries } from './track.ts';
 
 const UNHEALTHY = ['invalid', 'stuck', 'overdue', 'failing'] as const;
 
@@ -29,6 +31,7 @@ export const STATE_BY_REASON = {
   VerificationOverdue: 'overdue',
   RunFailed: 'failing',
   NoRecentSuccess: 'failing',
+  FailingIntermittently: 'failing',
   OperatorError: 'failing',
   TargetSkipped: 'failing',
   VerificationFailed: 'failing',
@@ -60,24 +63,26 @@ export interface Diagnosis {
   readonly logs?: string | undefined;
 }
 
-export interface RecentRun {
-  readonly name: string;
-  readonly outcome: 'succeeded' | 'failed' | 'active';
-  readonly startedAt: Instant | undefined;
-  readonly finishedAt: Instant | undefined;
+export interface HistoryFacts {
+  /** The stored history with what was just seen. Without a stored one, it is set only on request. */
+  readonly history?: ScheduleHistory | undefined;
+  /** The history may differ from the stored one. */
+  readonly isHistoryNew?: boolean;
+  /** The first slot that ticks should have recorded, and have not. */
+  readonly historyStaleSince?: Instant | undefined;
+  /** The health has been unknown for several slots. */
+  readonly isLongUnknown?: boolean | undefined;
 }
 
 export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problems'>> {
   readonly lastSuccess?: Instant | undefined;
   /** A lower bound, because failed runs may have been deleted. */
   readonly consecutiveFailures?: number | undefined;
-  /** Oldest first. Set only if the history was requested. */
-  readonly recentRuns?: readonly RecentRun[] | undefined;
   /** The oldest unfinished run. */
   readonly activeRun?: { readonly name?: string; readonly since: Instant | undefined } | undefined;
 }
 
-export interface ScheduleHealth extends Diagnosis, RunFacts {
+export interface ScheduleHealth extends Diagnosis, RunFacts, HistoryFacts {
   readonly type: ResourceType;
   readonly key: ObjectKey;
   readonly state: HealthState;
@@ -105,7 +110,10 @@ export interface HealthContext {
   readonly evidence: Evidence;
   /** The objects come from files, which may leave out all runs of a schedule. */
   readonly isExcerpt?: boolean | undefined;
-  readonly history?: boolean | undefined;
+  /** Adds the runs of a series that only the history has. */
+  readonly recall: (series: string, runs: readonly Run[]) => readonly Run[];
+  /** Receives each series that is judged. */
+  readonly onSeries: (track: RunSeries) => void;
 }
 
 export const SUSPENDED: Diagnosis = { reason: 'Suspended', message: 'the schedule is suspended' };

@@ -1,5 +1,5 @@
 import { excerpt } from '#core/decide/pod-cause.ts';
-import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant, instant, later, latestOf } from '#core/time/instant.ts';
@@ -10,7 +10,6 @@ import {
   type HealthContext,
   isUnhealthyReason,
   NO_OUTCOME,
-  type RecentRun,
   type RunFacts,
   SUCCEEDED,
   withProblem,
@@ -19,7 +18,6 @@ import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch 
 
 /** Every time zone differs from UTC by a multiple of this. */
 const ZONE_STEP = 900;
-const RECENT_RUNS = 20;
 
 /**
  * Returns the slot search that health checks use. A controller evaluates an expression without a zone in its own
@@ -49,7 +47,11 @@ interface Judged extends RunOutcomes {
   readonly context: HealthContext;
 }
 
-function findOverdue({ track, next, context }: Judged): Diagnosis | undefined {
+function findOverdue({
+  track,
+  next,
+  context,
+}: Pick<Judged, 'track' | 'next' | 'context'>): Diagnosis | undefined {
   const { now, tolerance, evidence } = context;
   const { missed, handled, object } = track;
   const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
@@ -150,25 +152,17 @@ function judgeCoverage(judged: Judged): Diagnosis {
     : SUCCEEDED;
 }
 
-function recentRuns({ runs }: RunSeries): readonly RecentRun[] {
-  return runs
-    .filter(({ phase }) => phase !== 'inert')
-    .sort(byStart)
-    .slice(-RECENT_RUNS)
-    .map((run) => ({
-      name: run.object.metadata.name,
-      outcome: run.phase === 'succeeded' || run.phase === 'failed' ? run.phase : 'active',
-      startedAt: startOfRun(run),
-      finishedAt: run.finishedAt,
-    }));
-}
-
 export function runFactsOf(
   track: RunSeries,
-  { history }: HealthContext,
+  { onSeries }: HealthContext,
   { lastSuccess, consecutiveFailures, activeRun } = outcomesOf(track),
 ): RunFacts {
-  return { lastSuccess, consecutiveFailures, activeRun, ...(history && { recentRuns: recentRuns(track) }) };
+  onSeries(track);
+  return { lastSuccess, consecutiveFailures, activeRun };
+}
+
+export function overdueSlot(track: RunSeries, context: HealthContext): Diagnosis | undefined {
+  return findOverdue({ track, next: expectedSlots(track), context });
 }
 
 /** Judges a valid schedule that is not suspended. */

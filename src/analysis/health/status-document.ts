@@ -1,3 +1,5 @@
+import { toHistoryDocument } from '#analysis/history/history-document.ts';
+import type { HistoryState } from '#analysis/history/records.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
@@ -10,6 +12,10 @@ export interface HealthReport {
   readonly rows: readonly ScheduleHealth[];
   readonly now: Instant;
   readonly complete: boolean;
+  /** Undefined for input that cannot have a run history. */
+  readonly history?: HistoryState | undefined;
+  /** The document lists every record, and not only the recent ones. */
+  readonly isWhole?: boolean | undefined;
 }
 
 export function toHealthDocument(
@@ -26,12 +32,19 @@ export function toHealthDocument(
   };
 }
 
-export function toStatusDocument({ rows, now, complete }: HealthReport): StatusDocument {
+export function toStatusDocument({
+  rows,
+  now,
+  complete,
+  history,
+  isWhole = false,
+}: HealthReport): StatusDocument {
   const mask = newMask();
   return {
     formatVersion: 1,
     now: formatInstant(now),
     complete,
+    ...(history && { history }),
     counts: countHealth(rows),
     schedules: rows.map(({ lastSuccess, activeRun, ...row }) => ({
       ...toObjectDocument(apiVersionOf(row.type), row.key),
@@ -43,6 +56,7 @@ export function toStatusDocument({ rows, now, complete }: HealthReport): StatusD
       next: formatOrNull(row.next),
       ...(row.verification && { verification: toVerificationDocument(row.verification) }),
       ...(row.warnings?.length ? { warnings: row.warnings } : {}),
+      ...toHistoryDocument(row.history, isWhole),
     })),
   };
 }

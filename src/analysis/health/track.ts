@@ -1,8 +1,8 @@
+import type { RunTotals } from '#analysis/history/records.ts';
 import { startOfRun } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isFinished, type PodSelector, type Run } from '#core/run/phase.ts';
 import { type Instant, later, latestOf } from '#core/time/instant.ts';
-import type { RunFacts } from './health.ts';
 
 export type SlotSearch = (at: Instant) => Instant | undefined;
 
@@ -11,6 +11,8 @@ export const START_FIELDS = ['startingDeadlineSeconds', 'concurrencyPolicy'];
 
 /** A series of slots and its runs, in the form that health checks use for every kind. */
 export interface RunSeries {
+  /** Distinguishes the series of one schedule. */
+  readonly name: string;
   readonly object: KubeObject;
   readonly runs: readonly Run[];
   /** Runs of other schedules that hold the due slot. */
@@ -24,6 +26,7 @@ export interface RunSeries {
   readonly recordedFailures?: number | undefined;
   /** The duration of the last success, if the status has it. */
   readonly recordedSeconds?: number | undefined;
+  readonly totals?: RunTotals | undefined;
   /** The scheduler has handled the slots up to this time. */
   readonly handled: Instant | undefined;
   /**
@@ -53,7 +56,9 @@ interface Attempt {
   readonly failed: Run | undefined;
 }
 
-export interface RunOutcomes extends RunFacts {
+export interface RunOutcomes {
+  readonly lastSuccess: Instant | undefined;
+  readonly activeRun: { readonly name: string; readonly since: Instant | undefined } | undefined;
   readonly consecutiveFailures: number;
   /** The failed attempts since the last success, oldest first. */
   readonly failures: readonly Attempt[];

@@ -1,7 +1,7 @@
-import { type HealthState, isUnhealthy } from '#analysis/health/health.ts';
+import type { HealthState } from '#analysis/health/health.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type HealthObservation, noteOf } from './observation.ts';
+import { type HealthObservation, needsAttention, noteOf } from './observation.ts';
 
 /** `unrouted`: the sink's filters no longer match. `unknown`: the kind records no outcomes, so it cannot recover. */
 export const ENDINGS = ['recovered', 'suspended', 'muted', 'deleted', 'unrouted', 'unknown'] as const;
@@ -66,7 +66,7 @@ function endingOf(id: string, { observations, covers, isRouted }: View): AlertEn
 }
 
 function isFiring(seen: HealthObservation | undefined, { isRouted }: View): seen is HealthObservation {
-  return seen !== undefined && isUnhealthy(seen.health) && !seen.isMuted && isRouted(seen);
+  return seen !== undefined && needsAttention(seen) && !seen.isMuted && isRouted(seen);
 }
 
 function open(id: string, { health, reason }: HealthObservation, now: Instant): Alert {

@@ -19,6 +19,11 @@ export interface HealthObservation {
   readonly logs?: string | undefined;
   readonly labels: Readonly<Record<string, string>>;
   readonly isMuted: boolean;
+  readonly isLongUnknown?: boolean | undefined;
+}
+
+export function needsAttention({ health, isLongUnknown = false }: HealthObservation): boolean {
+  return isUnhealthy(health) || isLongUnknown;
 }
 
 /** Returns the first rejected write of each schedule, by `keyId`. An order counts for the schedule that controls it. */
@@ -53,7 +58,7 @@ export function toHealthObservations(
   now: Instant,
 ): ReadonlyMap<string, HealthObservation> {
   return new Map(
-    rows.map(({ key, state: health, reason, message, cause, logs, metadata }) => {
+    rows.map(({ key, state: health, reason, message, cause, logs, metadata, isLongUnknown }) => {
       const rejection = health === 'suspended' ? undefined : rejected.get(keyId(key));
       const observation = {
         key,
@@ -62,6 +67,7 @@ export function toHealthObservations(
         logs: rejection === undefined ? logs : undefined,
         labels: metadata?.labels ?? {},
         isMuted: now < (mutedUntil(metadata?.annotations?.[MUTE_ANNOTATION]) ?? now),
+        isLongUnknown,
       };
       return [keyId(key), observation];
     }),

@@ -1,7 +1,8 @@
-import { type HealthState, isUnhealthy } from '#analysis/health/health.ts';
+import type { HealthState } from '#analysis/health/health.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type Alert, advanceAlerts, ENDINGS, keyOfId, type View } from './alerts.ts';
+import { needsAttention } from './observation.ts';
 
 export const EVENT_STATUSES = ['firing', 'reminder', ...ENDINGS] as const;
 
@@ -65,7 +66,7 @@ function eventOf(alert: Alert, { observations }: View): AlertEvent {
     return { ...event, status: ending, endedAt: alert.at, missed: progress === 'new', cause: note };
   const status = progress === 'new' ? 'firing' : 'reminder';
   const seen = observations.get(id);
-  if (seen !== undefined && isUnhealthy(seen.health))
+  if (seen !== undefined && needsAttention(seen))
     return { ...event, status, message: seen.message, cause: seen.cause, logs: seen.logs };
   const current =
     seen === undefined ? 'it was not read in this tick' : `it is now ${seen.health}: ${seen.message}`;

@@ -208,7 +208,9 @@ function telemetryFields() {
     health: z.optional(
       z
         .boolean()
-        .check(z.describe('Also push the health of each schedule, which reads all runs (default: false)')),
+        .check(
+          z.describe('Also push the health of each schedule, and keep its run history (default: false)'),
+        ),
     ),
     pushgateway: url('Pushgateway URL for tick metrics'),
     ping: url('URL to request after a tick that exits with 0'),

@@ -139,3 +139,6 @@ export function readText(text: string): string {
 export function readReminder(text: string): number {
   return text === 'never' ? Number.POSITIVE_INFINITY : readLongDuration(text);
 }
+
+/** The Lease of a default installation. In a state directory, it only names the stored state. */
+export const DEFAULT_LEASE: LeaseName = { namespace: 'minutehand', name: 'minutehand' };

@@ -1,6 +1,7 @@
 import type { OpenedCapture } from '#app/capture/read-capture.ts';
 import type { Config } from '#app/config/config.ts';
 import { readSettings, type TickSettings } from '#app/config/settings.ts';
+import type { StoredHistory } from '#app/history/open-history.ts';
 import { type CommonOptions, toInstant, type WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, OpenedStore, OrphanRemoval, Ports } from '#app/ports.ts';
 import {
@@ -55,6 +56,8 @@ export interface Session extends Loaded {
   readonly store: OpenedStore;
   /** Added to the result of the use case, or to its error. */
   readonly notices: Notice[];
+  /** Set by the use cases that judge health. */
+  readonly history?: StoredHistory | undefined;
 }
 
 export function resolveNow(ports: Ports, { now }: CommonOptions, captured?: OpenedCapture): Instant {

@@ -8,6 +8,9 @@ import { type ForecastOnlyDocument, toForecastOnlyDocument } from '#analysis/exp
 import { toOrderDocument } from '#analysis/explain/order-document.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { toHealthDocument } from '#analysis/health/status-document.ts';
+import { toHistoryDocument } from '#analysis/history/history-document.ts';
+import type { HistoryState } from '#analysis/history/records.ts';
+import { historyState, withStoredHistory } from '#app/history/command-history.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
 import { loadCall, type StoreRef } from '#app/load/session.ts';
@@ -34,7 +37,7 @@ import { isFinished } from '#core/run/phase.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { DiagnosticDocument, ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
-import type { HealthDocument } from '#schemas/status-schema.ts';
+import type { HealthDocument, HistoryDocument } from '#schemas/status-schema.ts';
 import { narrowSessionToBackupObject } from './backup-scope.ts';
 import { preferContextNamespace } from './context-namespace.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
@@ -57,6 +60,8 @@ export type ExplainDocument =
   | OrderJson
   | (ReturnType<typeof toExplanationDocument> & {
       readonly health?: HealthDocument;
+      readonly history?: HistoryDocument;
+      readonly historyState?: HistoryState;
       readonly orders?: readonly OrderJson[];
       readonly verification?: VerificationDocument;
       readonly warnings?: readonly string[];
@@ -64,6 +69,8 @@ export type ExplainDocument =
   | (ObjectDocument &
       Partial<ForecastOnlyDocument> & {
         readonly health?: HealthDocument;
+        readonly history?: HistoryDocument;
+        readonly historyState?: HistoryState;
         readonly verdict: VerdictDocument;
         readonly diagnostics: readonly DiagnosticDocument[];
       });
@@ -76,6 +83,7 @@ export interface ExplainResult extends UseCaseResult<ExplainDocument> {
   readonly external?: { readonly schedule: ForecastEntry; readonly now: Instant };
   readonly orders: readonly PlannedOrder[];
   readonly health?: ScheduleHealth | undefined;
+  readonly historyState?: HistoryState | undefined;
 }
 
 /** Explains the decision for a schedule, or the state of an order. `name` is `KIND/NAME`. */
@@ -93,7 +101,7 @@ export async function explainObject(
       (evaluation) =>
         order === undefined ? explainSchedule(evaluation, ref) : explainOrder(evaluation, ref),
       kindsFor(loaded, ref),
-      (session) => narrowSessionToBackupObject(session, ref),
+      async (session) => narrowSessionToBackupObject(order ? session : await withStoredHistory(session), ref),
     );
   });
 }
@@ -118,7 +126,12 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const entry = tick.reconciliation.entries.get(keyId(key));
   const reading = await readHealth(evaluation, tick, { ...changeSet, schedules: [schedule] });
   const [health] = await withSchedulerProblems(evaluation, reading.rows);
-  const assessed = health && { health: toHealthDocument(health) };
+  const state = historyState(evaluation.history, reading.rows);
+  const assessed = health && {
+    health: toHealthDocument(health),
+    ...toHistoryDocument(health.history, true),
+    ...(state && { historyState: state }),
+  };
   const diagnostics = [...diagnosticsForObject(evaluation.diagnostics, key), ...reading.diagnostics];
   const status = resultStatusOfReads(evaluation);
   if (entry?.decision === undefined) {
@@ -135,11 +148,20 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
         status,
         diagnostics,
         health,
+        historyState: state,
         external: { schedule: entry, now },
         orders: [],
         document: () => ({ ...document, ...toForecastOnlyDocument(entry, now) }),
       };
-    return { status, diagnostics, undecided: schedule, orders: [], document: () => document };
+    return {
+      status,
+      diagnostics,
+      undecided: schedule,
+      health,
+      historyState: state,
+      orders: [],
+      document: () => document,
+    };
   }
   if (health?.unscheduled === undefined && !isSelected(entry.schedule.object, evaluation.config))
     evaluation.notices.push(
@@ -167,7 +189,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     ...(health?.warnings?.length ? { warnings: health.warnings } : {}),
     ...(orders.length === 0 ? {} : { orders: orders.map((order) => toOrderDocument(order, now)) }),
   });
-  return { status, diagnostics, explanation, orders, health, document };
+  return { status, diagnostics, explanation, orders, health, historyState: state, document };
 }
 
 function orderNotFoundMessage(

@@ -1,4 +1,5 @@
 import { JOB } from '#api/resources.ts';
+import { withStoredHistory } from '#app/history/command-history.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
 import { type Loaded, loadCall, type StoreRef } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
@@ -89,15 +90,21 @@ export async function withAllSchedules<R extends UseCaseResult>(
   {
     overrides,
     installedConfig,
-  }: { overrides?: (loaded: Loaded) => EvaluateOptions; installedConfig?: true } = {},
+    history,
+  }: { overrides?: (loaded: Loaded) => EvaluateOptions; installedConfig?: true; history?: true } = {},
 ): Promise<R> {
   const evaluate = (loaded: Loaded): Promise<R> => {
     const { forecastKinds } = loaded;
     const ref = schedule === undefined ? undefined : parseScheduleRef({ ...ports, forecastKinds }, schedule);
-    return withEvaluation(loaded, (evaluation) => use(evaluation, ref), {
-      ...kindsFor(loaded, ref),
-      ...overrides?.(loaded),
-    });
+    return withEvaluation(
+      loaded,
+      (evaluation) => use(evaluation, ref),
+      {
+        ...kindsFor(loaded, ref),
+        ...overrides?.(loaded),
+      },
+      history && withStoredHistory,
+    );
   };
   const given = await loadCall(ports, store, options, schedule?.split('/')[1]);
   return installedConfig ? withInstalledConfig(given, evaluate) : evaluate(given);

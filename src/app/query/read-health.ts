@@ -1,4 +1,4 @@
-import { assessSchedule, worstFirst } from '#analysis/health/assess.ts';
+import { assessSchedule, type HealthInput, worstFirst } from '#analysis/health/assess.ts';
 import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
 import { POD } from '#api/resources.ts';
 import type { Session } from '#app/load/session.ts';
@@ -147,10 +147,10 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
 
 /** Assesses the schedules of `changeSet`. It reads pods and events only for those that look wrong. */
 export async function readHealth(
-  { store, origin }: Pick<Session, 'store' | 'origin'>,
+  { store, origin, history }: Pick<Session, 'store' | 'origin' | 'history'>,
   tick: Tick,
   changeSet: ChangeSet,
-  history = false,
+  options: Pick<HealthInput, 'startsHistory' | 'applied'> = {},
 ): Promise<HealthReadResult> {
   const unread = new Map<string, string>();
   const onUnread = (what: string, listing: Listing): void => {
@@ -160,7 +160,14 @@ export async function readHealth(
   for (const [id, listing] of runs) onUnread(id, listing);
   const hasAllRuns = unread.size === 0;
   const observed = new Map([...tick.observed, ...runs]);
-  const input = { ...tick.reconciliation, changeSet, observed, history, isExcerpt: origin === 'manifests' };
+  const input = {
+    ...tick.reconciliation,
+    ...options,
+    changeSet,
+    observed,
+    storedHistory: history?.get,
+    isExcerpt: origin === 'manifests',
+  };
   const reader = evidenceReader(store, onUnread);
   const asking = { ...input, evidence: reader.asking };
   const first = changeSet.schedules.map((schedule) => {

@@ -46,19 +46,25 @@ export async function timeline(
       `\`timeZone\`: ${problem.what}${problem.fix === undefined ? '' : `; ${problem.fix}`}`,
     );
   const zone = openZone(timeZone);
-  return withAllSchedules(ports, store, options, async (evaluation, ref) => {
-    const { reconciliation, observed } = evaluation.tick;
-    const changeSet = findSchedules(evaluation, ref);
-    const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);
-    const end = instant(Math.min(from + windowSeconds, END_OF_TIME));
-    const { rows } = await readHealth(evaluation, evaluation.tick, changeSet);
-    const health = new Map(rows.map((row) => [keyId(row.key), row]));
-    const calendar = timelineOf({ ...reconciliation, changeSet, observed, health }, { zone, from, end });
-    return {
-      status: resultStatusOfReads(evaluation),
-      diagnostics: changeSet.diagnostics,
-      timeline: calendar,
-      document: () => toTimelineDocument(calendar),
-    };
-  });
+  return withAllSchedules(
+    ports,
+    store,
+    options,
+    async (evaluation, ref) => {
+      const { reconciliation, observed } = evaluation.tick;
+      const changeSet = findSchedules(evaluation, ref);
+      const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);
+      const end = instant(Math.min(from + windowSeconds, END_OF_TIME));
+      const { rows } = await readHealth(evaluation, evaluation.tick, changeSet);
+      const health = new Map(rows.map((row) => [keyId(row.key), row]));
+      const calendar = timelineOf({ ...reconciliation, changeSet, observed, health }, { zone, from, end });
+      return {
+        status: resultStatusOfReads(evaluation),
+        diagnostics: changeSet.diagnostics,
+        timeline: calendar,
+        document: () => toTimelineDocument(calendar),
+      };
+    },
+    { history: true },
+  );
 }

@@ -1,17 +1,20 @@
 import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
+import type { LeaseName } from '#app/config/parsers.ts';
+import { openHistory, type StoredHistory } from '#app/history/open-history.ts';
+import { saveHistory } from '#app/history/save-history.ts';
 import type { NotifyRequest, NotifyResult } from '#app/notify/notify.ts';
-import { healthAfterTick } from '#app/query/status.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import type { Store } from '#store/port.ts';
+import { healthAfterTick, type TickHealth } from './health-after-tick.ts';
 import type { TickResult } from './report.ts';
 
 type AfterRequest = Pick<NotifyRequest, 'session' | 'ports' | 'shard' | 'elapsedMs'> & {
-  /** Set if notifications are configured. */
-  readonly lease: NotifyRequest['lease'] | undefined;
+  /** The run history and the notification state are named after it. */
+  readonly lease: LeaseName | undefined;
+  readonly notifies: boolean;
 };
-type Health = Awaited<ReturnType<typeof healthAfterTick>>;
 
-/** Time reserved for sending notifications, up to half of `budgets.healthTime`. */
+/** Time reserved for sending notifications and storing the history, up to half of `budgets.healthTime`. */
 const RESERVED_MS = 4000;
 
 const OUT_OF_TIME: Diagnostic = {
@@ -32,7 +35,31 @@ function within<T>(ms: number, work: () => Promise<T>, late: T): Promise<T> {
   return Promise.race([work(), limit]).finally(() => clearTimeout(timer));
 }
 
-/** Reads health and sends notifications. The tick has started its runs and released its Lease by then. */
+/** Roles of earlier releases do not allow the history, so a missing permission is only a note. */
+function historyProblem(what: string, { namespace, name }: LeaseName): Diagnostic {
+  const code = 'HistoryUnavailable';
+  if (!/forbidden/.test(what)) return { code, severity: 'warning', what };
+  const fix = `allow this account to list Leases in ${namespace}, and to get and patch ${name}-history-0 to -31; the Helm chart does that`;
+  return { code, severity: 'note', what, fix };
+}
+
+async function record(
+  { session, shard }: AfterRequest,
+  history: StoredHistory,
+  { updates }: TickHealth,
+): Promise<readonly Diagnostic[]> {
+  const failure = history.pages && (await saveHistory(session.store, history, updates, shard));
+  const problem = history.problem();
+  return [
+    ...(problem ? [`${problem.message}; health is judged by the objects that exist`] : []),
+    ...(failure ? [`the run history could not be stored: ${failure.message}`] : []),
+  ].map((what) => historyProblem(what, history.lease));
+}
+
+/**
+ * Reads health, stores the run history and sends notifications. The tick has started its runs and released its Lease
+ * by then.
+ */
 export async function afterTick(
   request: AfterRequest,
   applied: TickResult,
@@ -43,16 +70,29 @@ export async function afterTick(
   const readingMs = (): number => leftMs() - (lease ? Math.min(RESERVED_MS, healthTimeMs / 2) : 0);
   const list: Store['list'] = (type, narrowing) =>
     session.store.list(type, { isCancelled: () => readingMs() <= 0, ...narrowing });
-  let read: Health = { health: [], complete: false, warnings: [OUT_OF_TIME] };
-  const readHealth = async (): Promise<Health> => {
-    const work = () => healthAfterTick({ ...session, store: { ...session.store, list } }, shard);
+  let read: TickHealth = { health: [], complete: false, warnings: [OUT_OF_TIME], updates: new Map() };
+  let recording: Promise<readonly Diagnostic[]> = Promise.resolve([]);
+  const readHealth = async (): Promise<TickHealth> => {
+    const half = readingMs() / 2;
+    let history: StoredHistory | undefined;
+    const work = async (): Promise<TickHealth> => {
+      history = lease && (await openHistory(session.store, lease));
+      const reader = { ...session, history, store: { ...session.store, list } };
+      return healthAfterTick(reader, shard, applied, () => readingMs() < half);
+    };
     read = await within(readingMs(), work, read);
-    // A manifest that cannot be parsed hides its schedules without an unreadable list.
-    if (applied.failedReads) read = { ...read, complete: false };
+    const late = {
+      ...OUT_OF_TIME,
+      what: 'the run history was not stored, because budgets.healthTime is used up',
+    };
+    const [opened, health] = [history, read];
+    if (opened) recording = within(leftMs(), () => record(request, opened, health), [late]);
+    // It is awaited after the notifications, which must not wait for it.
+    recording.catch(() => undefined);
     return read;
   };
   let notified: NotifyResult | undefined;
-  if (lease === undefined) await readHealth();
+  if (lease === undefined || !request.notifies) await readHealth();
   else {
     const { notify } = await import('#app/notify/notify.ts');
     const what = 'notifications were not finished, because budgets.healthTime is used up';
@@ -65,7 +105,7 @@ export async function afterTick(
     result: {
       ...applied,
       status: applied.status === 'complete' && diagnostics.some(isError) ? 'partial' : applied.status,
-      diagnostics: [...applied.diagnostics, ...read.warnings, ...diagnostics],
+      diagnostics: [...applied.diagnostics, ...read.warnings, ...(await recording), ...diagnostics],
     },
     facts: { health: read.health, healthComplete: read.complete, ...(sinks && { notifications: sinks }) },
   };

@@ -1,75 +1,23 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { type Observed, objectsOf } from '#core/model/observed.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
-import { compareText } from '#core/object/key.ts';
+import { type Listing, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import { nameId } from '#core/model/partial-listing.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { controllerOf } from '#core/object/owner.ts';
 import type { Store } from '#store/port.ts';
+import { recentOnly, runCompactor } from './compact-runs.ts';
+import { type HealthRequest, readUnrecordedRuns } from './read-unrecorded-runs.ts';
 import { listTypes, readSchedulesAndReferents } from './staged-read.ts';
 
-/** Successful runs kept per schedule, for duration estimates and the run history. */
-const RECENT_SUCCESSES = 20;
-
-/** Drops pod templates, and shares the fields that consecutive runs have in common. */
-function runCompactor(): (run: KubeObject) => KubeObject {
-  const previous = new Map<string, unknown>();
-  const shared = <T>(field: string, value: T): T => {
-    if (!sameValue(previous.get(field), value)) previous.set(field, value);
-    return previous.get(field) as T;
-  };
-  return ({ apiVersion, kind, metadata, spec, status = null }) => {
-    const { template: _template, selector: _selector, ...rest } = isObject(spec) ? spec : {};
-    const { name, namespace = '', uid = '', labels = {}, annotations = {}, ownerReferences = [] } = metadata;
-    const { creationTimestamp = '', deletionTimestamp } = metadata;
-    const kept = {
-      name,
-      namespace: shared('namespace', namespace),
-      uid,
-      creationTimestamp,
-      annotations,
-      labels: shared('labels', labels),
-      ownerReferences: shared('owners', ownerReferences),
-    };
-    return {
-      apiVersion: shared('apiVersion', apiVersion),
-      kind,
-      metadata: deletionTimestamp === undefined ? kept : { ...kept, deletionTimestamp },
-      spec: shared('spec', rest),
-      status,
-    };
-  };
-}
-
-/** Drops the older successes of each schedule from a page, and the successes of other controllers. */
-function recentOnly(
-  kind: ScheduleKind,
-  history: boolean,
-): (page: readonly KubeObject[]) => readonly KubeObject[] {
-  const isSuccess = (run: KubeObject): boolean => kind.phaseOf(run) === 'succeeded';
-  const isForeign = (run: KubeObject): boolean =>
-    (controllerOf(run)?.kind ?? kind.resource.kind) !== kind.resource.kind;
-  return (page) => {
-    const own = page.filter((run) => !(isForeign(run) && isSuccess(run)));
-    const groups = [...Map.groupBy(own, (run) => kind.runKeys(run)[0] ?? run).values()];
-    return groups.flatMap((runs, index) => {
-      runs.sort((a, b) =>
-        compareText(b.metadata.creationTimestamp ?? '', a.metadata.creationTimestamp ?? ''),
-      );
-      // The last schedule of a page may have an active run on the next one.
-      const isIdle =
-        index < groups.length - 1 && runs.every((run) => ['succeeded', 'failed'].includes(kind.phaseOf(run)));
-      const kept = new Set(runs.filter(isSuccess).slice(0, isIdle && !history ? 1 : RECENT_SUCCESSES));
-      return runs.filter((run) => kept.has(run) || !isSuccess(run));
-    });
-  };
+/** Adds the runs that a tick has seen, and then deleted. */
+function withFinishedRuns(listing: Listing, finished: readonly KubeObject[]): Listing {
+  if (listing.state !== 'read' || finished.length === 0) return listing;
+  const listed = new Set(listing.objects.map(({ object }) => nameId(object.metadata)));
+  const more = finished.filter(({ metadata }) => !listed.has(nameId(metadata)));
+  return { ...listing, objects: [...listing.objects, ...more.map((object) => ({ object }))] };
 }
 
 /** Reads schedules, their referents and some of their runs. A decision made from these must not be applied. */
-export async function observeForHealth(
-  store: Store,
-  kinds: readonly ScheduleKind[],
-  history: boolean,
-): Promise<Observed> {
+export async function observeForHealth(store: Store, request: HealthRequest): Promise<Observed> {
+  const { kinds, history, reading, afterTick } = request;
   const list: Store['list'] = (type, narrowing) => store.list(type, { ...narrowing, records: 'edits' });
   const first = await readSchedulesAndReferents(
     { ...store, list },
@@ -77,13 +25,15 @@ export async function observeForHealth(
     { retention: {} },
   );
   const used = kinds.filter(({ resource }) => objectsOf(first, resource).length > 0);
-  const runs = await listTypes(
-    store,
-    used.map(({ run }) => run),
-    (type) => {
-      const kind = used.find(({ run }) => run === type);
-      return { compact: runCompactor(), ...(kind && { reduce: recentOnly(kind, history) }) };
-    },
+  const readRuns = (kind: ScheduleKind): Promise<Listing> =>
+    history?.pages && (afterTick || history.homes.size > 0) && request.origin === 'cluster'
+      ? readUnrecordedRuns(store, { ...request, history, kind, observed: first })
+      : store.list(kind.run, { compact: runCompactor(), reduce: recentOnly(kind, reading === 'history') });
+  const runs = await Promise.all(
+    used.map(async (kind): Promise<readonly [string, Listing]> => {
+      const finished = afterTick?.finishedRuns.get(kind) ?? [];
+      return [typeId(kind.run), withFinishedRuns(await readRuns(kind), finished)];
+    }),
   );
   const optional = await listTypes(
     store,

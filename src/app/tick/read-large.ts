@@ -34,7 +34,7 @@ import type { Listing, ListOptions, ReadResult, Store } from '#store/port.ts';
 /** Whether this tick reads a namespace's large lists in full. An empty name means the whole cluster. */
 export type IsSweepDue = (namespace: string) => boolean;
 
-const LOOKUPS_AT_ONCE = 16;
+export const LOOKUPS_AT_ONCE = 16;
 const UNREAD = { namespaces: new Set<string>(), reason: NOT_IN_THIS_TICK };
 
 export function listInNamespaces(
@@ -47,7 +47,7 @@ export function listInNamespaces(
 }
 
 /** Falls back to a list, because read-only roles lack the `get` verb. */
-async function lookUp(store: Store, { type, namespace, name }: Lookup): Promise<ReadResult> {
+export async function lookUp(store: Store, { type, namespace, name }: Lookup): Promise<ReadResult> {
   if (!/^[a-z0-9][a-z0-9.-]{0,252}$/.test(name)) return { state: 'missing' };
   const read = await store.get(type, { group: type.group, kind: type.kind, namespace, name });
   if (read.state !== 'failed') return read;

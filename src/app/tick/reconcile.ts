@@ -1,6 +1,6 @@
 import { NO_CONFIG } from '#app/config/config.ts';
 import type { RejectedWriteMode } from '#app/config/notifications.ts';
-import type { LeaseName } from '#app/config/parsers.ts';
+import { DEFAULT_LEASE, type LeaseName } from '#app/config/parsers.ts';
 import { hasFilters, selectionOf } from '#app/load/select.ts';
 import { type Loaded, loadCall, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
@@ -24,14 +24,10 @@ export type ReconcileOptions = PlanOptions &
     onProgress: (appliedSchedules: number, total: number) => void;
   }>;
 
-/** The Lease name for notification state in a state directory, where no Lease is configured. */
-const DIRECTORY_LEASE = { namespace: 'minutehand', name: 'minutehand' };
-
-/** The Lease after which the notification state is named. Undefined if the tick sends no notifications. */
-function notificationLease({ config, ref }: Loaded, { dryRun, lease = config.lease }: ReconcileOptions) {
-  if (!config.notifications?.sinks?.length || dryRun !== undefined) return undefined;
-  if (ref.kind !== 'cluster') return DIRECTORY_LEASE;
-  if (lease !== undefined) return lease;
+/** The Lease after which the run history and the notification state are named. */
+function stateLease({ config, ref }: Loaded, { lease = config.lease }: ReconcileOptions, notifies: boolean) {
+  if (ref.kind !== 'cluster') return DEFAULT_LEASE;
+  if (lease !== undefined || !notifies) return lease;
   throw new MinutehandError(
     'InvalidConfig',
     'notifications need a Lease, because their state is stored next to it: set lease: NAMESPACE/NAME in the configuration',
@@ -57,7 +53,8 @@ export async function reconcileStore(
   if (ports.isStopped()) throw new MinutehandError('Stopped');
 
   const lease = dryRun === undefined ? (options.lease ?? loaded.config.lease) : undefined;
-  const notifying = notificationLease(loaded, options);
+  const notifies = Boolean(loaded.config.notifications?.sinks?.length) && dryRun === undefined;
+  const named = stateLease(loaded, options, notifies);
   const toleratesRejections = (options.rejectedWrites ?? loaded.config.rejectedWrites) === 'report';
   const coversAll = saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
   // A tick that loses its cluster-wide permissions must fail, not shrink to one namespace.
@@ -78,11 +75,11 @@ export async function reconcileStore(
       return result;
     });
     const wantsMetrics = observer !== undefined && (options.health || loaded.config.telemetry?.health);
-    if (!(wantsMetrics || notifying) || dryRun || ports.isStopped()) return applied;
+    if (!(wantsMetrics || notifies) || dryRun || ports.isStopped()) return applied;
     const { afterTick } = await import('./after-tick.ts');
     const elapsedMs = (): number => ports.clock() - startedMs;
     const { result, facts } = await afterTick(
-      { session, ports, shard, lease: notifying, elapsedMs },
+      { session, ports, shard, lease: named, notifies, elapsedMs },
       applied,
     );
     const { health: _rows, ...summary } = facts;

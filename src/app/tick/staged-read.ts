@@ -27,9 +27,9 @@ import {
 } from './read-large.ts';
 
 /** Up to this many objects, listing a type costs less than selecting from it. */
-const SMALL = { atMost: 1000 };
+export const SMALL = { atMost: 1000 };
 
-function isTooLarge(listing: Listing): boolean {
+export function isTooLarge(listing: Listing): boolean {
   return listing.state === 'unreadable' && listing.tooLarge === true;
 }
 

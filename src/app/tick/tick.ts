@@ -28,13 +28,13 @@ import {
 import { isOfShard, isOrderOfShard, type Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { readForDrivers } from './read-for-drivers.ts';
-import { observeForHealth } from './read-for-health.ts';
 import {
   evaluateForecastSchedules,
   observeForecastKinds,
   unreadForecastKinds,
 } from './read-forecast-kinds.ts';
 import type { IsSweepDue } from './read-large.ts';
+import type { HistoryReading } from './read-unrecorded-runs.ts';
 import { listTypes, readRelevantRuns, readSchedulesAndReferents } from './staged-read.ts';
 
 /** A tick's decision and its input. */
@@ -63,7 +63,7 @@ export interface Tick {
  */
 export type ReadMode = 'whole' | 'needed' | 'health' | 'history';
 
-export interface TickRequest {
+export interface TickRequest extends HistoryReading {
   readonly settings: Settings;
   readonly kinds: readonly ScheduleKind[];
   readonly drivers: readonly Driver[];
@@ -90,10 +90,10 @@ function sweepsOf({ now, postponedSweeps }: TickRequest): IsSweepDue {
 }
 
 /** Reads all lists, or only stage 1 if the read mode is `needed`. */
-function observe(store: OpenedStore, request: TickRequest): Promise<Observed> {
+async function observe(store: OpenedStore, request: TickRequest): Promise<Observed> {
   const { kinds, drivers, settings, besides = [], reading } = request;
   if (reading === 'health' || reading === 'history')
-    return observeForHealth(store, kinds, reading === 'history');
+    return (await import('./read-for-health.ts')).observeForHealth(store, request);
   if (reading === 'needed')
     return readSchedulesAndReferents(store, { kinds, drivers, sweeps: sweepsOf(request) }, settings, besides);
   const events = settings.events === 'off' ? [] : [EVENT];

@@ -11,6 +11,7 @@ import { explainText } from '#render/explain/explain-text.ts';
 import { externalText } from '#render/explain/external-text.ts';
 import { healthSectionText } from '#render/explain/health-text.ts';
 import { orderText } from '#render/explain/order-text.ts';
+import { slotHistoryText } from '#render/explain/slot-history-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -18,15 +19,16 @@ import type { TextOptions } from '#render/text/palette.ts';
 const FLAGS = {
   ...inspectionFlags,
   ...outputFlags,
+  history: { kind: 'boolean', optional: true, brief: 'List each recorded slot on its own line' },
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Explain a schedule, BackupJob, RestoreJob or managed Job',
   description: `For a schedule, shows which slot is due and why, the last run, the decision of a tick at this
-time, the next slots, and its health with the cause of a problem. For a BackupJob or RestoreJob, shows its class, strategy, application and Job,
-and what it is waiting for. For a managed Job, shows the deciding rule and the next pod. Nothing is
-written.
+time, the next slots, its health with the cause of a problem, and the recorded outcomes of past slots.
+For a BackupJob or RestoreJob, shows its class, strategy, application and Job, and what it is waiting for.
+For a managed Job, shows the deciding rule and the next pod. Nothing is written.
 
 Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
 Otherwise, a name with several matches is an error.
@@ -39,17 +41,20 @@ already run can appear to be due.`,
 });
 
 function text(
-  { explanation, undecided, external, orders, health }: ExplainResult,
+  { explanation, undecided, external, orders, health, historyState }: ExplainResult,
+  isWhole: boolean,
   style: TextOptions,
 ): string {
+  const history = slotHistoryText(health?.history, historyState, isWhole, style);
   const assessed = (now: Instant): readonly string[] =>
-    health ? [healthSectionText(health, now, style)] : [];
+    health ? [healthSectionText(health, now, style), ...history] : [];
   if (external !== undefined)
     return [externalText(external.schedule, external.now, style), ...assessed(external.now)].join('\n');
   if (undecided !== undefined) {
     const { key, verdict } = undecided;
     const detail = verdict.detail === undefined ? '' : `: ${escapeText(verdict.detail.replace(/\.$/, ''))}`;
-    return `${objectText(key)} is ${verdict.code}${detail}. It was not evaluated.\n`;
+    const line = `${objectText(key)} is ${verdict.code}${detail}. It was not evaluated.\n`;
+    return [line, ...(health?.history ? history : [])].join('\n');
   }
   const sections = orders.map((order) => `${orderText(order, style)}\n`);
   return (
@@ -59,6 +64,6 @@ function text(
 
 function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   return present(io, flags, explainObject(io, storeOf(flags), args.join('/'), optionsOf(flags)), (result) =>
-    printResult(io, flags, result, (style) => text(result, style)),
+    printResult(io, flags, result, (style) => text(result, flags.history === true, style)),
   );
 }

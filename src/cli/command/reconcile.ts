@@ -80,7 +80,7 @@ const FLAGS = {
     'Lease used to prevent concurrent ticks and detect missed ones',
   ),
   ...telemetryFlags,
-  health: switchFlag('Also push the health of each schedule, which reads all runs'),
+  health: switchFlag('Also push the health of each schedule, and keep its run history'),
   prune: switchFlag('Remove the state and runs of objects whose manifest is gone; not with -n or -l'),
 } as const;
 type Flags = FlagValues<typeof FLAGS>;

@@ -19,6 +19,11 @@ const FLAGS = {
     values: ['text', 'json', 'yaml', 'markdown', 'html'],
     brief: 'Output format; html is a self-contained page',
   },
+  history: {
+    kind: 'boolean',
+    optional: true,
+    brief: 'List every recorded slot in JSON and YAML, instead of the last ten',
+  },
   'fail-on': {
     kind: 'enum',
     values: ['unhealthy', 'unknown'],
@@ -46,7 +51,7 @@ function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   const options = {
     ...optionsOf(flags),
     schedule: args.join('/') || undefined,
-    history: flags.output === 'html',
+    history: flags.history === true || flags.output === 'html',
   };
   return present(io, flags, status(io, storeOf(flags), options), async (result) => {
     const { output, 'fail-on': failOn = [] } = flags;

@@ -290,6 +290,8 @@ export interface ScheduleKind extends BaseKind<Opened>, ManifestCapability, Runs
       namesAt: (slot: Instant) => readonly string[],
     ) => readonly string[];
   };
+  /** Without `completed`: a field selector that matches most successful runs, so that a health check can omit them. */
+  readonly successFilter?: FieldValue;
   /** Policy-based retention of successful runs, in addition to the schedule's history limits. */
   readonly retention?: Retention;
   /** The configuration section that supplies `startingDeadlineSeconds`, if the spec has no such field. */

@@ -53,6 +53,8 @@ export const DIAGNOSTIC_HELP = {
   ForecastUnreadable: 'A forecast-only kind could not be listed, so its schedules are missing.',
   EvidenceUnreadable:
     'Runs, pods or events could not be listed, so a health check may miss a problem or its cause.',
+  HistoryUnavailable:
+    'The run history could not be read or stored, so health is judged by the objects alone.',
   FiresOften: 'The schedule fires more often than recommended for its kind.',
   RuleBroken: 'An object violates a CRD validation rule or an admission policy.',
   PolicyNotBound: 'An admission policy has no binding, so it has no effect.',

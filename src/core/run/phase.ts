@@ -33,6 +33,8 @@ export interface Run {
   readonly message?: string;
   /** A warning that the run reported although it succeeded. */
   readonly warning?: string | undefined;
+  /** What the run history knows. With `isGone`, the run was deleted or not read, and has no real object. */
+  readonly recorded?: { readonly cause: string | undefined; readonly isGone: boolean };
   readonly slot?: Instant;
   readonly finishedAt?: Instant;
   /** The sort key for pruning. Runs without it count as newest. */

@@ -215,6 +215,7 @@ export const cronJob: ScheduleKind = {
   mayPrune: (job) => ['succeeded', 'failed'].includes(jobPhase(job)),
   runKeys: controllerKeys,
   phaseOf: jobPhase,
+  successFilter: { path: ['status', 'successful'], value: '1' },
   lifecycle,
   open: openCronJob,
 };

@@ -86,6 +86,24 @@ export const HEALTH_METRICS = {
     SCHEDULE_LABELS,
     'Failed runs since the last success.',
   ),
+  successRate: metric(
+    'health.success_ratio',
+    '{slot}',
+    SCHEDULE_LABELS,
+    'Share of successes among the recorded slots that succeeded, failed or were missed.',
+  ),
+  usualDuration: metric(
+    'health.usual_duration',
+    's',
+    SCHEDULE_LABELS,
+    'Median duration of the last 20 recorded successes.',
+  ),
+  recentSlots: metric(
+    'health.recent_slots',
+    '{slot}',
+    [...SCHEDULE_LABELS, 'outcome'],
+    'Slots among the last ten that failed, were missed or skipped, or were not observed.',
+  ),
   verified: metric(
     'health.verification_passed',
     '{test}',

@@ -1,4 +1,5 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
+import { summarize } from '#analysis/history/summary.ts';
 import type { Lag } from '#analysis/telemetry/lag.ts';
 import {
   isTickCompleted,
@@ -86,20 +87,33 @@ function outcomeFamilies(outcome: TickOutcome): readonly MetricFamily[] {
 function healthFamilies(rows: readonly ScheduleHealth[]): readonly MetricFamily[] {
   const family = (
     definition: MetricDefinition,
-    read: (row: ScheduleHealth) => number | undefined,
+    read: (row: ScheduleHealth, index: number) => number | undefined,
+    last?: string,
   ): MetricFamily => ({
     definition,
-    samples: rows.flatMap((row) => {
+    samples: rows.flatMap((row, index) => {
+      const value = read(row, index);
+      if (value === undefined) return [];
       const { group, kind, namespace, name } = row.key;
-      const labels = [group, kind, namespace, name, row.state].slice(0, definition.labels.length);
-      const value = read(row);
-      return value === undefined ? [] : [{ labels, value }];
+      return {
+        labels: [group, kind, namespace, name, last ?? row.state].slice(0, definition.labels.length),
+        value,
+      };
     }),
+  });
+  const summaries = rows.map(({ history }) => summarize(history));
+  const recent = (['failed', 'missed', 'skipped', 'unknown'] as const).flatMap((outcome) => {
+    const count = (_: unknown, index: number) =>
+      summaries[index]?.slots.filter((one) => one.outcome === outcome).length || undefined;
+    return family(HEALTH_METRICS.recentSlots, count, outcome).samples;
   });
   return [
     family(HEALTH_METRICS.state, () => 1),
     family(HEALTH_METRICS.lastSuccess, (row) => row.lastSuccess),
     family(HEALTH_METRICS.failures, (row) => row.consecutiveFailures),
+    family(HEALTH_METRICS.successRate, (_, index) => summaries[index]?.successRate),
+    family(HEALTH_METRICS.usualDuration, (_, index) => summaries[index]?.usualSeconds),
+    { definition: HEALTH_METRICS.recentSlots, samples: recent },
     family(
       HEALTH_METRICS.verified,
       ({ verification }) => verification && Number(verification.result === 'Passed'),

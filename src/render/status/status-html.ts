@@ -1,5 +1,7 @@
-import { countHealth, isUnhealthy, type RecentRun, type ScheduleHealth } from '#analysis/health/health.ts';
+import { countHealth, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { HealthReport } from '#analysis/health/status-document.ts';
+import { SLOT_OUTCOMES, type SlotOutcome, type SlotRecord } from '#analysis/history/records.ts';
+import { summarize } from '#analysis/history/summary.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
@@ -9,24 +11,36 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { healthBadge } from '#render/timeline/health-section.ts';
 import { pageHead } from '#render/timeline/page-head.ts';
+import {
+  historyStateText,
+  OUTCOME_SYMBOLS,
+  outcomeName,
+  outcomeText,
+  slotRangeText,
+  successRateText,
+} from './history-text.ts';
 import { escapedCauseAndLogs, HEALTH_COLORS } from './status-table.ts';
 
-const MAX_RUNS = 10;
-const MARKS = { succeeded: ['good', '✓'], failed: ['bad', '✕'], active: ['accent', '…'] } as const;
+const TONES = {
+  succeeded: 'good',
+  failed: 'bad',
+  running: 'accent',
+  missed: 'bad',
+  skipped: 'quiet',
+  unknown: 'quiet',
+} as const;
 
 function safe(text: string): string {
   return encodeEntities(maskedText(text));
 }
 
-function mark(outcome: RecentRun['outcome'], label: string): string {
-  const [tone, symbol] = MARKS[outcome];
-  return `<span class="mark tone-${tone}" role="img" title="${label}">${symbol}</span>`;
+function mark(outcome: SlotOutcome, label: string): string {
+  return `<span class="mark tone-${TONES[outcome]}" role="img" title="${label}">${OUTCOME_SYMBOLS[outcome]}</span>`;
 }
 
-function runMark({ name, outcome, startedAt, finishedAt }: RecentRun): string {
-  const started = startedAt === undefined ? '' : `, started ${utcText(startedAt)}`;
-  const took = startedAt && finishedAt ? `, took ${spanText(Math.max(0, finishedAt - startedAt))}` : '';
-  return mark(outcome, escapeMarkup(`${name}: ${outcome}${started}${took}`));
+function slotMark(record: SlotRecord): string {
+  const cause = record.cause ? `: ${safe(record.cause)}` : '';
+  return mark(record.outcome, `${slotRangeText(record)}, ${outcomeText(record)}${cause}`);
 }
 
 function field(label: string, html: string): string {
@@ -59,17 +73,26 @@ function details(row: ScheduleHealth, now: Instant): readonly string[] {
 }
 
 function schedule(row: ScheduleHealth, now: Instant): string {
-  const { key, recentRuns = [] } = row;
+  const { key } = row;
+  const summary = summarize(row.history);
+  const usual = summary?.usualSeconds;
+  const facts = [
+    field('Recent slots', summary?.slots.map(slotMark).join('') ?? ''),
+    field('Success rate', (summary && successRateText(summary)) ?? ''),
+    field('Usual time', usual === undefined ? '' : spanText(usual)),
+    field('Last success', moment(row.lastSuccess, now)),
+    field('Next', moment(row.next, now)),
+  ];
   const name = escapeMarkup(key.namespace === '' ? key.name : `${key.namespace}/${key.name}`);
   const more = details(row, now).join('');
   return `<li>${healthBadge(row)}
 <h2><span class="kind">${escapeMarkup(key.kind)}</span> ${name}</h2>
-<dl class="facts">${field('Recent runs', recentRuns.slice(-MAX_RUNS).map(runMark).join(''))}${field('Last success', moment(row.lastSuccess, now))}${field('Next', moment(row.next, now))}</dl>
+<dl class="facts">${facts.join('')}</dl>
 ${more && `<dl class="details">${more}</dl>`}</li>`;
 }
 
 /** Renders a self-contained page without scripts. */
-export function statusHtml({ rows, now, complete }: HealthReport): string {
+export function statusHtml({ rows, now, complete, history }: HealthReport): string {
   const unhealthy = rows.filter(({ state }) => isUnhealthy(state)).length;
   const summary =
     rows.length === 0 ? 'No schedules found' : `${unhealthy} of ${plural(rows.length, 'schedule')} unhealthy`;
@@ -79,7 +102,10 @@ export function statusHtml({ rows, now, complete }: HealthReport): string {
   );
   const incomplete =
     '<p class="warning incomplete" role="alert">This report is incomplete. Some input could not be read, so schedules may be missing. See the error output of the command.</p>';
-  const legend = (['succeeded', 'failed', 'active'] as const).map((one) => `${mark(one, one)} ${one}`);
+  const legend = SLOT_OUTCOMES.map(
+    (one) => `<span>${mark(one, outcomeName(one))} ${outcomeName(one)}</span>`,
+  );
+  const note = historyStateText(history);
   return `${pageHead(`Schedule health: ${summary}${complete ? '' : ' (incomplete)'}`)}
 <body class="status">
 <header>
@@ -87,11 +113,11 @@ export function statusHtml({ rows, now, complete }: HealthReport): string {
 <p class="muted">${summary}, as of <span class="date">${utcText(now)}</span>.</p>
 </header>
 <main>
-${complete ? '' : incomplete}
+${complete ? '' : incomplete}${note ? `<p class="muted">${safe(note)}</p>` : ''}
 <ul id="counts" aria-label="Schedules by health">${counts.join('')}</ul>
 <ol id="schedules" class="frame" aria-label="Schedules, worst first">${rows.map((row) => schedule(row, now)).join('\n')}</ol>
 </main>
-<footer>Runs are shown oldest first: ${legend.join(' ')}</footer>
+<footer>Slots are shown oldest first: ${legend.join(' ')}</footer>
 </body>
 </html>
 `;

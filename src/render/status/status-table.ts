@@ -1,5 +1,7 @@
 import { countHealth, type HealthState, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { HealthReport } from '#analysis/health/status-document.ts';
+import { SLOT_OUTCOMES } from '#analysis/history/records.ts';
+import { summarize } from '#analysis/history/summary.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
@@ -14,6 +16,7 @@ import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
 import { hanging } from '#render/text/wrap.ts';
+import { historyStateText, OUTCOME_SYMBOLS, outcomeName, successRateText } from './history-text.ts';
 
 export const HEALTH_COLORS: Readonly<Record<HealthState, ColorRole>> = {
   invalid: 'bad',
@@ -56,6 +59,45 @@ export function healthCells(row: ScheduleHealth, now: Instant): readonly string[
   ];
 }
 
+const HISTORY_COLUMNS = ['Recent', 'Success', 'Usual'];
+
+function historyCells({ history }: ScheduleHealth): readonly string[] {
+  const summary = summarize(history);
+  return [
+    summary?.slots.map(({ outcome }) => OUTCOME_SYMBOLS[outcome]).join('') || '-',
+    (summary && successRateText(summary)) ?? '-',
+    summary?.usualSeconds === undefined ? '-' : spanText(summary.usualSeconds),
+  ];
+}
+
+/** The columns of the run history come before the reason, if any schedule has one. */
+function statusTable({ rows, now }: HealthReport): {
+  columns: readonly string[];
+  cells: (readonly string[])[];
+} {
+  const hasHistory = rows.some(({ history }) => history);
+  const widened = (cells: readonly string[], more: readonly string[]) => cells.toSpliced(-1, 0, ...more);
+  return {
+    columns: widened(HEALTH_COLUMNS, hasHistory ? HISTORY_COLUMNS : []),
+    cells: rows.map((row) => widened(healthCells(row, now), hasHistory ? historyCells(row) : [])),
+  };
+}
+
+/** Explains the symbols that the table shows, and the state of the history. */
+function historyNotes({ rows, history }: HealthReport): readonly string[] {
+  const shown = new Set(
+    rows.flatMap((row) => summarize(row.history)?.slots.map(({ outcome }) => outcome) ?? []),
+  );
+  const legend = SLOT_OUTCOMES.filter((one) => shown.has(one)).map(
+    (one) => `${OUTCOME_SYMBOLS[one]} ${outcomeName(one)}`,
+  );
+  const state = historyStateText(history);
+  return [
+    ...(legend.length === 0 ? [] : [`Recent slots, oldest first: ${legend.join(', ')}.`]),
+    ...(state ? [maskedText(state)] : []),
+  ];
+}
+
 /** Safe for a terminal. */
 export function escapedCauseAndLogs({ cause, logs }: ScheduleHealth): Pick<ScheduleHealth, 'cause' | 'logs'> {
   return { cause: cause && maskedText(cause), logs: logs && escapeText(logs) };
@@ -71,10 +113,11 @@ export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): st
 }
 
 export function statusText(report: HealthReport, { palette, width }: TextOptions): string {
-  const { rows, now } = report;
+  const { rows } = report;
+  const { columns, cells } = statusTable(report);
   const [head = '', ...lines] = table(
-    HEALTH_COLUMNS.map((title) => title.toUpperCase()),
-    rows.map((row) => healthCells(row, now)),
+    columns.map((title) => title.toUpperCase()),
+    cells,
   );
   const colored = rows.flatMap((row, index) => {
     const { cause, logs } = escapedCauseAndLogs(row);
@@ -88,13 +131,15 @@ export function statusText(report: HealthReport, { palette, width }: TextOptions
   return [
     ...(rows.length === 0 ? [] : [palette.faint(head), ...colored, '']),
     healthSummary(report),
+    ...historyNotes(report).map((note) => palette.faint(note)),
     '',
   ].join('\n');
 }
 
 export function statusMarkdown(report: HealthReport): string {
-  const rows = report.rows.map((row) => {
-    const [state = '', ...rest] = healthCells(row, report.now).map((cell) =>
+  const { columns, cells } = statusTable(report);
+  const rows = report.rows.map((row, index) => {
+    const [state = '', ...rest] = (cells[index] ?? []).map((cell) =>
       cell === '-' ? cell : escapeMarkdown(cell),
     );
     return [isUnhealthy(row.state) ? `**${state}**` : state, ...rest];
@@ -103,7 +148,7 @@ export function statusMarkdown(report: HealthReport): string {
     rows.length === 0
       ? ''
       : `\n${markdownTable(
-          HEALTH_COLUMNS.map((title) => ({ title })),
+          columns.map((title) => ({ title })),
           rows,
         )}`;
   const causes = report.rows.flatMap((row) => {
@@ -114,5 +159,6 @@ export function statusMarkdown(report: HealthReport): string {
     return lines.length === 0 ? [] : `- ${escapeMarkdown(objectText(row.key))}\n${lines.join('')}`;
   });
   const list = causes.length === 0 ? '' : `\n#### Causes\n\n${causes.join('')}`;
-  return `### Schedule health at ${utcText(report.now)}\n\n${healthSummary(report)}\n${body}${list}`;
+  const notes = historyNotes(report).map((note) => `\n${escapeMarkdown(note)}\n`);
+  return `### Schedule health at ${utcText(report.now)}\n\n${healthSummary(report)}\n${body}${notes.join('')}${list}`;
 }

@@ -19,7 +19,22 @@ export function hostileReport(): HealthReport {
     next: now,
     warnings: [HOSTILE],
     verification: { backup: HOSTILE, result: 'Failed', completedAt: now },
-    recentRuns: [{ name: HOSTILE, outcome: 'failed', startedAt: now, finishedAt: now }],
+    history: {
+      ...{ uid: '', version: '', unknownSince: undefined },
+      series: [
+        {
+          ...{
+            name: HOSTILE,
+            since: now,
+            through: now,
+            next: undefined,
+            success: undefined,
+            totals: undefined,
+          },
+          records: [{ outcome: 'failed', slot: now, last: now, count: 1, startedAt: now, cause: HOSTILE }],
+        },
+      ],
+    },
   } as const;
-  return { rows: [row], now, complete: false };
+  return { rows: [row], now, complete: false, history: { state: 'unreadable', message: HOSTILE } };
 }

@@ -99,7 +99,9 @@ describe('the RBAC roles', () => {
       'barmancloud.cnpg.io': ['objectstores'],
       'snapshot.storage.k8s.io': ['volumesnapshots'],
     }).flatMap(([group, plurals]) => plurals.map((plural) => `list ${group}/${plural}`));
-    expect(sorted(rightsOf('read'))).toEqual(sorted([...LISTS, ...forecasts, ...runs, right('list', POD)]));
+    expect(sorted(rightsOf('read'))).toEqual(
+      sorted([...LISTS, ...forecasts, ...runs, right('list', POD), 'list coordination.k8s.io/leases']),
+    );
   });
 
   test('reconcile grants exactly the requests that a tick makes', () => {

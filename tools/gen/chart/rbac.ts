@@ -36,7 +36,8 @@ function modesFor(role: unknown, permission: string): readonly string[] {
     'minutehand-managed-jobs': modes('managedJobs'),
     'minutehand-plan': [],
     'minutehand-coverage': [],
-    'minutehand-read': ['health=true'],
+    // The chart grants Leases only in its own namespace.
+    'minutehand-read': permission.includes(' leases ') ? [] : ['health=true'],
   }[String(role)];
   if (!found) throw new Error(`"${permission}" of ${role} has no mode; add it to ${import.meta.filename}`);
   return found;

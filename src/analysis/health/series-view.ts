@@ -1,0 +1,106 @@
+import type { SlotRecord } from '#analysis/history/records.ts';
+import type { NoRun, SeriesView } from '#analysis/history/view.ts';
+import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
+import type { AnyEntry } from '#core/forecast/entries.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
+import type { Verdict } from '#core/model/verdict.ts';
+import { isFinished } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { judgeActiveRuns } from './active-runs.ts';
+import { explainRun } from './causes.ts';
+import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
+import { overdueSlot } from './judge.ts';
+import { outcomesOf, type RunSeries } from './track.ts';
+
+/** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
+export interface AppliedVerdict extends Verdict {
+  readonly started: readonly (Instant | undefined)[];
+}
+
+export interface Assessed {
+  readonly entry: AnyEntry;
+  readonly diagnosis: Diagnosis;
+  /** Another controller runs the schedule. */
+  readonly isObserved: boolean;
+  /** Set at the end of a tick. */
+  readonly applied: AppliedVerdict | undefined;
+  readonly context: HealthContext;
+}
+
+const SUSPENDED: NoRun = { outcome: 'skipped', cause: 'the schedule was suspended' };
+const BUSY: NoRun = { outcome: 'skipped', cause: 'an earlier run was still active' };
+
+/** Says why the tick passed over a slot, if it did. */
+function byVerdict(slot: Instant, verdict: AppliedVerdict | undefined, wasBusy: boolean): NoRun | undefined {
+  if (verdict?.slot === undefined || slot > verdict.slot || verdict.started.includes(slot)) return undefined;
+  const { code, detail, expired, superseded } = verdict;
+  const isLatest = slot === verdict.slot;
+  if (isLatest && code === 'empty') return { outcome: 'skipped', cause: detail };
+  const isPassed = isLatest
+    ? code === 'expired' || code === 'suspended'
+    : slot >= ((expired ?? superseded)?.oldest ?? Infinity);
+  if (!isPassed) return undefined;
+  if (code === 'suspended') return SUSPENDED;
+  const cause = isLatest ? 'it did not start before its deadline' : 'it did not start before the next slot';
+  return wasBusy ? BUSY : { outcome: 'missed', cause };
+}
+
+/** Whether an earlier run was active at the slot, and may have kept it from starting. */
+function isHeld(
+  { runs }: RunSeries,
+  entry: AnyEntry,
+  slot: Instant,
+  records: readonly SlotRecord[],
+): boolean {
+  if (entry.decision !== undefined && entry.schedule.concurrency !== 'Forbid') return false;
+  return (
+    runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot) ||
+    records.some(({ startedAt = slot, seconds = 0 }) => startedAt < slot && slot < startedAt + seconds)
+  );
+}
+
+function whyNoRun(
+  track: RunSeries,
+  { entry, diagnosis, applied, context }: Assessed,
+  slot: Instant,
+  records: readonly SlotRecord[],
+): NoRun | undefined {
+  const { now, tolerance } = context;
+  const wasBusy = isHeld(track, entry, slot, records);
+  // Without a time of the edit, only a recent slot is known to have passed during the suspension.
+  const isBeforeSuspension =
+    entry.schedule.suspended && slot <= (editedAt(track.object, now) ?? now - 2 * tolerance);
+  const passed = isBeforeSuspension ? undefined : byVerdict(slot, applied, wasBusy);
+  if (passed !== undefined || slot <= (track.handled ?? 0)) return passed;
+  if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;
+  const overdue = isUnhealthyReason(diagnosis) ? overdueSlot(track, context) : undefined;
+  if (overdue?.since !== undefined && slot >= overdue.since)
+    return { outcome: 'missed', cause: overdue.cause ?? diagnosis.cause };
+  return wasBusy ? BUSY : undefined;
+}
+
+/** Presents a judged series to the run history. */
+export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
+  const { context, diagnosis } = assessed;
+  const { now, tolerance, evidence } = context;
+  return {
+    name: track.name,
+    now,
+    tolerance,
+    runs: track.runs.filter(({ recorded }) => !recorded?.isGone),
+    next: track.next,
+    previous: track.previous,
+    handled: track.handled ?? createdAt(track.object) ?? now,
+    success: track.recordedSuccess,
+    successSeconds: track.recordedSeconds,
+    totals: track.totals,
+    // Ticks miss a run that a TTL deletes between two of them.
+    recordsEverySuccess: track.absence === 'failure' && assessed.isObserved,
+    whyNoRun: (slot, records) => whyNoRun(track, assessed, slot, records),
+    causeOf: (run) =>
+      run.phase === 'failed'
+        ? explainRun(track, run, evidence).cause
+        : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context)?.cause,
+    causeOfDeleted: () => (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),
+  };
+}

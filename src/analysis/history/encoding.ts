@@ -1,0 +1,118 @@
+/** Format version 1 of one schedule's history: nested JSON arrays, with times relative to the record before. */
+
+import { type Instant, instant } from '#core/time/instant.ts';
+import { type ScheduleHistory, type SeriesHistory, SLOT_OUTCOMES, type SlotRecord } from './records.ts';
+
+/** Added to the outcome's position for a manual run. */
+const MANUAL = 100;
+const MAX_NUMBER = 1e11;
+
+function withoutTrailingNulls(values: readonly unknown[]): readonly unknown[] {
+  return values
+    .slice(0, values.findLastIndex((value) => value !== undefined) + 1)
+    .map((value) => value ?? null);
+}
+
+function packSeries(series: SeriesHistory, causes: string[]): readonly unknown[] {
+  const { name, since, through, next, success, totals, records } = series;
+  const indexOf = (cause: string): number =>
+    causes.includes(cause) ? causes.indexOf(cause) : causes.push(cause) - 1;
+  const packed = records.map((record, index) => {
+    const { outcome, slot, last, count, isManual, startedAt, seconds, cause, width, names } = record;
+    return withoutTrailingNulls([
+      SLOT_OUTCOMES.indexOf(outcome) + (isManual ? MANUAL : 0),
+      slot - (records[index - 1]?.slot ?? through),
+      startedAt && startedAt - slot,
+      seconds,
+      cause === undefined ? undefined : indexOf(cause),
+      ...(count > 1 ? [count, last - slot] : [undefined, undefined]),
+      width,
+      names,
+    ]);
+  });
+  const times = [since, next, success].map((at) => at && at - through);
+  return withoutTrailingNulls([name, through, packed, ...times, totals?.succeeded, totals?.failed]);
+}
+
+export function packHistory({ uid, version, unknownSince, series }: ScheduleHistory): readonly unknown[] {
+  const causes: string[] = [];
+  const packed = series.map((one) => packSeries(one, causes));
+  return withoutTrailingNulls([uid, version, packed, causes, unknownSince]);
+}
+
+class Damaged extends Error {}
+
+function checked<T>(value: unknown, isValid: boolean): T {
+  if (!isValid) throw new Damaged();
+  return value as T;
+}
+
+function list(value: unknown): readonly unknown[] {
+  return checked(value, Array.isArray(value));
+}
+
+function text(value: unknown): string {
+  return checked(value, typeof value === 'string');
+}
+
+function whole(value: unknown, least = -MAX_NUMBER): number {
+  return checked(value, Number.isInteger(value) && Number(value) >= least && Number(value) < MAX_NUMBER);
+}
+
+function optional(value: unknown, least?: number): number | undefined {
+  return value === null || value === undefined ? undefined : whole(value, least);
+}
+
+function timeAfter(base: number, offset: unknown): Instant | undefined {
+  const seconds = optional(offset);
+  return seconds === undefined ? undefined : instant(whole(base + seconds, 0));
+}
+
+function unpackSeries(packed: unknown, causes: readonly string[]): SeriesHistory {
+  const [name, time, items, since, next, success, succeeded, failed] = list(packed);
+  const through = instant(whole(time, 0));
+  let slot = through;
+  const records = list(items).map((item): SlotRecord => {
+    const [code, delta, start, seconds, cause, count, span, width, names] = list(item);
+    const outcome = SLOT_OUTCOMES[whole(code) % MANUAL];
+    slot = instant(whole(slot + whole(delta), 0));
+    return {
+      outcome: checked(outcome, outcome !== undefined),
+      slot,
+      last: timeAfter(slot, span) ?? slot,
+      count: optional(count, 1) ?? 1,
+      isManual: whole(code) >= MANUAL || undefined,
+      startedAt: timeAfter(slot, start),
+      seconds: optional(seconds, 0),
+      cause: causes[optional(cause) ?? causes.length],
+      width: optional(width, 1),
+      names: names === undefined ? undefined : list(names).map(text),
+    };
+  });
+  return {
+    name: text(name),
+    records,
+    since: timeAfter(through, since) ?? through,
+    through,
+    next: timeAfter(through, next),
+    success: timeAfter(through, success),
+    totals: succeeded === undefined ? undefined : { succeeded: whole(succeeded), failed: whole(failed) },
+  };
+}
+
+/** Returns undefined if the value is damaged. zod would take several times as long for a large cluster. */
+export function unpackHistory(packed: unknown): ScheduleHistory | undefined {
+  try {
+    const [uid, version, series, causes, unknownSince] = list(packed);
+    const texts = list(causes).map(text);
+    return {
+      uid: text(uid),
+      version: text(version),
+      unknownSince: timeAfter(0, unknownSince),
+      series: list(series).map((one) => unpackSeries(one, texts)),
+    };
+  } catch (error) {
+    if (error instanceof Damaged) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,100 @@
+/** A page holds the histories of some schedules, and fits into one annotation. */
+
+import { isObject } from '#core/object/canonical.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { keepNewest } from './compact.ts';
+import { packHistory, unpackHistory } from './encoding.ts';
+
+/** Packed histories by `keyId`, oldest first. */
+export type Page = ReadonlyMap<string, unknown>;
+
+export const MAX_PAGES = 32;
+/** An object's annotations are limited to 256 KiB. */
+export const PAGE_BYTES = 240 * 1024;
+const SCHEDULE_BYTES = 8 * 1024;
+/** A page takes new schedules up to this number, unless all pages have as many. */
+const SCHEDULES_PER_PAGE = 100;
+/** Health needs the newest records, so a history with fewer is dropped instead. */
+const MIN_RECORDS = 3;
+const MIN_BYTES = 256;
+
+/** `newer`: a later release wrote it, so it must not be overwritten. */
+export function parsePage(text: string | undefined): Page | 'damaged' | 'newer' {
+  const value = parseJson(text ?? '');
+  if (!isObject(value)) return 'damaged';
+  const { formatVersion, schedules } = value;
+  if (typeof formatVersion === 'number' && formatVersion > 1) return 'newer';
+  return formatVersion === 1 && isObject(schedules) ? new Map(Object.entries(schedules)) : 'damaged';
+}
+
+export function pageText(page: Page): string {
+  return JSON.stringify({ formatVersion: 1, schedules: Object.fromEntries(page) });
+}
+
+/** An upper bound for the entry's UTF-8 bytes in the page. */
+function bytesOf([id, packed]: readonly [string, unknown]): number {
+  return JSON.stringify([id, packed]).replace(/[^ -~]/g, '...').length;
+}
+
+/** The largest share with which the total fits, if no one gets more than they need. */
+function fairShare(needs: readonly number[], total: number): number {
+  let left = total;
+  for (const [index, need] of needs.toSorted((a, b) => a - b).entries()) {
+    const share = left / (needs.length - index);
+    if (need > share) return share;
+    left -= need;
+  }
+  return Number.POSITIVE_INFINITY;
+}
+
+/** Drops the oldest records, and then the causes, until the history fits. */
+function shrunk(id: string, packed: unknown, bytes: number): unknown {
+  const history = unpackHistory(packed);
+  if (history === undefined) return undefined;
+  const longest = Math.max(MIN_RECORDS + 1, ...history.series.map(({ records }) => records.length));
+  for (let count = longest - 1; count >= MIN_RECORDS; count--) {
+    const smaller = packHistory({ ...history, series: history.series.map((one) => keepNewest(one, count)) });
+    if (bytesOf([id, smaller]) <= bytes) return smaller;
+  }
+  const series = history.series.map((one) => {
+    const kept = keepNewest(one, MIN_RECORDS);
+    return {
+      ...kept,
+      records: kept.records.map((record) => ({
+        ...record,
+        cause: record.cause?.slice(0, 40).toWellFormed(),
+      })),
+    };
+  });
+  const least = packHistory({ ...history, series });
+  return bytesOf([id, least]) <= bytes ? least : undefined;
+}
+
+/** Divides the page fairly among its namespaces, and then among each namespace's schedules. */
+export function fitPage(page: Page): Page {
+  const entries = [...page].map((entry) => ({ id: entry[0], packed: entry[1], bytes: bytesOf(entry) }));
+  const needOf = ({ bytes }: { bytes: number }): number => Math.min(bytes, SCHEDULE_BYTES);
+  const tenants = [...Map.groupBy(entries, ({ id }) => id.split('/')[2]).values()];
+  const totals = tenants.map((own) => own.reduce((sum, entry) => sum + needOf(entry), 0));
+  const space = fairShare(totals, PAGE_BYTES);
+  const fitted = new Map(page);
+  for (const own of tenants) {
+    const kept = own.slice(0, Math.max(1, space / MIN_BYTES));
+    const limit = Math.min(SCHEDULE_BYTES, fairShare(kept.map(needOf), space));
+    for (const [index, { id, packed, bytes }] of own.entries()) {
+      const result = index >= kept.length ? undefined : bytes <= limit ? packed : shrunk(id, packed, limit);
+      if (result === undefined) fitted.delete(id);
+      else fitted.set(id, result);
+    }
+  }
+  return fitted;
+}
+
+/**
+ * Chooses the page of a new schedule, in which it then stays.
+ * @param sizes the number of schedules in each page that may be used
+ */
+export function choosePage(sizes: ReadonlyMap<number, number>): number | undefined {
+  const all = [...sizes];
+  return (all.find(([, size]) => size < SCHEDULES_PER_PAGE) ?? all.sort((a, b) => a[1] - b[1])[0])?.[0];
+}

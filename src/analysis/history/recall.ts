@@ -1,0 +1,68 @@
+import { startOfRun } from '#core/decide/stuck-run.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import { hasResult, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
+
+const GONE: KubeObject = { apiVersion: '', kind: 'run', metadata: { name: '' } };
+
+function isManual({ manual, slot }: Run): boolean {
+  return manual || slot === undefined;
+}
+
+export function slotOfRun(run: Run): Instant | undefined {
+  return isManual(run) ? startOfRun(run) : run.slot;
+}
+
+/**
+ * Identifies a record by its minute, because another operator's run and the events about it can differ by seconds. A
+ * manual run's key is its negative second.
+ */
+export function keyOfRecord({ isManual, slot }: Pick<SlotRecord, 'isManual' | 'slot'>): number {
+  return isManual ? -slot : Math.floor(slot / 60);
+}
+
+export function keyOfRun(run: Run): number {
+  return keyOfRecord({ isManual: isManual(run), slot: slotOfRun(run) ?? instant(0) });
+}
+
+function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause }: SlotRecord): Run {
+  const finishedAt: Instant | undefined = seconds === undefined ? undefined : instant(startedAt + seconds);
+  return {
+    object: GONE,
+    phase: outcome === 'failed' ? 'failed' : 'succeeded',
+    phaseText: '',
+    terminating: false,
+    manual: isManual === true,
+    startedAt,
+    recorded: { cause, isGone: true },
+    warning: outcome === 'failed' ? undefined : cause,
+    ...(!isManual && { slot }),
+    ...(finishedAt && { finishedAt }),
+  };
+}
+
+/** Adds the recorded runs that were deleted or not read, and the recorded causes of the others. */
+export function withRecordedRuns(live: readonly Run[], series: SeriesHistory | undefined): readonly Run[] {
+  if (series === undefined) return live;
+  const singles = series.records.filter((record) => record.count === 1);
+  const results = singles.filter(hasResult);
+  // Older runs only give the usual duration, which matters while a run is active.
+  const lastSuccess = results.findLastIndex(({ outcome }) => outcome === 'succeeded');
+  const wanted = results.slice(live.every(isFinished) ? Math.max(0, lastSuccess - 1) : -RECENT_RECORDS);
+  if (live.length === 0) return wanted.map(standIn);
+  const groups = Map.groupBy(
+    live.filter(({ phase }) => phase !== 'inert'),
+    keyOfRun,
+  );
+  const gone = wanted.filter((record) => {
+    const left = groups.get(keyOfRecord(record))?.length ?? 0;
+    return left === 0 || (record.outcome === 'failed' && left < (record.width ?? 1));
+  });
+  const causes = new Map(singles.map((record) => [keyOfRecord(record), record.cause]));
+  const explained = live.map((run): Run => {
+    const cause = run.phase === 'failed' ? causes.get(keyOfRun(run)) : undefined;
+    return cause === undefined ? run : { ...run, recorded: { cause, isGone: false } };
+  });
+  return [...explained, ...gone.map(standIn)];
+}

@@ -1,0 +1,122 @@
+import { maskText, newMask } from '#core/change/mask.ts';
+import { startOfRun } from '#core/decide/stuck-run.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
+import { type Instant, instant, latestOf } from '#core/time/instant.ts';
+import { keyOfRecord, keyOfRun, slotOfRun } from './recall.ts';
+import { hasResult, isOfRun, type SlotRecord } from './records.ts';
+import type { SeriesView } from './view.ts';
+
+const MAX_CAUSE = 300;
+/** Another operator's run is created within this many seconds of its slot, unless it is late or manual. */
+const ON_TIME_SECONDS = 60;
+
+/** Masks a cause and cuts out its middle: it starts with the container name, and a log ends with the error. */
+export function storedCause(cause: string | undefined): string | undefined {
+  const text = cause && maskText(cause, newMask());
+  if (!text || text.length <= MAX_CAUSE) return text || undefined;
+  return `${text.slice(0, MAX_CAUSE / 2 - 1)}…${text.slice(-MAX_CAUSE / 2)}`.toWellFormed();
+}
+
+type Slots = Pick<SeriesView, 'previous' | 'next'>;
+
+/** Takes one slot out of a record of slots that had no run. */
+function withoutSlot(one: SlotRecord, slot: Instant, { previous, next }: Slots): SlotRecord | [] {
+  if (one.count === 1) return [];
+  return {
+    ...one,
+    count: one.count - 1,
+    slot: slot === one.slot ? (next(slot) ?? slot) : one.slot,
+    last: slot === one.last ? (previous(instant(slot - 1)) ?? slot) : one.last,
+  };
+}
+
+/** Adds the record of a run. It replaces the record with its key, or takes its slot from one that had no run. */
+export function withRunRecord(
+  records: readonly SlotRecord[],
+  record: SlotRecord,
+  slots: Slots,
+): readonly SlotRecord[] {
+  const slot = record.isManual ? undefined : slots.previous(record.slot);
+  const others = records.flatMap((one): SlotRecord | [] => {
+    if (one.count === 1 && keyOfRecord(one) === keyOfRecord(record)) return [];
+    if (slot === undefined || isOfRun(one) || slot < one.slot || slot > one.last) return one;
+    return one.outcome === 'unknown' || record.slot - slot <= ON_TIME_SECONDS
+      ? withoutSlot(one, slot, slots)
+      : one;
+  });
+  return [...others, record].sort((a, b) => a.slot - b.slot);
+}
+
+/** Whether a record of several runs includes the run with this key. */
+export function isMerged(records: readonly SlotRecord[], key: number): boolean {
+  return records.some(
+    (one) =>
+      one.count > 1 &&
+      isOfRun(one) &&
+      (key - keyOfRecord(one)) * (key - keyOfRecord({ ...one, slot: one.last })) <= 0,
+  );
+}
+
+/** The runs of one slot are one attempt. It fails if any of them fails. */
+function recordOf(
+  key: number,
+  runs: readonly Run[],
+  known: SlotRecord | undefined,
+  { causeOf }: SeriesView,
+): SlotRecord {
+  const slot = instant(Math.min(...runs.map((run) => slotOfRun(run) ?? 0)));
+  const startedAt = instant(Math.min(...runs.map((run) => startOfRun(run) ?? slot)));
+  const [failed, active] = [
+    runs.find(({ phase }) => phase === 'failed'),
+    runs.find((run) => !isFinished(run)),
+  ];
+  const end = active ? undefined : latestOf(runs.map(({ finishedAt }) => finishedAt));
+  const outcome = failed ? 'failed' : active ? 'running' : 'succeeded';
+  const cause = (): string | undefined => {
+    const run = failed ?? active;
+    if (run === undefined) return storedCause(runs.find(({ warning }) => warning)?.warning);
+    // The pods of an old failure are gone, so its first cause is the best.
+    if (failed && known?.outcome === 'failed') return known.cause;
+    return storedCause(causeOf(run)) ?? (known?.outcome === 'running' ? known.cause : undefined);
+  };
+  return {
+    outcome,
+    slot,
+    last: slot,
+    count: 1,
+    isManual: key < 0 || undefined,
+    startedAt,
+    seconds: end && Math.max(0, end - startedAt),
+    cause: cause(),
+    width: runs.length > 1 ? runs.length : undefined,
+    names: outcome === 'running' ? runs.map(({ object }) => object.metadata.name) : undefined,
+  };
+}
+
+/** The existing runs by the key of their record. */
+export function runsByKey({ runs }: SeriesView): ReadonlyMap<number, readonly Run[]> {
+  const counted = runs.filter((run) => !run.stray && run.phase !== 'inert' && keyOfRun(run) !== 0);
+  return Map.groupBy(counted, keyOfRun);
+}
+
+/** @param since runs from before this time are not added, because their records were dropped */
+export function recordRuns(
+  before: readonly SlotRecord[],
+  view: SeriesView,
+  since: number,
+): readonly SlotRecord[] {
+  const singles = new Map(before.filter((one) => one.count === 1).map((one) => [keyOfRecord(one), one]));
+  let records = before;
+  for (const [key, runs] of runsByKey(view)) {
+    const known = singles.get(key);
+    const isDropped = runs.every((run) => isFinished(run) && (slotOfRun(run) ?? 0) < since);
+    if (known === undefined && (isDropped || isMerged(before, key))) continue;
+    // Some of the slot's runs were deleted or not read.
+    if (known && hasResult(known) && runs.length < (known.width ?? 1)) continue;
+    // An event says less about a deleted run than the record of the run itself.
+    if (known?.outcome === 'failed' && runs.every(({ object }) => object.metadata.uid === undefined))
+      continue;
+    records = withRunRecord(records, recordOf(key, runs, known, view), view);
+  }
+  return records;
+}

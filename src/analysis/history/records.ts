@@ -1,0 +1,78 @@
+import type { Instant } from '#core/time/instant.ts';
+
+/** The stored format uses the positions, so add new outcomes at the end. */
+export const SLOT_OUTCOMES = ['succeeded', 'failed', 'running', 'missed', 'skipped', 'unknown'] as const;
+export type SlotOutcome = (typeof SLOT_OUTCOMES)[number];
+
+/** One slot or manual run, or several consecutive ones with the same outcome. */
+export interface SlotRecord {
+  readonly outcome: SlotOutcome;
+  /** The first slot. For a manual run, or one of another operator, the time of its creation. */
+  readonly slot: Instant;
+  readonly last: Instant;
+  readonly count: number;
+  readonly isManual?: boolean | undefined;
+  /** Set if a tick saw the run. */
+  readonly startedAt?: Instant | undefined;
+  /** The longest duration. */
+  readonly seconds?: number | undefined;
+  /** The reason for the outcome, or the warning of a success. It is masked, untrusted text. */
+  readonly cause?: string | undefined;
+  /** The number of runs, if the slot had several. */
+  readonly width?: number | undefined;
+  /** The names of the runs, until they have finished. */
+  readonly names?: readonly string[] | undefined;
+}
+
+export interface RunTotals {
+  readonly succeeded: number;
+  readonly failed: number;
+}
+
+/** The records of one series of slots, such as K8up's backups or its checks. */
+export interface SeriesHistory {
+  readonly name: string;
+  /** Oldest first. */
+  readonly records: readonly SlotRecord[];
+  /** Every slot from `since` up to `through` has a record. */
+  readonly since: Instant;
+  readonly through: Instant;
+  /** The first slot after `through`. */
+  readonly next: Instant | undefined;
+  /** The last success and the totals in the schedule's status. A change shows the outcome of a deleted run. */
+  readonly success: Instant | undefined;
+  readonly totals: RunTotals | undefined;
+}
+
+export interface ScheduleHistory {
+  /** The start of the schedule's uid. */
+  readonly uid: string;
+  /** The schedule's resource version when its runs were last read. */
+  readonly version: string;
+  /** The time since which its health has been `unknown`. */
+  readonly unknownSince: Instant | undefined;
+  /** The first is the one that summaries describe. */
+  readonly series: readonly SeriesHistory[];
+}
+
+/** The number of newest records that are never merged with others. */
+export const RECENT_RECORDS = 20;
+
+export function shortUid(uid = ''): string {
+  return uid.slice(0, 13);
+}
+
+export function hasResult({ outcome }: SlotRecord): boolean {
+  return outcome === 'succeeded' || outcome === 'failed';
+}
+
+/** Whether the record is of a run, and not of slots for which none was seen. */
+export function isOfRun(record: SlotRecord): boolean {
+  return hasResult(record) || record.startedAt !== undefined;
+}
+
+/** Unless the history is current, the message says what health was judged by instead. */
+export interface HistoryState {
+  readonly state: 'current' | 'stale' | 'missing' | 'damaged' | 'unreadable';
+  readonly message?: string;
+}

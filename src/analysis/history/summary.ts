@@ -1,0 +1,45 @@
+import type { Instant } from '#core/time/instant.ts';
+import { RECENT_RECORDS, type ScheduleHistory, type SlotOutcome, type SlotRecord } from './records.ts';
+
+export interface HistorySummary {
+  /** The counts cover the slots from this time on. */
+  readonly since: Instant;
+  readonly counts: Readonly<Record<SlotOutcome, number>>;
+  /** The share of successes among the slots that succeeded, failed or were missed. */
+  readonly successRate: number | undefined;
+  /** The median duration of the recent successes. */
+  readonly usualSeconds: number | undefined;
+  /** The records of the last ten slots or manual runs, oldest first. One of several slots is repeated. */
+  readonly slots: readonly SlotRecord[];
+}
+
+const SHOWN_SLOTS = 10;
+
+function lastSlots(records: readonly SlotRecord[]): readonly SlotRecord[] {
+  const last = records.slice(-SHOWN_SLOTS);
+  if (last.every(({ count }) => count === 1)) return last;
+  return last
+    .flatMap((one) => Array<SlotRecord>(Math.min(one.count, SHOWN_SLOTS)).fill(one))
+    .slice(-SHOWN_SLOTS);
+}
+
+/** Describes the schedule's main series. Manual runs do not count as slots. */
+export function summarize(history: ScheduleHistory | undefined): HistorySummary | undefined {
+  if (history?.series[0] === undefined) return undefined;
+  const { records, since } = history.series[0];
+  const counts = { succeeded: 0, failed: 0, running: 0, missed: 0, skipped: 0, unknown: 0 };
+  const durations: number[] = [];
+  for (const { outcome, slot, count, isManual, seconds } of records) {
+    if (!isManual && slot >= since) counts[outcome] += count;
+    if (outcome === 'succeeded' && seconds !== undefined) durations.push(seconds);
+  }
+  const sorted = durations.slice(-RECENT_RECORDS).sort((a, b) => a - b);
+  const expected = counts.succeeded + counts.failed + counts.missed;
+  return {
+    since,
+    counts,
+    successRate: expected === 0 ? undefined : counts.succeeded / expected,
+    usualSeconds: sorted[Math.floor(sorted.length / 2)],
+    slots: lastSlots(records),
+  };
+}

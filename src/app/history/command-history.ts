@@ -1,0 +1,38 @@
+/** How the commands that only read use the run history. */
+
+import type { ScheduleHealth } from '#analysis/health/health.ts';
+import type { HistoryState } from '#analysis/history/records.ts';
+import { DEFAULT_LEASE } from '#app/config/parsers.ts';
+import type { Session } from '#app/load/session.ts';
+import { keyId } from '#core/object/key.ts';
+import { formatInstant, instant } from '#core/time/instant.ts';
+import { openHistory, type StoredHistory } from './open-history.ts';
+
+/** Adds the run history to the session of a command, if its store can have one. */
+export async function withStoredHistory(session: Session): Promise<Session> {
+  const { store, ref, origin, config } = session;
+  if (ref.kind === 'capture' || origin === 'manifests') return session;
+  const lease = (ref.kind === 'cluster' && config.lease) || DEFAULT_LEASE;
+  return { ...session, history: await openHistory(store, lease) };
+}
+
+function problemOf(
+  history: StoredHistory,
+  rows: readonly ScheduleHealth[],
+): Required<HistoryState> | undefined {
+  if (!rows.some(({ key }) => history.homes.has(keyId(key))))
+    return { state: 'missing', message: 'no tick with health has recorded a run history' };
+  const oldest = rows.reduce((at, { historyStaleSince = at }) => Math.min(at, historyStaleSince), Infinity);
+  return oldest === Infinity
+    ? undefined
+    : { state: 'stale', message: `no tick has recorded the slots from ${formatInstant(instant(oldest))} on` };
+}
+
+/** Says whether the run history could be used for these rows. */
+export function historyState(
+  history: StoredHistory | undefined,
+  rows: readonly ScheduleHealth[],
+): HistoryState | undefined {
+  if (history === undefined || rows.length === 0) return undefined;
+  return history.problem() ?? problemOf(history, rows) ?? { state: 'current' };
+}

@@ -1,0 +1,116 @@
+import { packHistory, unpackHistory } from '#analysis/history/encoding.ts';
+import { mergeHistories } from '#analysis/history/merge.ts';
+import { choosePage, fitPage, MAX_PAGES, pageText } from '#analysis/history/page.ts';
+import type { ScheduleHistory } from '#analysis/history/records.ts';
+import { preconditionOf } from '#core/model/change.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import { apiVersionOf, LEASE } from '#core/object/resource.ts';
+import type { Shard } from '#core/reconcile/shard.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { Store, WriteFailure } from '#store/port.ts';
+import {
+  entriesOf,
+  HISTORY_ANNOTATION,
+  HISTORY_LABELS,
+  pageName,
+  type StoredHistory,
+  type StoredPage,
+  storedPage,
+} from './open-history.ts';
+
+/** New histories by `keyId`. Undefined removes one. */
+export type HistoryUpdates = ReadonlyMap<string, ScheduleHistory | undefined>;
+
+const ATTEMPTS = 4;
+const WRITES_AT_ONCE = 4;
+
+/** The sizes of the pages for new schedules. Each shard has its own, so that their writes rarely conflict. */
+function ownPages(
+  { pages }: StoredHistory,
+  { index: own, count }: Shard = { index: 0, count: 1 },
+): Map<number, number> {
+  const sizes = new Map<number, number>();
+  for (let index = own % MAX_PAGES; index < MAX_PAGES; index += count)
+    if (pages?.get(index)?.content !== 'newer') sizes.set(index, entriesOf(pages?.get(index)).size);
+  return sizes;
+}
+
+function updatesByPage(
+  history: StoredHistory,
+  updates: HistoryUpdates,
+  shard: Shard | undefined,
+): ReadonlyMap<number, HistoryUpdates> {
+  const { pages = [], homes } = history;
+  const sizes = ownPages(history, shard);
+  const byPage = new Map<number, Map<string, ScheduleHistory | undefined>>();
+  for (const [index, page] of pages) {
+    // Overlapping ticks may have put a new schedule on two pages.
+    const copies = [...entriesOf(page).keys()].filter((id) => homes.get(id) !== index);
+    if (page.content === 'damaged' || copies.length > 0)
+      byPage.set(index, new Map(copies.map((id) => [id, undefined])));
+  }
+  for (const [id, own] of updates) {
+    const index = homes.get(id) ?? choosePage(sizes);
+    if (index === undefined) continue;
+    if (!homes.has(id)) sizes.set(index, (sizes.get(index) ?? 0) + 1);
+    byPage.set(index, (byPage.get(index) ?? new Map()).set(id, own));
+  }
+  return byPage;
+}
+
+function updatedText(
+  read: StoredPage | undefined,
+  current: StoredPage | undefined,
+  updates: HistoryUpdates,
+): string {
+  const page = new Map(entriesOf(current));
+  for (const [id, own] of updates) {
+    const isRewritten = current !== read && !sameValue(page.get(id), entriesOf(read).get(id));
+    const theirs = isRewritten ? unpackHistory(page.get(id)) : undefined;
+    if (own !== undefined) page.set(id, packHistory(theirs ? mergeHistories(theirs, own) : own));
+    else if (!isRewritten) page.delete(id);
+  }
+  return pageText(fitPage(page));
+}
+
+/** Writes a page if it changes. If another tick wrote it first, applies the updates to that version. */
+async function savePage(
+  store: Store,
+  { lease, pages }: StoredHistory,
+  index: number,
+  updates: HistoryUpdates,
+): Promise<WriteFailure | undefined> {
+  const [namespace, name] = [lease.namespace, pageName(lease, index)];
+  const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
+  const read = pages?.get(index);
+  for (let [current, attempt] = [read, 1]; current?.content !== 'newer'; attempt++) {
+    const text = updatedText(read, current, updates);
+    if (text === current?.lease.metadata.annotations?.[HISTORY_ANNOTATION]) break;
+    const annotations = { [HISTORY_ANNOTATION]: text };
+    const metadata = { namespace, name, labels: HISTORY_LABELS, annotations };
+    const result = await (current === undefined
+      ? store.create(LEASE, { apiVersion: apiVersionOf(LEASE), kind: LEASE.kind, metadata })
+      : store.annotate(LEASE, key, preconditionOf(current.lease), annotations));
+    if (result.ok) break;
+    if (attempt === ATTEMPTS || !['conflict', 'exists', 'gone'].includes(result.failure.kind))
+      return result.failure;
+    const fresh = await store.get(LEASE, key);
+    if (fresh.state === 'failed') return { kind: 'transient', message: fresh.message };
+    current = fresh.state === 'found' ? storedPage(fresh.object) : undefined;
+  }
+  return undefined;
+}
+
+/** Each page is one write, so a killed tick leaves every schedule's history whole. @returns the first failure */
+export async function saveHistory(
+  store: Store,
+  history: StoredHistory,
+  updates: HistoryUpdates,
+  shard: Shard | undefined,
+): Promise<WriteFailure | undefined> {
+  const byPage = [...updatesByPage(history, updates, shard)];
+  const failures = await mapLimited(byPage, WRITES_AT_ONCE, ([index, own]) =>
+    savePage(store, history, index, own),
+  );
+  return failures.find((failure) => failure !== undefined);
+}

@@ -1,0 +1,66 @@
+import { isAlike, joined } from '#analysis/history/compact.ts';
+import { allRecords } from '#analysis/history/history-document.ts';
+import type { HistoryState, ScheduleHistory } from '#analysis/history/records.ts';
+import { summarize } from '#analysis/history/summary.ts';
+import { spanText } from '#core/text/span-text.ts';
+import { labelled } from '#render/plan/schedule-text.ts';
+import {
+  historyStateText,
+  outcomeText,
+  slotRangeText,
+  successRateText,
+} from '#render/status/history-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+import { utcText } from '#render/text/moment-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
+import { hanging } from '#render/text/wrap.ts';
+
+/** This many records are listed one by one, which is over a week of a daily schedule. */
+const SINGLE_RECORDS = 10;
+
+type Records = ReturnType<typeof allRecords>;
+
+/** Joins older neighbours that have the same outcome and cause. */
+function abridged(records: Records): Records {
+  const lines: Records[number][] = [];
+  for (const [index, record] of records.entries()) {
+    const before = index < records.length - SINGLE_RECORDS ? lines.at(-1) : undefined;
+    if (before?.series === record.series && isAlike(before, record))
+      lines[lines.length - 1] = { ...joined(before, record), series: record.series };
+    else lines.push(record);
+  }
+  return lines;
+}
+
+/** Lists the recorded slots, newest first. @param isWhole lists each record on its own line */
+export function slotHistoryText(
+  history: ScheduleHistory | undefined,
+  state: HistoryState | undefined,
+  isWhole: boolean,
+  options: TextOptions,
+): readonly string[] {
+  const summary = summarize(history);
+  const problem = historyStateText(state);
+  const records = history ? allRecords(history) : [];
+  if (records.length === 0 && problem === undefined) return [];
+  const [rate, usual] = [summary && successRateText(summary), summary?.usualSeconds];
+  const lines = (isWhole ? records : abridged(records)).toReversed().flatMap((record) => {
+    const series = record.series && `${escapeText(record.series)}: `;
+    return [
+      `  ${slotRangeText(record)}  ${series}${outcomeText(record)}`,
+      ...(record.cause ? [hanging('      ', maskedText(record.cause), options.width)] : []),
+    ];
+  });
+  const section = [
+    options.palette.strong('History'),
+    ...(problem ? [hanging('  ', maskedText(problem), options.width)] : []),
+    ...(summary && rate
+      ? [labelled('success rate', `${rate} since ${utcText(summary.since)}`, options)]
+      : []),
+    ...(usual === undefined ? [] : [labelled('usual time', spanText(usual), options)]),
+    ...lines,
+    '',
+  ];
+  return [section.join('\n')];
+}
