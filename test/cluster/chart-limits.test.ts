@@ -389,9 +389,11 @@ function uninstalling(): void {
     await install('handover: [cronJob]', { orchard: true });
     const reports = await listAll(server, CRON_JOB, 'orchard');
     const report = reports.find(({ metadata }) => metadata?.name === 'report') as { status?: JsonObject };
-    const soon = new Date(Date.parse(String(report.status?.['lastScheduleTime'])) + 120_000);
-    expect(await explain('--now', soon.toISOString())).not.toContain('Nothing is scheduling it');
-    expect(await explain('--now', inMinutes(60))).toContain('no tick has started its due slot');
+    // The times follow the last slot and not the clock, because its Job never starts and is stuck after an hour.
+    const lastSlot = Date.parse(String(report.status?.['lastScheduleTime']));
+    const after = (minutes: number) => explain('--now', new Date(lastSlot + minutes * 60_000).toISOString());
+    expect(await after(2)).not.toContain('Nothing is scheduling it');
+    expect(await after(10)).toContain('no tick has started its due slot');
     await install('handover: [cronJob]\nsuspend: true', {});
     expect(await explain()).toContain("Minutehand's CronJob is suspended");
   });

@@ -101,7 +101,7 @@ describeOnServer('coverage', () => {
       [claim({ labels: { 'cnpg.io/cluster': 'pg' } }), BOUND],
       [scheduledBackup(), { lastScheduleTime: time(SLOT) }],
       [
-        manifest('postgresql.cnpg.io/v1', 'Backup', 'pg-1', {}, { labels }),
+        manifest('postgresql.cnpg.io/v1', 'Backup', 'pg-1', { cluster: { name: 'pg' } }, { labels }),
         { phase: 'completed', startedAt: time(SLOT), stoppedAt: time(SLOT + 120) },
       ],
     );

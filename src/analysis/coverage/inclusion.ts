@@ -1,7 +1,8 @@
-import { type BackupRules, type BackupSource, CLAIM, type Inventory } from '#core/kind/backup-rules.ts';
+import type { BackupRules, BackupSource, Inventory } from '#core/kind/backup-rules.ts';
+import { typeId } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 
-/** Adds to each claim the last success that included it, if the cluster has any record of the schedule's runs. */
+/** Adds to each source the last success that included it, if the cluster has any record of the schedule's runs. */
 export function withInclusion(
   sources: readonly BackupSource[],
   { records }: BackupRules,
@@ -16,10 +17,10 @@ export function withInclusion(
     .sort((a, b) => b.at - a.at);
   if (newestFirst.length === 0) return sources;
   return sources.map((source) => {
-    const { kind, namespace, name } = source.key;
-    const claim = kind === CLAIM.kind ? inventory.find(CLAIM, namespace, name) : undefined;
-    return claim && source.doubt === undefined
-      ? { ...source, includedAt: newestFirst.find(({ includes }) => includes(claim))?.at ?? null }
+    const type = inventory.dataTypes.find((one) => typeId(one) === typeId(source.key));
+    const data = type && inventory.find(type, source.key.namespace, source.key.name);
+    return data && source.doubt === undefined
+      ? { ...source, includedAt: newestFirst.find(({ includes }) => includes(data))?.at ?? null }
       : source;
   });
 }

@@ -33,7 +33,7 @@ export interface BackupLink extends BackupSource {
 
 /** Allows for the duration of a run. */
 const RUN_SECONDS = 3600;
-const NOT_INCLUDED = 'its successful runs did not include the claim';
+const NOT_INCLUDED = 'its successful runs did not include this data';
 
 function lastSuccessOf(
   { lastSuccess, includedAt }: BackupLink,

@@ -5,7 +5,6 @@ import { toCoverageDocument } from '#analysis/coverage/coverage-document.ts';
 import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#analysis/coverage/longest-gap.ts';
-import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { withInstalledConfig } from '#app/load/installed-config.ts';
 import type { RepositorySource } from '#app/load/manifest-source.ts';
@@ -22,7 +21,7 @@ import {
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
-import { readHealth } from '#app/query/read-health.ts';
+import { type HealthReadResult, readHealth } from '#app/query/read-health.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, evaluate } from '#app/tick/evaluate.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
@@ -44,6 +43,7 @@ import {
   listRuns,
   observeManifests,
   unreadableDataErrors,
+  unreadableRecordNotes,
 } from './objects.ts';
 
 export interface CoverageResult extends UseCaseResult<CoverageDocument>, CoverageReport {}
@@ -75,14 +75,12 @@ function withBackupTriggers(entry: AnyEntry): AnyEntry {
   return { ...entry, triggers: entry.triggers.filter(({ name }) => name === wanted) };
 }
 
-async function backupHealth(evaluation: Evaluation): Promise<readonly ScheduleHealth[]> {
+function backupHealth(evaluation: Evaluation): Promise<HealthReadResult> {
   const { tick, changeSet } = evaluation;
   const entries = new Map(
     [...tick.reconciliation.entries].map(([id, entry]) => [id, withBackupTriggers(entry)]),
   );
-  return (
-    await readHealth(evaluation, { ...tick, reconciliation: { ...tick.reconciliation, entries } }, changeSet)
-  ).rows;
+  return readHealth(evaluation, { ...tick, reconciliation: { ...tick.reconciliation, entries } }, changeSet);
 }
 
 function annotationWarnings(
@@ -117,7 +115,8 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
   const listed = rendered
     ? []
     : await listCoverageObjects(store, kinds, new Map(), [CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)]);
-  const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : [];
+  const runs = isLive ? await listRuns(store, kinds, new Map(listed)) : new Map();
+  const health = isLive ? await backupHealth(evaluation) : undefined;
   const observed = new Map([
     ...observeManifests(rendered?.objects ?? session.input.objects, kinds),
     ...listed,
@@ -129,7 +128,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
       observed,
       entries: tick.reconciliation.entries,
       schedules: changeSet.schedules,
-      health: isLive ? await backupHealth(evaluation) : undefined,
+      health: health?.rows,
       unresolved: rendered?.unresolved ?? unrenderedFiles(session),
       isLive,
       now,
@@ -147,6 +146,8 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
     ...inputProblems,
     ...unreadLists,
     ...unreadableDataErrors(observed, kinds),
+    ...(health?.diagnostics ?? []),
+    ...unreadableRecordNotes(runs),
     ...annotationWarnings(observed, session),
   ]);
 }

@@ -101,6 +101,20 @@ export function listRuns(store: Store, kinds: readonly BaseKind[], known: Observ
   return listTypes(store, types, () => ({ optional: true, records: 'none' }));
 }
 
+/** @param records the result of `listRuns` */
+export function unreadableRecordNotes(records: Observed): readonly Diagnostic[] {
+  return [...records].flatMap(([id, listing]): Diagnostic | [] =>
+    listing.state === 'unreadable'
+      ? {
+          code: 'EvidenceUnreadable',
+          severity: 'note',
+          what: `${id} could not be read, so a success counts for all data that its schedule selects: ${listing.fault?.reason ?? listing.reason}`,
+          fix: 'bind the current ClusterRoles minutehand-read and minutehand-coverage',
+        }
+      : [],
+  );
+}
+
 export function unreadableDataErrors(observed: Observed, kinds: readonly BaseKind[]): readonly Diagnostic[] {
   const fix = 'bind the ClusterRoles minutehand-read and minutehand-coverage from policies/rbac';
   return dataTypesOf(kinds).flatMap((type): readonly Diagnostic[] => {

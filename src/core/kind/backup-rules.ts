@@ -146,10 +146,10 @@ export interface StorageRules {
 /** What one successful run saved. */
 export interface BackupRecord {
   readonly at: Instant;
-  readonly includes: (claim: KubeObject) => boolean;
+  readonly includes: (data: KubeObject) => boolean;
 }
 
-/** The objects on a cluster that record which claims were saved. */
+/** The objects on a cluster that record which claims or databases were saved. */
 export interface RecordRules {
   readonly type: ResourceType;
   /** Returns undefined if an object in the schedule's namespace is not one of its successes. */

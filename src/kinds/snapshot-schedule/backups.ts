@@ -1,9 +1,10 @@
-import { matchesAnyTest } from '#api/forecast/paths.ts';
+import { fieldsAt, matchesAnyTest, readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import {
   type BackupCaveat,
+  type BackupRecord,
   type BackupRules,
   type BackupSource,
   CLAIM,
@@ -11,12 +12,13 @@ import {
   isUncertain,
   keyIn,
 } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import { textMember, textMembers } from '#core/object/canonical.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { snapshotTargetsOf } from './fan-out.ts';
+import { readRun } from './observe.ts';
 import { findRepository, type Policy, type PolicyRepository, whyPolicyUnusable } from './policy.ts';
-import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
+import { CLUSTER_REPOSITORY, POLICY, REPOSITORY, SNAPSHOT } from './resources.ts';
 import { type TargetPolicy, targetPoliciesOf } from './targets.ts';
 
 const REPOSITORIES = [REPOSITORY.kind, CLUSTER_REPOSITORY.kind];
@@ -26,19 +28,35 @@ const COPIES_DIRECTLY = [{ path: 'spec.copyMethod', is: 'Direct' }];
 /** The movers of such a ClusterRepository run in the operator's namespace. */
 const CENTRAL = [{ path: 'spec.execution.mode', is: 'Central' }];
 
+/** A central mover reads only the snapshot of a single claim, at a fixed path. */
 function centralObstacle(
   { name, object }: Policy,
   repository: PolicyRepository,
+  selectedClaims: number,
   { referents }: Inventory,
 ): BackupCaveat {
   const found = findRepository(referents, repository);
-  return found.state === 'found' &&
-    matchesAnyTest(found.object, CENTRAL) &&
-    matchesAnyTest(object, COPIES_DIRECTLY)
-    ? {
-        obstacle: `SnapshotPolicy ${name} has copyMethod Direct, which the execution mode Central of ${repository.kind} ${repository.name} rejects`,
-      }
-    : {};
+  if (found.state !== 'found' || !matchesAnyTest(found.object, CENTRAL)) return {};
+  const { copyMethod = 'Snapshot', groupBy = 'VolumeGroupSnapshot' } = textMembers(object.spec);
+  const setting = [
+    ['Direct', 'Clone'].includes(copyMethod) && `copyMethod ${copyMethod}`,
+    selectedClaims > 1 && groupBy === 'VolumeGroupSnapshot' && `groupBy ${groupBy}`,
+    readPath(object, 'spec.sources[].sourcePathOverride') && 'a sourcePathOverride',
+  ].find(Boolean);
+  const mode = `the execution mode Central of ${repository.kind} ${repository.name}`;
+  return setting ? { obstacle: `SnapshotPolicy ${name} has ${setting}, which ${mode} rejects` } : {};
+}
+
+/** A Snapshot names its claim in its spec if a selector chose it, and in its status once it has run. */
+function readSnapshot(snapshot: KubeObject, schedule: KubeObject): BackupRecord | undefined {
+  const run = readRun(snapshot, schedule);
+  const at = run?.finishedAt ?? run?.createdAt;
+  if (run?.phase !== 'succeeded' || at === undefined) return undefined;
+  const claims = ['spec.source.target.pvc.name', 'status.resolved.sources[].pvc']
+    .flatMap((path) => fieldsAt(snapshot, path))
+    .map(({ value }) => String(value).replace(/^.*\//, ''));
+  // A Snapshot that names no claim may have saved any of them.
+  return { at, includes: ({ metadata }) => claims.length === 0 || claims.includes(metadata.name) };
 }
 
 /** One usable repository is enough, so each gets its own copy of a source, which needs only that repository. */
@@ -56,10 +74,16 @@ function forEachRepository(
         ? key.name !== name
         : REPOSITORIES.includes(key?.kind ?? '') &&
           (key?.kind !== repository.kind || key.name !== repository.name);
+    const central = centralObstacle(
+      policy,
+      repository,
+      sources.filter((one) => !one.isNamed).length,
+      inventory,
+    );
     return sources.map(
       (one): BackupSource => ({
         ...one,
-        ...centralObstacle(policy, repository, inventory),
+        ...central,
         needs: ({ via, key }) => ![...via, key].some(isOther),
       }),
     );
@@ -177,6 +201,7 @@ export const SNAPSHOT_RULES: BackupRules = backupRulesOf(POLICY, {
     },
   ],
   types: [POLICY, REPOSITORY, CLUSTER_REPOSITORY],
+  records: { type: SNAPSHOT, read: readSnapshot },
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const policy = textMember(memberAt(spec, 'policyRef'), 'name');
     const selector = memberAt(spec, 'policySelector');

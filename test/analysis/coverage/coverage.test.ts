@@ -159,6 +159,7 @@ const CASES: Record<
     ],
     ['central movers and a snapshot copy', 'BackedUp', [claim(), centralKopiur('Snapshot')]],
     ['central movers and a direct copy', 'BackupInactive', [claim(), centralKopiur('Direct')]],
+    ['central movers and a clone', 'BackupInactive', [claim(), centralKopiur('Clone')]],
     ['a matching selector', 'BackedUp', [claim(LABELLED), kopiur({ sources: [BY_LABEL] })]],
     ['another label', 'NoBackup', [claim(), kopiur({ sources: [BY_LABEL] })]],
     [

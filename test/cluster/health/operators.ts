@@ -14,7 +14,8 @@ export function schemaless(type: ResourceType): Definition {
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
-    metadata: { name: `${plural}.${group}` },
+    // A group under k8s.io needs this annotation.
+    metadata: { name: `${plural}.${group}`, annotations: { 'api-approved.kubernetes.io': 'unapproved' } },
     spec: { group, scope: 'Namespaced', names: { kind, plural }, versions },
   } as Definition;
 }

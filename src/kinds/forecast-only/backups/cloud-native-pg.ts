@@ -1,8 +1,8 @@
-import { readPath } from '#api/forecast/paths.ts';
+import { readPath, timeAt } from '#api/forecast/paths.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
 import type { OutageRule } from '#api/references/outage.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
-import { type BackupCaveat, isUncertain } from '#core/kind/backup-rules.ts';
+import { type BackupCaveat, type BackupRecord, isUncertain } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -63,6 +63,13 @@ function barmanReferences(
   ].map((rule) => ({ ...rule, in: [kind], ...more }));
 }
 
+function readBackup(backup: KubeObject, { metadata }: KubeObject): BackupRecord | undefined {
+  const isOwn = backup.metadata.labels?.['cnpg.io/scheduled-backup'] === metadata.name;
+  const at = timeAt(backup, 'status.stoppedAt');
+  if (!isOwn || !at || readPath(backup, 'status.phase') !== 'completed') return undefined;
+  return { at, includes: (cluster) => cluster.metadata.name === readPath(backup, 'spec.cluster.name') };
+}
+
 export const CLOUD_NATIVE_PG_BACKUP: BackupDeclaration = {
   database: {
     kind: 'Cluster',
@@ -108,6 +115,7 @@ export const CLOUD_NATIVE_PG_BACKUP: BackupDeclaration = {
       resourceType('barmancloud.cnpg.io', 'v1', 'ObjectStore', 'objectstores'),
     ],
   },
+  records: { type: resourceType('postgresql.cnpg.io', 'v1', 'Backup', 'backups'), read: readBackup },
   sources: (schedule, { declared }, named) =>
     named.map((source) => {
       const { namespace, name } = source.key;
