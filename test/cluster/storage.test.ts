@@ -14,9 +14,10 @@ import {
   velero,
   volsync,
 } from '#test/analysis/coverage/objects.ts';
+import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { condition, operatorDefinitions, schemaless } from './health/operators.ts';
+import { Site } from './health/site.ts';
 import { typeOf } from './health/types.ts';
 import { makeAccount } from './roles/accounts.ts';
 import { untilAllowed } from './roles/rights.ts';
@@ -111,7 +112,7 @@ async function plantOutages(): Promise<void> {
   });
 }
 
-/** Each namespace has the claims `saved` and `added`, and a success that included only the first. */
+/** In each namespace, the last success included the claim `saved`, but not `added`. */
 async function plantRecords(): Promise<void> {
   for (const namespace of ['k8up', 'kopiur'])
     for (const name of ['saved', 'added'])
@@ -137,12 +138,18 @@ async function plantRecords(): Promise<void> {
     { ...owned, annotations },
   );
   await plant('kopiur', snapshot, { phase: 'Succeeded', timing: { endTime: ENDED } });
+
+  await plant('volsync', claim({ name: 'added' }), BOUND);
+  const sync = volsync({ sourcePVC: 'saved' });
+  await plant('volsync', sync, { lastSyncTime: ENDED });
+  const site = new Site(await sharedServer(), 'volsync', SLOT);
+  await site.patchAt(120, typeOf(sync.apiVersion, sync.kind), 'sync', { spec: { sourcePVC: 'added' } });
 }
 
 describeOnServer('storage and records of backups', () => {
   const accounts = { current: '', 'released-reader': '', 'released-tick': '' };
-  const run = (account: keyof typeof accounts, argv: readonly string[], cwd?: string) =>
-    runMinutehand([...argv, '--kubeconfig', accounts[account], '--now', NOW], cwd ? { cwd } : {});
+  const run = (account: keyof typeof accounts, argv: readonly string[]) =>
+    runMinutehand([...argv, '--kubeconfig', accounts[account], '--now', NOW]);
 
   async function status(account: keyof typeof accounts) {
     const { code, stdout, stderr } = await run(account, ['status', '-o', 'json']);
@@ -204,6 +211,7 @@ describeOnServer('storage and records of backups', () => {
       'store',
       'longhorn',
       'staging',
+      'volsync',
       'k8up',
       'kopiur',
     ])
@@ -223,13 +231,14 @@ describeOnServer('storage and records of backups', () => {
     });
   });
 
-  test('coverage protects only the claims that a K8up or Kopiur snapshot included', async () => {
+  test('coverage protects only the claims that a successful run included', async () => {
     const { rows, stderr } = await coverage('current');
     expect(rows, stderr).toMatchObject({
       'k8up/saved': 'a backup selects it',
       'k8up/added': expect.stringContaining('did not include'),
       'kopiur/saved': 'a backup selects it',
       'kopiur/added': expect.stringContaining('did not include'),
+      'volsync/added': expect.stringContaining('spec.sourcePVC may have changed'),
       'archiving/pg': expect.stringContaining('cannot archive its WAL'),
     });
     expect(unread(stderr)).toEqual([]);
@@ -259,11 +268,14 @@ describeOnServer('storage and records of backups', () => {
   });
 
   test("with the released chart's roles, a tick with health succeeds and names the lists that it cannot read", async () => {
-    const cwd = await temporaryFolder({
-      'config.yaml': 'snapshotSchedule: observe\ntelemetry: {health: true}',
-    });
-    const flags = ['--config', 'config.yaml', '--metrics-file', 'metrics.prom'];
-    const { code, stdout, stderr } = await run('released-tick', ['reconcile', ...flags], cwd);
+    const { url, received } = await startReceiver();
+    const { code, stdout, stderr } = await run('released-tick', [
+      'reconcile',
+      '--health',
+      '--pushgateway',
+      url,
+    ]);
+    expect(received.map(({ body }) => String(body)).join()).toContain('namespace="emptied"');
     expect(code, stderr).toBe(0);
     expect(unread(stdout + stderr)).toEqual([...NEW_LISTS, 'postgresql.cnpg.io/Cluster'].sort());
   });

@@ -35,6 +35,10 @@ function isJob({ object }: Run): boolean {
   return object.kind === 'Job';
 }
 
+function hasDeclaredLimit({ object }: RunSeries): boolean {
+  return object.metadata.annotations?.[MAX_DURATION_ANNOTATION] !== undefined;
+}
+
 function isUnstarted({ phase, unstarted }: Run): boolean {
   return phase === 'pending' || unstarted === true;
 }
@@ -58,11 +62,10 @@ function tooLong(
   const usual = usualSeconds(track, outcomes);
   const isWorking = (run: Run): boolean =>
     run.phase === 'running' && !run.terminating && (!isJob(run) || countOf(run.object, 'ready') > 0);
-  const hasLimit = track.object.metadata.annotations?.[MAX_DURATION_ANNOTATION] !== undefined;
   const candidates = [...outcomes.active, ...(track.holders ?? [])].filter(
     (run) =>
       usual !== undefined ||
-      hasLimit ||
+      hasDeclaredLimit(track) ||
       !isWorking(run) ||
       now - (startOfRun(run) ?? now) > FIRST_RUN_SECONDS,
   );
@@ -135,9 +138,27 @@ function notProgressing(
   if (cause !== undefined && cause.state !== 'lingering') return byCause(name, cause, started, now);
   if (pods?.length) return withQuietPods(name, pods, started, now);
   if (isJob(run)) return withoutPods(run, name, started, now);
+  return notBegun({ name, track, run, usual, hasNoPod: pods !== undefined }, context);
+}
+
+interface Suspect {
+  readonly name: string;
+  readonly track: RunSeries;
+  readonly run: Run;
+  readonly usual: number | undefined;
+  /** False if its pods are not known. */
+  readonly hasNoPod: boolean;
+}
+
+/** Judges another operator's run for which no pod was found. */
+function notBegun(suspect: Suspect, context: HealthContext): Diagnosis | undefined {
+  const { name, track, run, usual, hasNoPod } = suspect;
+  const { now } = context;
+  const started = startOfRun(run) ?? now;
   const own = byOwnStatus(name, track, run, now);
-  if (own || run.parked || now - started < Math.max(TIMEOUT_SECONDS.waiting, usual ?? 0)) return own;
-  return pods ? stillWithoutPod(name, track, run, usual, context) : stillUnstarted(name, run, context);
+  if (own || run.parked || now - started < (usual ?? 0)) return own;
+  const waiting = (hasNoPod ? stillWithoutPod : stillUnstarted)(suspect, context);
+  return waiting && now - started < TIMEOUT_SECONDS.waiting ? { ...waiting, reason: 'RunNotReady' } : waiting;
 }
 
 /** Judges a run whose pods report no error. */
@@ -155,30 +176,27 @@ function withQuietPods(
   return pods.some(isSlow) ? { reason: 'RunNotReady', message: `${name} is waiting for its pod` } : undefined;
 }
 
-/** Judges another operator's run that should have a pod by now. */
 function stillWithoutPod(
-  name: string,
-  track: RunSeries,
-  run: Run,
-  usual: number | undefined,
+  { name, track, run, usual }: Suspect,
   { now, evidence }: HealthContext,
 ): Diagnosis | undefined {
   const started = startOfRun(run) ?? now;
   const isRequired = track.podsOf(run)?.isRequired;
   const cause = nearestWarning(track, run, evidence) ?? ((isRequired && track.messageOf(run)) || undefined);
   const podless: Diagnosis = {
-    ...cannotStart(`${name} has had no pod`, started, now),
+    ...cannotStart(`${name} has been active without a pod`, started, now),
     ...(isUnstarted(run) && { reason: 'RunPending' }),
   };
   if (cause !== undefined) return { ...podless, cause };
   // The operator may be waiting for a snapshot or a lock.
   const patience = Math.min(SILENT_WAIT_SECONDS, (track.next(started) ?? Infinity) - started);
-  if (isRequired && now - started >= Math.max(patience, 2 * (usual ?? 0))) return podless;
+  const isLate = now - started >= Math.max(patience, 2 * (usual ?? 0));
+  if (isRequired && isLate && !hasDeclaredLimit(track)) return podless;
   return usual === undefined && !isRequired ? undefined : { ...podless, reason: 'RunNotReady' };
 }
 
-/** Judges a run whose pods are not known. A warning from its first minute may have been resolved. */
-function stillUnstarted(name: string, run: Run, { now, evidence }: HealthContext): Diagnosis | undefined {
+/** A warning from its first minute may have been resolved. */
+function stillUnstarted({ name, run }: Suspect, { now, evidence }: HealthContext): Diagnosis | undefined {
   const since = startOfRun(run) ?? now;
   const cause = isUnstarted(run) ? latestWarning(run.object, evidence, since + START_SECONDS) : undefined;
   const message = `${name} has been pending for ${spanText(now - since)}`;

@@ -84,7 +84,7 @@ const warning = (kind: string, name: string, clock: string, reason: string) => (
 });
 
 test.each([
-  ['09:05', '09:02', { reason: 'Succeeded' }],
+  ['09:05', '09:02', { reason: 'RunNotReady', cause: 'VolumeSnapshotNotBound' }],
   ['09:10', '09:02', { reason: 'PodCannotStart', cause: 'VolumeSnapshotNotBound' }],
   ['09:10', '08:30', { reason: 'RunNotReady' }],
 ])(

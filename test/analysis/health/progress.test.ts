@@ -63,6 +63,7 @@ const postgres = (status: object, spec: object = {}) => [
 ];
 
 test.each([
+  ['pending', '09:03', '09:04', 'RunNotReady'],
   ['pending', '09:08', '09:10', 'RunPending'],
   ['pending', '09:00', '09:10', 'NoOutcome'],
   ['running', '09:08', '11:00', 'NoOutcome'],

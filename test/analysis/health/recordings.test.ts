@@ -52,7 +52,7 @@ test.each<[string, string, object]>([
   ['cnpg-impossible-date-suspended', 'invalid', { message: 'no date matches the schedule' }],
   ['cronjob-gated-pod-unknown', 'stuck', { cause: containing('SchedulingGated') }],
   ['cronjob-zero-completions-healthy', 'invalid', { message: containing('completions is 0') }],
-  ['k8up-backups-without-job', 'stuck', { message: containing('no pod') }],
+  ['k8up-backups-without-job', 'stuck', { message: containing('without a pod') }],
   ['k8up-check-hides-no-backup', 'unknown', { lastSuccess: null }],
   ['k8up-deadline-cause-missing', 'failing', { cause: containing('DeadlineExceeded') }],
   ['k8up-never-started-not-overdue', 'overdue', { reason: 'SlotNotStarted' }],
