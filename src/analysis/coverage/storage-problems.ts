@@ -14,7 +14,8 @@ import type { BackupReference, Inventory, StorageRules } from '#core/kind/backup
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { inventoryOf } from './inventory.ts';
+import { CRON_JOB } from './annotations.ts';
+import { inventoryOf, WORKLOAD_TYPES } from './inventory.ts';
 import { whyUnread } from './links.ts';
 
 export interface StorageContext {
@@ -82,7 +83,9 @@ function merge(row: ScheduleHealth, problem: Diagnosis | undefined): ScheduleHea
 export function storageJudge(
   context: StorageContext,
 ): (row: ScheduleHealth, entry: AnyEntry) => ScheduleHealth {
-  const { observed } = context;
+  // An inventory indexes the pod templates of all workloads, which storage does not depend on.
+  const observed = new Map(context.observed);
+  for (const type of [CRON_JOB, ...WORKLOAD_TYPES]) observed.delete(typeId(type));
   // Resolve references as in manifests, so that a list that is limited to some namespaces still provides its objects.
   const inventory = inventoryOf({
     observed,
