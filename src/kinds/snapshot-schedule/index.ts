@@ -206,8 +206,8 @@ function scheduleOf(
     history: [{ phases: ['failed'], limit: spec.failedJobsHistoryLimit ?? DEFAULTS.failedJobsHistoryLimit }],
     lanes: (run) => lanesOf(targets, run),
     absent: () => absentPolicies(object, targets, referents),
-    restoreEvidence: (inquiry) => ({
-      problems: repositoryOutages(targets, referents, inquiry),
+    restoreEvidence: () => ({
+      problems: repositoryOutages(targets, referents),
       warnings: [],
     }),
     recordedFailures: recordedFailures(object),

@@ -1,6 +1,8 @@
-import type { BackupProblem, RestoreInquiry } from '#core/kind/restore-evidence.ts';
+import { reasonText } from '#core/decide/pod-cause.ts';
+import type { BackupProblem } from '#core/kind/restore-evidence.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { textMember } from '#core/object/canonical.ts';
+import { conditionOf } from '#core/object/condition.ts';
 import { findRepository } from './policy.ts';
 import { isSuspended, type Targets } from './targets.ts';
 
@@ -8,7 +10,6 @@ import { isSuspended, type Targets } from './targets.ts';
 export function repositoryOutages(
   targets: Targets,
   referents: Referents,
-  { messageOf }: RestoreInquiry,
 ): readonly BackupProblem[] {
   return (targets.form === 'unknown' ? [] : targets.targets)
     .filter((target) => !isSuspended(target))
@@ -19,6 +20,9 @@ export function repositoryOutages(
       const phase = textMember(found.object.status, 'phase');
       if (phase !== 'Failed' && phase !== 'Degraded') return [];
       const message = `its ${repository.kind} ${repository.name} is unavailable`;
-      return [{ reason: 'StorageCheckFailed', message, cause: messageOf(found.object) || phase }];
+      const failed = ['Bootstrapped', 'Ready']
+        .map((type) => conditionOf(found.object.status, type))
+        .find((one) => one?.['status'] === 'False');
+      return [{ reason: 'StorageCheckFailed', message, cause: reasonText(failed) || phase }];
     });
 }
