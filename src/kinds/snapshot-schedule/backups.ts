@@ -25,6 +25,8 @@ const REPOSITORIES = [REPOSITORY.kind, CLUSTER_REPOSITORY.kind];
 const IN_POLICY = { in: [POLICY.kind] };
 const PROJECTED = [{ path: 'spec.credentialProjection.enabled', is: true }];
 const COPIES_DIRECTLY = [{ path: 'spec.copyMethod', is: 'Direct' }];
+const READ_ONLY = [{ path: 'spec.mode', is: 'ReadOnly' }];
+const UNAVAILABLE = [{ path: 'status.phase', is: ['Failed', 'Degraded'] }];
 /** The movers of such a ClusterRepository run in the operator's namespace. */
 const CENTRAL = [{ path: 'spec.execution.mode', is: 'Central' }];
 
@@ -174,11 +176,10 @@ function repositoryReference(path: string): ReferenceRule {
     kind: REPOSITORY.kind,
     absence: 'always',
     allowedNamespaces: 'spec.allowedNamespaces',
-    unusable: [
-      { path: 'spec.suspend', is: true },
-      { path: 'spec.mode', is: 'ReadOnly' },
-    ],
-    whyUnusable: 'is suspended or read-only',
+    // `spec.suspend` stops only the connection checks and maintenance of a repository, not its backups.
+    unusable: READ_ONLY,
+    whyUnusable: 'is read-only',
+    outage: { tests: UNAVAILABLE },
   };
 }
 
@@ -202,6 +203,10 @@ export const SNAPSHOT_RULES: BackupRules = backupRulesOf(POLICY, {
   ],
   types: [POLICY, REPOSITORY, CLUSTER_REPOSITORY],
   records: { type: SNAPSHOT, read: readSnapshot },
+  storage: {
+    types: [POLICY, REPOSITORY, CLUSTER_REPOSITORY],
+    isSuspect: (object) => matchesAnyTest(object, [...READ_ONLY, ...UNAVAILABLE]),
+  },
   sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
     const policy = textMember(memberAt(spec, 'policyRef'), 'name');
     const selector = memberAt(spec, 'policySelector');

@@ -27,7 +27,6 @@ import {
   readRun,
   runKeys,
 } from './observe.ts';
-import { repositoryOutages } from './outages.ts';
 import { changedPinSetting, hasNeverScheduled, instantOf, type SlotField, slotField } from './pin.ts';
 import { REFERENTS } from './referents.ts';
 import { KIND_ID, PRUNED_BY, SCHEDULE, SCHEDULE_LABEL, SNAPSHOT } from './resources.ts';
@@ -206,10 +205,6 @@ function scheduleOf(
     history: [{ phases: ['failed'], limit: spec.failedJobsHistoryLimit ?? DEFAULTS.failedJobsHistoryLimit }],
     lanes: (run) => lanesOf(targets, run),
     absent: () => absentPolicies(object, targets, referents),
-    restoreEvidence: () => ({
-      problems: repositoryOutages(targets, referents),
-      warnings: [],
-    }),
     recordedFailures: recordedFailures(object),
     recordedSuccess: instantOf(slotField(object.status, 'lastSuccessfulSchedule')),
     findings,

@@ -157,6 +157,8 @@ const CASES: Record<
       'BackupInactive',
       [claim(), kopiur({ sources: [{ nfs: {} }, { pvc: { name: 'data' } }] })],
     ],
+    ['a suspended repository', 'BackedUp', [claim(), kopiur({}, {}, {}, { suspend: true })]],
+    ['a read-only repository', 'BackupInactive', [claim(), kopiur({}, {}, {}, { mode: 'ReadOnly' })]],
     ['central movers and a snapshot copy', 'BackedUp', [claim(), centralKopiur('Snapshot')]],
     ['central movers and a direct copy', 'BackupInactive', [claim(), centralKopiur('Direct')]],
     ['central movers and a clone', 'BackupInactive', [claim(), centralKopiur('Clone')]],

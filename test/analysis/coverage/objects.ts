@@ -125,7 +125,12 @@ export const storageClass = (provisioner: string, parameters: Fields = {}) =>
   );
 
 /** A schedule, its policy and its repository. */
-export const kopiur = (policy: Fields = {}, schedule: Fields = {}, metadata: Fields = {}) => [
+export const kopiur = (
+  policy: Fields = {},
+  schedule: Fields = {},
+  metadata: Fields = {},
+  repository: Fields = {},
+) => [
   manifest(
     KOPIUR,
     'SnapshotSchedule',
@@ -138,7 +143,7 @@ export const kopiur = (policy: Fields = {}, schedule: Fields = {}, metadata: Fie
     sources: [{ pvc: { name: 'data' } }],
     ...policy,
   }),
-  manifest(KOPIUR, 'Repository', 'nas', {}),
+  manifest(KOPIUR, 'Repository', 'nas', repository),
 ];
 
 /** The movers run in the operator's namespace, and only that namespace has the Secret. */
