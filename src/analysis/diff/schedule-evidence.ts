@@ -76,6 +76,14 @@ function isEvidence(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
   return [marksSchedule, includesSchedule, setsTiming, setsSelection].some((test) => test(leaf, marks));
 }
 
+/** Whether a listed resource only has another index, because a neighbour was added or removed. */
+function isShifted({ label, value }: JsonLeaf, edits: readonly LeafEdit[]): boolean {
+  const list = label.replace(/\d+\]$/, '');
+  const isIn = (side: 0 | 1): boolean =>
+    edits.some((edit) => edit[side]?.value === value && edit[side]?.label.startsWith(list));
+  return /\b(?:resources|bases)\[$/.test(list) && isIn(0) && isIn(1);
+}
+
 /** The schedules of an evaluated object are forecast, so only the timing that others inherit from it is open. */
 function isInherited(leaf: JsonLeaf, marks: readonly JsonLeaf[]): boolean {
   return isTimingLeaf(leaf) && keysInScheduleBlocks(leaf, marks).length === 0;
@@ -101,5 +109,6 @@ export function touchesSchedule(
   // Any input of a ResourceSet can affect any part of its template, including a schedule.
   if (marks.length > 0 && sides.some((one) => one.reason === 'resource-set')) return true;
   const test = use === 'referent' ? isInherited : isEvidence;
-  return edits.some((edit) => edit.some((leaf) => leaf !== undefined && test(leaf, marks)));
+  const leaves = edits.flat().filter((leaf) => leaf !== undefined);
+  return leaves.some((leaf) => !isShifted(leaf, edits) && test(leaf, marks));
 }

@@ -24,6 +24,7 @@ it.each<readonly [string, boolean, UnresolvedReason?]>([
   ['chart: {version: <1.0.0|1.1.0>}', false],
   ['backup: {bucket: <a|b>}', false],
   ['resources: [a.yaml<|, b.yaml>]', false],
+  ['resources: [<a.yaml, |>backup]', false],
   ['{spec: {inputs: [<a|b>], template: "kind: Deployment\\n"}}', false, 'resource-set'],
   [`job: {${CRON}, nodeSelector: {disk: <ssd|hdd>}}`, false],
   [`{job: {${CRON}}, web: {existingClaim: <a|b>}}`, false],

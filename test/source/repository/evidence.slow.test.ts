@@ -43,9 +43,33 @@ function velero(includedNamespaces: readonly string[]): Files {
   return { ...FLUX, 'apps/velero.yaml': remote({ schedules: { nightly } }) };
 }
 
+const ADDS = 'resources: [backup.yaml]';
+const PATCHES = `patches: [{target: {kind: CronJob}, patch: '[{op: add, path: /spec/schedule, value: "0 4 * * *"}]'}]`;
+
+function besideChart(components: string, component: string): Files {
+  return {
+    'argocd/shop.yaml': argo('shop', { path: 'shop' }),
+    'shop/kustomization.yaml': `helmCharts: [{name: web, version: 1.0.0, repo: https://charts.example.invalid}]\ncomponents: [${components && `../${components}`}]\n`,
+    'backup/kustomization.yaml': `apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n${component}\n`,
+    'backup/backup.yaml': cronJob('backup', '0 2 * * *'),
+  };
+}
+
 it.each<readonly [string, boolean, Files, Files]>([
   ['a cron expression in a Jsonnet call', true, jsonnet('0 3 * * *'), jsonnet('0 3 31 2 *')],
   ["the namespaces of a remote chart's schedule", true, velero(['shop', 'wiki']), velero(['wiki'])],
+  [
+    'a component that adds a schedule next to a remote chart',
+    false,
+    besideChart('', ADDS),
+    besideChart('backup', ADDS),
+  ],
+  [
+    'a component that patches the schedules of a remote chart',
+    true,
+    besideChart('', PATCHES),
+    besideChart('backup', PATCHES),
+  ],
   ['a new file that no kustomization lists', true, LISTED, UNLISTED],
   ['the deletion of a file that no kustomization lists', false, UNLISTED, LISTED],
   [

@@ -50,7 +50,17 @@ export async function kustomize(
   const staged = await stage(
     directory,
     kustomization,
-    { checkout, home, workspace, inputs, lacksHelm, slimmed, trail: [], budget: { count: 0 } },
+    {
+      checkout,
+      home,
+      workspace,
+      inputs,
+      lacksHelm,
+      slimmed,
+      trail: [],
+      budget: { count: 0 },
+      resources: new Set(),
+    },
     manifests,
   );
   const { name, gaps } = staged;

@@ -7,6 +7,7 @@ import { posix } from 'node:path';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { parseEmbeddedYaml } from '#source/comparable.ts';
+import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { Capabilities } from '#source/repository/argo-cd/objects.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
 import { parseAs } from '#source/repository/declare.ts';
@@ -23,7 +24,12 @@ import { at, listAt, mapAt, omit, pick, textAt, textsAt } from '#source/reposito
 import { fetchRemoteBase, isRemote, isRemoteFile, remoteFile } from '#source/repository/remote.ts';
 import { digest, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { capabilityFlags, type Reader, readInputFile, renderChartText } from './helm.ts';
-import { findKustomizationFile, readKustomizationFile, withCanonicalKeys } from './kustomization-file.ts';
+import {
+  findKustomizationFile,
+  isKustomizationFile,
+  readKustomizationFile,
+  withCanonicalKeys,
+} from './kustomization-file.ts';
 
 const MAX_KUSTOMIZATIONS = 20_000;
 const LARGE_FILE_BYTES = 1_000_000;
@@ -39,6 +45,8 @@ export interface StageContext extends Reader {
   /** The chain of including kustomizations, for detecting cycles. */
   readonly trail: readonly (readonly [Checkout, string])[];
   readonly budget: { count: number };
+  /** Collects the files that are listed as resources. */
+  readonly resources: Set<string>;
   /** Collects the large files whose CRD schemas were left out. Without it, they are kept. */
   readonly slimmed?: Set<string> | undefined;
   /** Set for a component whose parent lacks some of its resources. */
@@ -83,7 +91,7 @@ async function stageFile(reference: string, draft: Draft, isModifier = true): Pr
     return addFile(await remoteFile(reference, workspace), { part: part ?? partId(reference, draft) }, draft);
   const file = checkout.resolve(directory, reference);
   draft.inputs.add(file);
-  if (isModifier) draft.modifiers.add(file);
+  (isModifier ? draft.modifiers : draft.resources).add(file);
   const content = isModifier ? checkout.bytes(file) : withoutLargeSchemas(file, draft);
   return addFile(content, part === undefined ? { file } : { part }, draft);
 }
@@ -326,6 +334,33 @@ async function rewrite(kustomization: JsonObject, draft: Draft): Promise<JsonObj
   };
 }
 
+/** What can change the objects of a missing chart or base. The schedules that a component adds are rendered. */
+function editsOf(
+  kustomization: JsonObject,
+  { file, modifiers, resources, checkout, workspace }: Draft,
+): JsonObject {
+  const isSchedule = (one: string): boolean =>
+    resources.has(one) &&
+    kindsMentionedIn(checkout.text(one)).some((kind) =>
+      workspace.scheduleTypes.some((type) => type.kind === kind),
+    );
+  const files = fingerprints(
+    [...modifiers].filter((one) => !isSchedule(one)),
+    checkout,
+    workspace,
+  );
+  const entries = Object.entries({
+    [file]: parseEmbeddedYaml(omit(kustomization, 'resources', 'helmCharts')),
+    ...files,
+  });
+  return Object.fromEntries(
+    entries.map(([name, value]) => [
+      name,
+      isKustomizationFile(name) && isObject(value) ? omit(value, 'resources', 'components') : value,
+    ]),
+  );
+}
+
 /** @param manifests a YAML stream to add to the resources */
 export async function stage(
   directory: string,
@@ -362,12 +397,9 @@ export async function stage(
   files.set('kustomization.yaml', text);
   const name = digest(directory, text);
   stagedOrigins(workspace).set(name, { file: directory });
-  const withEdits = (gap: RenderGap): RenderGap => {
-    const edits = parseEmbeddedYaml(omit(kustomization, 'resources', 'helmCharts'));
-    return {
-      ...gap,
-      content: { ...gap.content, [file]: edits, ...fingerprints(modifiers, checkout, workspace) },
-    };
-  };
+  const withEdits = (gap: RenderGap): RenderGap => ({
+    ...gap,
+    content: { ...gap.content, ...editsOf(kustomization, draft) },
+  });
   return { name, files, children, gaps: gaps.map(withEdits) };
 }
