@@ -39,7 +39,11 @@ export function ancestors(path: string): readonly string[] {
 const PLAIN_PATH = /^\w[\w.-]*(?:\/\w[\w.-]*)*$/;
 
 export function joinPaths(directory: string, reference: string): string {
-  if (PLAIN_PATH.test(reference) && PLAIN_PATH.test(directory)) return `${directory}/${reference}`;
+  const plain = reference.startsWith('./') ? reference.slice(2) : reference;
+  if (PLAIN_PATH.test(plain)) {
+    if (directory === '.') return plain;
+    if (PLAIN_PATH.test(directory)) return `${directory}/${plain}`;
+  }
   return posix.join(directory, reference).replace(/(?<=.)\/$/, '');
 }
 

@@ -41,6 +41,7 @@ export function pick(value: JsonObject, ...keys: readonly string[]): JsonObject 
 }
 
 export function omit(value: JsonObject, ...keys: readonly string[]): JsonObject {
+  if (!keys.some((key) => Object.hasOwn(value, key))) return value;
   return Object.fromEntries(Object.entries(value).filter(([key]) => !keys.includes(key)));
 }
 

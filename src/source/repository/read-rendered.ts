@@ -48,10 +48,12 @@ function withMetadata(
   parsed: JsonObject,
   { key: { namespace }, output }: Pick<RenderedObject, 'key' | 'output'>,
 ): JsonObject {
-  const metadata = deepMerge(omit(mapAt(parsed, 'metadata'), 'namespace'), {
-    ...output.metadata,
+  const own = omit(mapAt(parsed, 'metadata'), 'namespace');
+  const hasEdits = Object.keys(output.metadata ?? {}).length > 0;
+  const metadata = {
+    ...(hasEdits ? deepMerge(own, output.metadata ?? {}) : own),
     ...(namespace && { namespace }),
-  });
+  };
   return { ...omit(parsed, 'sops'), metadata };
 }
 

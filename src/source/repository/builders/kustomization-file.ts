@@ -46,9 +46,9 @@ export function findKustomizationFile(directory: string, checkout: Checkout): st
 
 /** kustomize matches field names in any letter case. */
 export function withCanonicalKeys(value: JsonObject): JsonObject {
-  return Object.fromEntries(
-    Object.entries(value).map(([key, inner]) => [BY_FOLDED_NAME.get(key.toUpperCase()) ?? key, inner]),
-  );
+  const canonical = (key: string): string => BY_FOLDED_NAME.get(key.toUpperCase()) ?? key;
+  if (Object.keys(value).every((key) => canonical(key) === key)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [canonical(key), inner]));
 }
 
 export function readKustomizationFile(
@@ -68,8 +68,8 @@ export function readKustomizationFile(
  * Empty edits change nothing.
  */
 export function applyKustomizationEdits(kustomization: JsonObject, edits: JsonObject): JsonObject {
-  const given = Object.entries(edits).filter(([, value]) =>
-    leavesOf(value).some((leaf) => leaf.value !== ''),
+  const given = Object.entries(edits).filter(
+    ([, value]) => value !== '' && leavesOf(value).some((leaf) => leaf.value !== ''),
   );
   const entries = given.map(([key, value]): readonly [string, Json] => {
     if (!Array.isArray(value))
