@@ -95,6 +95,7 @@ function define(): void {
       expect.stringMatching(/`CronJob default\/odd` is overdue/),
     ]);
     expect(log).toContain('"health":{"complete":true');
+    expect(await names('leases')).toContain('lease.coordination.k8s.io/minutehand-history-0');
     expect(log + (await kubectl('get -n ops configmaps,leases,cronjobs -o json'))).not.toContain('s3cret');
     await kubectl('delete cronjob odd -n default');
   });

@@ -11,10 +11,13 @@ import { createNamespace } from '#test/cluster/world/api.ts';
 import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { seed } from './etcd-seed.ts';
 
+const HOUR = 3600;
 const DAY = 86_400;
 const PER_NAMESPACE = 100;
 const LAST_SLOT = Date.parse('2026-06-10T03:00:00Z') / 1000;
-const IDLE_NOW = instant(LAST_SLOT + DAY / 2);
+/** The last slot of the hourly policies. */
+const LAST_HOUR = LAST_SLOT + HOUR;
+const IDLE_NOW = instant(LAST_HOUR + HOUR / 2);
 const CONTAINER = { name: 'dump', image: 'postgres:18', command: ['sh', '-ec', 'pg_dump > /backups/x'] };
 const JOB_SPEC = { backoffLimit: 2, template: { spec: { restartPolicy: 'Never', containers: [CONTAINER] } } };
 
@@ -61,7 +64,9 @@ function succeededJob(owner: KubeObject, slot: number): KubeObject {
   };
 }
 
-function policy(index: number, historyLimit: number): KubeObject {
+/** Every tenth policy is hourly, so each namespace has some. */
+function policy(index: number): KubeObject {
+  const [schedule, last] = index % 10 === 0 ? ['0 * * * *', LAST_HOUR] : ['0 3 * * *', LAST_SLOT];
   const rule = { freeSpaceAbove: '200Mi', quotaUsageAbove: '80%', minReclaim: '32Mi' };
   return {
     apiVersion: apiVersionOf(POLICY),
@@ -69,12 +74,12 @@ function policy(index: number, historyLimit: number): KubeObject {
     metadata: metadataOf(index),
     spec: {
       clusterRef: { name: 'etcd' },
-      schedule: '0 3 * * *',
+      schedule,
       concurrencyPolicy: 'Forbid',
-      historyLimit,
+      historyLimit: 40,
       rule,
     },
-    status: { lastScheduleTime: time(LAST_SLOT), lastSuccessfulTime: time(LAST_SLOT + 90) },
+    status: { lastScheduleTime: time(last), lastSuccessfulTime: time(last + 90) },
   };
 }
 
@@ -113,11 +118,32 @@ export function seedHealthyCronJobs(server: ApiServer, count: number): Promise<I
   );
 }
 
-/** Stores daily EtcdDefragPolicies with their complete runs. @returns a time at which none is due */
-export async function seedHealthyPolicies(server: ApiServer, count: number, runs: number): Promise<Instant> {
+export interface PolicyWorld {
+  /** A time at which no policy is due. */
+  readonly now: Instant;
+  readonly hourly: number;
+  /** Makes the runs of the hourly policies for this slot complete. */
+  readonly finish: (slot: Instant) => Promise<void>;
+}
+
+/** Stores daily and hourly EtcdDefragPolicies with their complete runs. */
+export async function seedHealthyPolicies(
+  server: ApiServer,
+  count: number,
+  runs: number,
+): Promise<PolicyWorld> {
   await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
-  const policies = Array.from({ length: count }, (_, index) => policy(index, runs));
-  return seedAll(server, [POLICY, DEFRAG], policies, (owner) =>
-    lastSlots(runs).map((slot) => completeDefrag(owner, slot)),
+  const policies = Array.from({ length: count }, (_, index) => policy(index));
+  const hourly = new Set(policies.filter((_, index) => index % 10 === 0));
+  const hours = Array.from({ length: runs }, (_, back) => LAST_HOUR - back * HOUR);
+  const now = await seedAll(server, [POLICY, DEFRAG], policies, (owner) =>
+    (hourly.has(owner) ? hours : lastSlots(runs)).map((slot) => completeDefrag(owner, slot)),
   );
+  const finish = (slot: Instant): Promise<void> =>
+    seed(
+      server,
+      DEFRAG,
+      [...hourly].map((owner) => completeDefrag(owner, slot)),
+    );
+  return { now, hourly: hourly.size, finish };
 }

@@ -45,7 +45,8 @@ export function withHistory(
   // Nobody can fix a kind that records no outcomes.
   const isUnknown = STATE_BY_REASON[reason] === 'unknown' && reason !== 'NotRecorded';
   const unknownSince = isUnknown ? (stored?.unknownSince ?? context.now) : undefined;
-  const { uid, resourceVersion: version = '' } = entry.schedule.object.metadata;
+  const { uid, resourceVersion = '' } = entry.schedule.object.metadata;
+  const version = reason === 'Succeeded' || reason === 'Suspended' ? resourceVersion : '';
   const isSame =
     stored?.version === version &&
     stored.unknownSince === unknownSince &&

@@ -51,11 +51,18 @@ function fairShare(needs: readonly number[], total: number): number {
 function shrunk(id: string, packed: unknown, bytes: number): unknown {
   const history = unpackHistory(packed);
   if (history === undefined) return undefined;
-  const longest = Math.max(MIN_RECORDS + 1, ...history.series.map(({ records }) => records.length));
-  for (let count = longest - 1; count >= MIN_RECORDS; count--) {
-    const smaller = packHistory({ ...history, series: history.series.map((one) => keepNewest(one, count)) });
-    if (bytesOf([id, smaller]) <= bytes) return smaller;
+  const withNewest = (count: number) =>
+    packHistory({ ...history, series: history.series.map((one) => keepNewest(one, count)) });
+  let [fits, exceeds] = [
+    MIN_RECORDS - 1,
+    Math.max(MIN_RECORDS + 1, ...history.series.map(({ records }) => records.length)),
+  ];
+  while (exceeds - fits > 1) {
+    const count = Math.floor((fits + exceeds) / 2);
+    if (bytesOf([id, withNewest(count)]) <= bytes) fits = count;
+    else exceeds = count;
   }
+  if (fits >= MIN_RECORDS) return withNewest(fits);
   const series = history.series.map((one) => {
     const kept = keepNewest(one, MIN_RECORDS);
     return {

@@ -47,7 +47,7 @@ export interface SeriesHistory {
 export interface ScheduleHistory {
   /** The start of the schedule's uid. */
   readonly uid: string;
-  /** The schedule's resource version when its runs were last read. */
+  /** The schedule's resource version if it was healthy or suspended when its runs were last read, or else empty. */
   readonly version: string;
   /** The time since which its health has been `unknown`. */
   readonly unknownSince: Instant | undefined;

@@ -1,4 +1,4 @@
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, instant, later } from '#core/time/instant.ts';
 import { RECENT_RECORDS, type ScheduleHistory, type SlotOutcome, type SlotRecord } from './records.ts';
 
 export interface HistorySummary {
@@ -42,4 +42,10 @@ export function summarize(history: ScheduleHistory | undefined): HistorySummary 
     usualSeconds: sorted[Math.floor(sorted.length / 2)],
     slots: lastSlots(records),
   };
+}
+
+/** The end of the last success in the records or the status. */
+export function lastSuccessOf({ series: [series] }: ScheduleHistory): Instant | undefined {
+  const record = series?.records.findLast(({ outcome }) => outcome === 'succeeded');
+  return later(series?.success, record && instant((record.startedAt ?? record.slot) + (record.seconds ?? 0)));
 }

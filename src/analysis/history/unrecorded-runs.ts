@@ -11,20 +11,10 @@ import { hasResult, type ScheduleHistory } from './records.ts';
 /** With more new slots than this, listing the namespace is preferred to getting their runs by name. */
 const MAX_LOOKUPS = 3;
 
-/** Whether the last run did not succeed. A manual run may have since, and no name finds it. */
-export function endsBadly({ series }: ScheduleHistory): boolean {
-  return series.some(({ records }) => {
-    const last = records.findLast(({ outcome }) => outcome !== 'skipped');
-    return last !== undefined && last.outcome !== 'succeeded';
-  });
-}
-
-/** Whether the schedule is unchanged since its last run succeeded, and no slot has been due since. */
+/** Whether the schedule is unchanged since it was found healthy or suspended, and no slot has been due since. */
 export function isSettled(history: ScheduleHistory, { metadata }: KubeObject, now: Instant): boolean {
   return (
     history.version === metadata.resourceVersion &&
-    history.unknownSince === undefined &&
-    !endsBadly(history) &&
     history.series.every(
       ({ next = Infinity, records }) => now < next && !records.some(({ names }) => names !== undefined),
     )

@@ -34,5 +34,5 @@ export function historyState(
   rows: readonly ScheduleHealth[],
 ): HistoryState | undefined {
   if (history === undefined || rows.length === 0) return undefined;
-  return history.problem() ?? problemOf(history, rows) ?? { state: 'current' };
+  return history.problem ?? problemOf(history, rows) ?? { state: 'current' };
 }

@@ -1,5 +1,5 @@
 import { unpackHistory } from '#analysis/history/encoding.ts';
-import { MAX_PAGES, type Page, parsePage } from '#analysis/history/page.ts';
+import { MAX_PAGES, parsePage } from '#analysis/history/page.ts';
 import { type HistoryState, type ScheduleHistory, shortUid } from '#analysis/history/records.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { incompleteReason } from '#core/model/observed.ts';
@@ -15,7 +15,10 @@ export const HISTORY_LABELS = {
 
 export interface StoredPage {
   readonly lease: KubeObject;
-  readonly content: ReturnType<typeof parsePage>;
+  /** The `keyId` of each schedule. */
+  readonly ids: readonly string[];
+  /** `newer`: a later release wrote it. */
+  readonly flaw: 'damaged' | 'newer' | undefined;
 }
 
 /** The run history as it was when it was read. */
@@ -27,20 +30,26 @@ export interface StoredHistory {
   /** The index of the page that has each `keyId`. */
   readonly homes: ReadonlyMap<string, number>;
   readonly get: (id: string, uid: string | undefined) => ScheduleHistory | undefined;
-  /** Why all or part of it is unusable, as far as it has been read. */
-  readonly problem: () => Required<HistoryState> | undefined;
+  /** Why all or part of it is unusable. */
+  readonly problem: Required<HistoryState> | undefined;
 }
 
 export function pageName({ name }: LeaseName, index: number): string {
   return `${name}-history-${index}`;
 }
 
-export function storedPage(lease: KubeObject): StoredPage {
-  return { lease, content: parsePage(lease.metadata.annotations?.[HISTORY_ANNOTATION]) };
+export function contentOf(lease: KubeObject): ReturnType<typeof parsePage> {
+  return parsePage(lease.metadata.annotations?.[HISTORY_ANNOTATION]);
 }
 
-export function entriesOf(page: StoredPage | undefined): Page {
-  return typeof page?.content === 'object' ? page.content : new Map();
+function problemOf(pages: readonly StoredPage[], reason: string | undefined): StoredHistory['problem'] {
+  if (reason !== undefined)
+    return { state: 'unreadable', message: `the run history could not be read: ${reason}` };
+  if (pages.some(({ flaw }) => flaw === 'newer'))
+    return { state: 'unreadable', message: 'part of the run history was written by a later release' };
+  return pages.some(({ flaw }) => flaw)
+    ? { state: 'damaged', message: 'part of the run history is damaged' }
+    : undefined;
 }
 
 /** Never fails: a history that cannot be read has a problem and no entries. */
@@ -49,32 +58,29 @@ export async function openHistory(store: Store, lease: LeaseName): Promise<Store
   const listing = await store.listLabelled({ type: LEASE, namespace, labels: HISTORY_LABELS });
   const pages = new Map<number, StoredPage>();
   const homes = new Map<string, number>();
+  const histories = new Map<string, ScheduleHistory | undefined>();
+  const readPage = (index: number, object: KubeObject): StoredPage => {
+    const content = contentOf(object);
+    if (typeof content === 'string') return { lease: object, ids: [], flaw: content };
+    const ids = [...content.keys()];
+    const own = ids.filter((id) => !homes.has(id));
+    for (const id of own) {
+      homes.set(id, index);
+      histories.set(id, unpackHistory(content.get(id)));
+    }
+    return { lease: object, ids, flaw: own.every((id) => histories.get(id)) ? undefined : 'damaged' };
+  };
   for (let index = 0; listing.state === 'read' && index < MAX_PAGES; index++) {
     const found = listing.objects.find(({ object }) => object.metadata.name === pageName(lease, index));
-    if (found !== undefined) pages.set(index, storedPage(found.object));
-    for (const id of entriesOf(pages.get(index)).keys()) if (!homes.has(id)) homes.set(id, index);
+    if (found !== undefined) pages.set(index, readPage(index, found.object));
   }
-  const reason =
-    listing.state === 'read'
-      ? incompleteReason(listing, namespace)
-      : listing.state === 'unreadable' && listing.reason;
-  const unpacked = new Map<string, ScheduleHistory | undefined>();
-  const get: StoredHistory['get'] = (id, uid) => {
-    const home = homes.get(id);
-    if (home !== undefined && !unpacked.has(id))
-      unpacked.set(id, unpackHistory(entriesOf(pages.get(home)).get(id)));
-    const history = unpacked.get(id);
+  const gap = listing.state === 'read' ? incompleteReason(listing, namespace) : undefined;
+  return {
+    lease,
+    pages: listing.state === 'unreadable' ? undefined : pages,
+    homes,
     // A schedule that was created again does not inherit the results of the old one.
-    return history?.uid === shortUid(uid) ? history : undefined;
+    get: (id, uid) => (histories.get(id)?.uid === shortUid(uid) ? histories.get(id) : undefined),
+    problem: problemOf([...pages.values()], listing.state === 'unreadable' ? listing.reason : gap),
   };
-  const problem: StoredHistory['problem'] = () => {
-    const contents = [...pages.values()].map(({ content }) => content);
-    if (reason) return { state: 'unreadable', message: `the run history could not be read: ${reason}` };
-    if (contents.includes('newer'))
-      return { state: 'unreadable', message: 'part of the run history was written by a later release' };
-    return contents.includes('damaged') || [...unpacked.values()].includes(undefined)
-      ? { state: 'damaged', message: 'part of the run history is damaged' }
-      : undefined;
-  };
-  return { lease, pages: reason && pages.size === 0 ? undefined : pages, homes, get, problem };
 }

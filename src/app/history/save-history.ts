@@ -1,21 +1,20 @@
 import { packHistory, unpackHistory } from '#analysis/history/encoding.ts';
 import { mergeHistories } from '#analysis/history/merge.ts';
-import { choosePage, fitPage, MAX_PAGES, pageText } from '#analysis/history/page.ts';
+import { choosePage, fitPage, MAX_PAGES, type Page, pageText } from '#analysis/history/page.ts';
 import type { ScheduleHistory } from '#analysis/history/records.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store, WriteFailure } from '#store/port.ts';
 import {
-  entriesOf,
+  contentOf,
   HISTORY_ANNOTATION,
   HISTORY_LABELS,
   pageName,
   type StoredHistory,
-  type StoredPage,
-  storedPage,
 } from './open-history.ts';
 
 /** New histories by `keyId`. Undefined removes one. */
@@ -31,7 +30,7 @@ function ownPages(
 ): Map<number, number> {
   const sizes = new Map<number, number>();
   for (let index = own % MAX_PAGES; index < MAX_PAGES; index += count)
-    if (pages?.get(index)?.content !== 'newer') sizes.set(index, entriesOf(pages?.get(index)).size);
+    if (pages?.get(index)?.flaw !== 'newer') sizes.set(index, pages?.get(index)?.ids.length ?? 0);
   return sizes;
 }
 
@@ -45,8 +44,8 @@ function updatesByPage(
   const byPage = new Map<number, Map<string, ScheduleHistory | undefined>>();
   for (const [index, page] of pages) {
     // Overlapping ticks may have put a new schedule on two pages.
-    const copies = [...entriesOf(page).keys()].filter((id) => homes.get(id) !== index);
-    if (page.content === 'damaged' || copies.length > 0)
+    const copies = page.ids.filter((id) => homes.get(id) !== index);
+    if (page.flaw === 'damaged' || copies.length > 0)
       byPage.set(index, new Map(copies.map((id) => [id, undefined])));
   }
   for (const [id, own] of updates) {
@@ -58,17 +57,25 @@ function updatesByPage(
   return byPage;
 }
 
+function entriesOf(lease: KubeObject | undefined): Page | 'newer' {
+  const content = lease && contentOf(lease);
+  return content === undefined || content === 'damaged' ? new Map() : content;
+}
+
+/** @param read the page from which the updates were computed. @returns undefined if a later release owns the page */
 function updatedText(
-  read: StoredPage | undefined,
-  current: StoredPage | undefined,
+  read: KubeObject | undefined,
+  current: KubeObject | undefined,
   updates: HistoryUpdates,
-): string {
-  const page = new Map(entriesOf(current));
+): string | undefined {
+  const stored = entriesOf(current);
+  const before = current === read ? stored : entriesOf(read);
+  if (stored === 'newer' || before === 'newer') return undefined;
+  const page = new Map([...stored].filter(([, packed]) => unpackHistory(packed)));
   for (const [id, own] of updates) {
-    const isRewritten = current !== read && !sameValue(page.get(id), entriesOf(read).get(id));
-    const theirs = isRewritten ? unpackHistory(page.get(id)) : undefined;
+    const theirs = sameValue(stored.get(id), before.get(id)) ? undefined : unpackHistory(stored.get(id));
     if (own !== undefined) page.set(id, packHistory(theirs ? mergeHistories(theirs, own) : own));
-    else if (!isRewritten) page.delete(id);
+    else if (theirs === undefined) page.delete(id);
   }
   return pageText(fitPage(page));
 }
@@ -82,21 +89,21 @@ async function savePage(
 ): Promise<WriteFailure | undefined> {
   const [namespace, name] = [lease.namespace, pageName(lease, index)];
   const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
-  const read = pages?.get(index);
-  for (let [current, attempt] = [read, 1]; current?.content !== 'newer'; attempt++) {
+  const read = pages?.get(index)?.lease;
+  for (let [current, attempt] = [read, 1]; ; attempt++) {
     const text = updatedText(read, current, updates);
-    if (text === current?.lease.metadata.annotations?.[HISTORY_ANNOTATION]) break;
+    if (text === undefined || text === current?.metadata.annotations?.[HISTORY_ANNOTATION]) break;
     const annotations = { [HISTORY_ANNOTATION]: text };
     const metadata = { namespace, name, labels: HISTORY_LABELS, annotations };
     const result = await (current === undefined
       ? store.create(LEASE, { apiVersion: apiVersionOf(LEASE), kind: LEASE.kind, metadata })
-      : store.annotate(LEASE, key, preconditionOf(current.lease), annotations));
+      : store.annotate(LEASE, key, preconditionOf(current), annotations));
     if (result.ok) break;
     if (attempt === ATTEMPTS || !['conflict', 'exists', 'gone'].includes(result.failure.kind))
       return result.failure;
     const fresh = await store.get(LEASE, key);
     if (fresh.state === 'failed') return { kind: 'transient', message: fresh.message };
-    current = fresh.state === 'found' ? storedPage(fresh.object) : undefined;
+    current = fresh.state === 'found' ? fresh.object : undefined;
   }
   return undefined;
 }

@@ -24,6 +24,13 @@ const OUT_OF_TIME: Diagnostic = {
   fix: 'if this repeats, give the tick more CPU or time, or use shards',
 };
 
+const NO_LEASE: Diagnostic = {
+  code: 'HistoryUnavailable',
+  severity: 'note',
+  what: 'no run history is kept, because it is stored next to the Lease of the ticks',
+  fix: 'set lease: NAMESPACE/NAME in the configuration',
+};
+
 /** Returns `late` if the task takes longer than `ms`. Its requests are cancelled when the store closes. */
 function within<T>(ms: number, work: () => Promise<T>, late: T): Promise<T> {
   if (ms === Number.POSITIVE_INFINITY) return work();
@@ -49,7 +56,7 @@ async function record(
   { updates }: TickHealth,
 ): Promise<readonly Diagnostic[]> {
   const failure = history.pages && (await saveHistory(session.store, history, updates, shard));
-  const problem = history.problem();
+  const { problem } = history;
   return [
     ...(problem ? [`${problem.message}; health is judged by the objects that exist`] : []),
     ...(failure ? [`the run history could not be stored: ${failure.message}`] : []),
@@ -71,7 +78,7 @@ export async function afterTick(
   const list: Store['list'] = (type, narrowing) =>
     session.store.list(type, { isCancelled: () => readingMs() <= 0, ...narrowing });
   let read: TickHealth = { health: [], complete: false, warnings: [OUT_OF_TIME], updates: new Map() };
-  let recording: Promise<readonly Diagnostic[]> = Promise.resolve([]);
+  let recording: Promise<readonly Diagnostic[]> = Promise.resolve(lease ? [] : [NO_LEASE]);
   const readHealth = async (): Promise<TickHealth> => {
     const half = readingMs() / 2;
     let history: StoredHistory | undefined;

@@ -16,6 +16,7 @@ import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
 import { type AfterTick, LATER_TICK } from './read-unrecorded-runs.ts';
 import type { TickResult } from './report.ts';
+import { findStillHealthy } from './still-healthy.ts';
 import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
 
 export interface TickHealth {
@@ -72,12 +73,18 @@ export async function healthAfterTick(
   // Skip forecast-only kinds in a state directory, where listing would store them. On a cluster, only shard 0 reports
   // them.
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
-  const startsHistory = session.history?.pages !== undefined;
+  const { history } = session;
+  const startsHistory = history?.pages !== undefined;
+  let healthy: ReturnType<typeof findStillHealthy> = new Map();
   const tick = await decideTick(session.store, {
     ...session,
     ...scheduleOnlyTickOptions(session),
     ...{ reading: startsHistory ? 'history' : 'health', shard, forecasts },
     afterTick: { finishedRuns: finishedRunsOf(result), isShortOfTime },
+    skip: (observed) => {
+      if (history && session.origin === 'cluster') healthy = findStillHealthy(result, history, observed);
+      return healthy;
+    },
   });
   const changeSet = wholeChangeSet(tick, NO_INPUT);
   const reading = await readHealth(session, tick, changeSet, {
@@ -95,9 +102,12 @@ export async function healthAfterTick(
     for (const { object } of objectsOf(tick.observed, resource))
       metadata.set(keyId(keyOf(object)), object.metadata);
   // A manifest that cannot be parsed hides its schedules without an unreadable list.
-  const stored = result.failedReads ? [] : [...(session.history?.homes.keys() ?? [])];
+  const stored = result.failedReads ? [] : [...(history?.homes.keys() ?? [])];
   return {
-    health: reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) })),
+    health: [
+      ...reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) })),
+      ...healthy.values(),
+    ],
     complete: reading.hasAllRuns && warnings.length === 0 && !result.failedReads,
     warnings: [...warnings, ...reading.diagnostics],
     updates: new Map([

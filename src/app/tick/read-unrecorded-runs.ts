@@ -1,6 +1,6 @@
 /** Reads the runs that have not succeeded, and the successful ones that the run history lacks. */
 
-import { endsBadly, isSettled, unrecordedRunNames } from '#analysis/history/unrecorded-runs.ts';
+import { isSettled, unrecordedRunNames } from '#analysis/history/unrecorded-runs.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
@@ -110,7 +110,8 @@ async function planReads(
     const [namespace, stored] = [namespaceOf(object), historyOf(object)];
     if (entry === undefined || stored === undefined) return [];
     const names = unrecordedRunNames(stored, entry, now);
-    if (names === undefined || (endsBadly(stored) && isSweepDue(namespace, now))) scans.add(namespace);
+    // A manual run may have ended a problem, and no name finds it.
+    if (names === undefined || (stored.version === '' && isSweepDue(namespace, now))) scans.add(namespace);
     return (names ?? []).map((name) => ({ type: kind.run, namespace, name }));
   });
   return { lookups: lookups.filter((one) => !scans.has(one.namespace) && !seen.has(nameId(one))), scans };

@@ -10,6 +10,7 @@ import type { SinkPorts, TickObserver } from '#app/sinks/sink.ts';
 import { withLease } from './lease.ts';
 import { evaluateOptionsOf, type PlanOptions, pruneOptionsOf } from './plan.ts';
 import type { TickResult } from './report.ts';
+import { reuseSchedules } from './reuse-schedules.ts';
 import { runTick } from './run-tick.ts';
 import { loadSavedPlan } from './saved-plan.ts';
 
@@ -57,14 +58,18 @@ export async function reconcileStore(
   const named = stateLease(loaded, options, notifies);
   const toleratesRejections = (options.rejectedWrites ?? loaded.config.rejectedWrites) === 'report';
   const coversAll = saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
+  const wantsMetrics = observer !== undefined && (options.health || loaded.config.telemetry?.health);
+  const readsHealth = (wantsMetrics || notifies) && !dryRun;
   // A tick that loses its cluster-wide permissions must fail, not shrink to one namespace.
   return withSession({ ...loaded, prune, now, contextFallback: false }, async (session) => {
     observer?.onStore(session.store);
+    const stores =
+      readsHealth && ref.kind === 'cluster' ? reuseSchedules(session.store, session.kinds) : undefined;
     const applied = await withLease(session, { lease, shard, coversAll }, async (held) => {
       observer?.onFacts({ lag: held?.lag });
       const { onProgress } = options;
       const request = { ...evaluateOptionsOf(loaded, options), onPhaseEnd: observer?.onPhaseEnd };
-      const result = await runTick(session, request, {
+      const result = await runTick({ ...session, ...(stores && { store: stores.forTick }) }, request, {
         lease: held,
         saved,
         startedMs,
@@ -74,12 +79,18 @@ export async function reconcileStore(
       observer?.onFacts({ outcome: result.outcome });
       return result;
     });
-    const wantsMetrics = observer !== undefined && (options.health || loaded.config.telemetry?.health);
-    if (!(wantsMetrics || notifies) || dryRun || ports.isStopped()) return applied;
+    if (!readsHealth || ports.isStopped()) return applied;
     const { afterTick } = await import('./after-tick.ts');
     const elapsedMs = (): number => ports.clock() - startedMs;
     const { result, facts } = await afterTick(
-      { session, ports, shard, lease: named, notifies, elapsedMs },
+      {
+        session: { ...session, ...(stores && { store: stores.forHealth }) },
+        ports,
+        shard,
+        lease: named,
+        notifies,
+        elapsedMs,
+      },
       applied,
     );
     const { health: _rows, ...summary } = facts;

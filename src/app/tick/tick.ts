@@ -77,6 +77,8 @@ export interface TickRequest extends HistoryReading {
   /** Default: all schedules. */
   readonly shard?: Shard | undefined;
   readonly onPhaseEnd?: ((phase: TickPhase) => void) | undefined;
+  /** Names the schedules that need no decision, given what was read. */
+  readonly skip?: (observed: Observed) => { readonly has: (schedule: KubeObject) => boolean };
   /** Additional types to read as referents. */
   readonly besides?: readonly ResourceType[];
 }
@@ -111,6 +113,8 @@ async function readInput(store: OpenedStore, request: TickRequest): Promise<Tick
   const schedules = kinds.flatMap(({ resource }) => objectsOf(first, resource));
   const extend = await loadCronExtension(schedules);
   const isSelected = orderFilter(all, request, selection);
+  const skipped = request.skip?.(first);
+  const isOwn = (object: KubeObject): boolean => isOfShard(object, shard) && !skipped?.has(object);
   const base = {
     settings,
     now,
@@ -119,7 +123,7 @@ async function readInput(store: OpenedStore, request: TickRequest): Promise<Tick
     isSelected: (object: KubeObject) => isSelected(object) && isOrderOfShard(object, shard),
     isPartial: hasFilters(selection),
     ...(extend === undefined ? {} : { extend }),
-    ...(shard === undefined ? {} : { isOwn: (object: KubeObject) => isOfShard(object, shard) }),
+    ...((shard ?? skipped) && { isOwn }),
   };
   const needed =
     reading === 'needed'

@@ -85,6 +85,7 @@ function outcomeFamilies(outcome: TickOutcome): readonly MetricFamily[] {
 }
 
 function healthFamilies(rows: readonly ScheduleHealth[]): readonly MetricFamily[] {
+  const subjects = rows.map(({ key }) => [key.group, key.kind, key.namespace, key.name]);
   const family = (
     definition: MetricDefinition,
     read: (row: ScheduleHealth, index: number) => number | undefined,
@@ -94,9 +95,9 @@ function healthFamilies(rows: readonly ScheduleHealth[]): readonly MetricFamily[
     samples: rows.flatMap((row, index) => {
       const value = read(row, index);
       if (value === undefined) return [];
-      const { group, kind, namespace, name } = row.key;
+      const labels = subjects[index] ?? [];
       return {
-        labels: [group, kind, namespace, name, last ?? row.state].slice(0, definition.labels.length),
+        labels: definition.labels.length > labels.length ? [...labels, last ?? row.state] : labels,
         value,
       };
     }),

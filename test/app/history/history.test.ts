@@ -381,3 +381,26 @@ describe('cost', () => {
     expect(rows.map(({ history }) => history.counts.succeeded)).toEqual(schedules.map(() => 2));
   });
 });
+
+test('a failed manual run of an unchanged, healthy CronJob is reported by the next tick', async () => {
+  const cluster = simulatedCluster([nightly]);
+  await cluster.ticksAt([...around(DAY, 1), START + DAY + HOUR]);
+  const [{ object }] = cluster.runs;
+  const annotations = { 'cronjob.kubernetes.io/instantiate': 'manual' };
+  cluster.store.put({
+    ...object,
+    metadata: {
+      ...object.metadata,
+      name: 'by-hand',
+      annotations,
+      creationTimestamp: time(START + DAY + HOUR),
+    },
+    status: { conditions: [{ type: 'Failed', status: 'True', reason: 'BackoffLimitExceeded' }] },
+  });
+  await cluster.tickAt(START + DAY + HOUR + MINUTE);
+  expect(cluster.notifications()).toEqual(['firing failing RunFailed']);
+  expect((await cluster.status()).schedules[0].history).toMatchObject({
+    successRate: 1,
+    slots: [{}, { manual: true }],
+  });
+});

@@ -96,6 +96,14 @@ test.each(Object.entries(SCHEDULES))(
       }
 
       const { history, schedules } = await cluster.status();
+      // A tick reads less than status, and must come to the same result.
+      await cluster.command('reconcile', '--health', '--pushgateway', 'http://gateway.example');
+      const metrics = cluster.pushed.findLast(({ url }) => url.includes('gateway'))?.body;
+      const [{ health, lastSuccess }] = (await cluster.status()).schedules;
+      expect(metrics).toContain(`health="${health}"} 1`);
+      expect(metrics?.match(/^minutehand_health_last_success\S+ (\d+)/m)?.[1]).toBe(
+        lastSuccess ? String(Date.parse(lastSuccess) / 1000) : undefined,
+      );
       expect(history).toEqual({ state: 'current' });
       const period = PERIODS[given.cron];
       const recorded = new Map();

@@ -26,7 +26,7 @@ async function examplePage(): Promise<string> {
 describeInBrowser('the status page', (browser) => {
   test('shows the worst schedules first, with their runs and causes, and loads nothing', async () => {
     const url = await examplePage();
-    const viewport = { width: 960, height: 400 };
+    const viewport = { width: 1200, height: 400 };
     const { page, requests, complaints } = await open(browser(), url, { viewport, javaScriptEnabled: false });
     const path = process.env['MINUTEHAND_SCREENSHOT'];
     if (path) await page.screenshot({ path, fullPage: true });
@@ -45,9 +45,10 @@ describeInBrowser('the status page', (browser) => {
     expect(
       await rows
         .nth(1)
-        .getByRole('img', { name: /: failed/ })
+        .getByRole('img', { name: /, failed/ })
         .count(),
     ).toBe(4);
+    expect(await rows.nth(1).textContent()).toMatch(/Success rate\d+% of \d+Usual time\d/);
     expect(await rows.filter({ hasText: 'shop/orders' }).textContent()).toMatch(
       /passed .* restored in 3 min/,
     );
