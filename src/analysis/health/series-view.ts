@@ -65,11 +65,8 @@ function whyNoRun(
   slot: Instant,
   records: readonly SlotRecord[],
 ): NoRun | undefined {
-  const { now, tolerance } = context;
   const wasBusy = isHeld(track, entry, slot, records);
-  // Without a time of the edit, only a recent slot is known to have passed during the suspension.
-  const isBeforeSuspension =
-    entry.schedule.suspended && slot <= (editedAt(track.object, now) ?? now - 2 * tolerance);
+  const isBeforeSuspension = entry.schedule.suspended && slot <= (editedAt(track.object, context.now) ?? 0);
   const passed = isBeforeSuspension ? undefined : byVerdict(slot, applied, wasBusy);
   if (passed !== undefined || slot <= (track.handled ?? 0)) return passed;
   if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;

@@ -36,7 +36,7 @@ export function summarize(history: ScheduleHistory | undefined): HistorySummary 
   const sorted = durations.slice(-RECENT_RECORDS).sort((a, b) => a - b);
   const expected = counts.succeeded + counts.failed + counts.missed;
   return {
-    since,
+    since: records.find(({ slot }) => slot >= since)?.slot ?? since,
     counts,
     successRate: expected === 0 ? undefined : counts.succeeded / expected,
     usualSeconds: sorted[Math.floor(sorted.length / 2)],

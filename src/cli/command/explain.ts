@@ -57,9 +57,15 @@ function text(
     return [line, ...(health?.history ? history : [])].join('\n');
   }
   const sections = orders.map((order) => `${orderText(order, style)}\n`);
-  return (
-    explanation ? [explainText(explanation, style), ...sections, ...assessed(explanation.now)] : sections
-  ).join('\n');
+  if (explanation === undefined) return sections.join('\n');
+  // The history says more about a slot than that its run is absent.
+  const recordedSince = health?.history?.series[0]?.since ?? Infinity;
+  const previous = explanation.previous.filter(
+    ({ slot, absence }) => absence === undefined || slot < recordedSince,
+  );
+  return [explainText({ ...explanation, previous }, style), ...sections, ...assessed(explanation.now)].join(
+    '\n',
+  );
 }
 
 function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {

@@ -48,13 +48,13 @@ export function slotHistoryText(
   const lines = (isWhole ? records : abridged(records)).toReversed().flatMap((record) => {
     const series = record.series && `${escapeText(record.series)}: `;
     return [
-      `  ${slotRangeText(record)}  ${series}${outcomeText(record)}`,
-      ...(record.cause ? [hanging('      ', maskedText(record.cause), options.width)] : []),
+      `    ${slotRangeText(record)}  ${series}${outcomeText(record)}`,
+      ...(record.cause ? [hanging('        ', maskedText(record.cause), options.width)] : []),
     ];
   });
   const section = [
     options.palette.strong('History'),
-    ...(problem ? [hanging('  ', maskedText(problem), options.width)] : []),
+    ...(problem ? [hanging('    ', maskedText(problem), options.width)] : []),
     ...(summary && rate
       ? [labelled('success rate', `${rate} since ${utcText(summary.since)}`, options)]
       : []),

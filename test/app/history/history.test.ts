@@ -74,6 +74,7 @@ describe('what is recorded', () => {
     expect(stdout).toMatch(/2026-06-09 00:00.* failed, took 30 s\n.*cannot reach postgres/);
     expect(stdout).toMatch(/success rate +85% of 7 since/);
     expect(stdout).toMatch(/usual time +30 s/);
+    expect(stdout).not.toContain('no run found');
     expect(JSON.stringify(cluster.pages())).not.toContain('hunter2');
   });
 
