@@ -26,7 +26,11 @@ const IN_POLICY = { in: [POLICY.kind] };
 const PROJECTED = [{ path: 'spec.credentialProjection.enabled', is: true }];
 const COPIES_DIRECTLY = [{ path: 'spec.copyMethod', is: 'Direct' }];
 const READ_ONLY = [{ path: 'spec.mode', is: 'ReadOnly' }];
-const UNAVAILABLE = [{ path: 'status.phase', is: ['Failed', 'Degraded'] }];
+const UNAVAILABLE = [
+  { path: 'status.phase', is: ['Failed', 'Degraded'] },
+  // With `health.probe.onFailure: Alert`, the phase stays Ready.
+  { path: 'status.conditions[]', has: { type: 'BackendReachable', status: 'False' } },
+];
 /** The movers of such a ClusterRepository run in the operator's namespace. */
 const CENTRAL = [{ path: 'spec.execution.mode', is: 'Central' }];
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { kopiur } from '#test/analysis/coverage/objects.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const time = (clock: string) => `2026-11-30T${clock}:00Z`;
@@ -175,3 +176,14 @@ test.each([
     expect([health.reason, health.cause ?? undefined]).toEqual([reason, cause]);
   },
 );
+
+test('a Kopiur schedule is failing if its repository is Ready but its probe cannot reach the backend', async () => {
+  const [schedule = {}, policy = {}, repository] = kopiur();
+  const conditions = [{ type: 'BackendReachable', status: 'False', message: 'connection refused' }];
+  expect(
+    await healthAt('08:40', [schedule, policy, { ...repository, status: { phase: 'Ready', conditions } }]),
+  ).toMatchObject({
+    reason: 'StorageCheckFailed',
+    cause: 'BackendReachable: connection refused',
+  });
+});
