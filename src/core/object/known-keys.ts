@@ -57,6 +57,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   // The Lease, state files and repository builds
   'last-completed',
   'notifications',
+  'history',
   'origin',
   'annotated-over',
   'build',

@@ -79,7 +79,17 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--for DURATION',
     ...HELP,
   ],
-  explain: [...INPUT, ...REPOSITORY, FROM, ...CLUSTER, ...SELECTION, ...DECISION, ...OUTPUT, ...HELP],
+  explain: [
+    ...INPUT,
+    ...REPOSITORY,
+    FROM,
+    ...CLUSTER,
+    ...SELECTION,
+    ...DECISION,
+    ...OUTPUT,
+    '--history',
+    ...HELP,
+  ],
   simulate: [
     ...INPUT,
     ...REPOSITORY,
