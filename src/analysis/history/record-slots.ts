@@ -2,7 +2,7 @@ import { instant, later, latestOf } from '#core/time/instant.ts';
 import { compacted } from './compact.ts';
 import { keyOfRecord } from './recall.ts';
 import { recordRuns, runsByKey, storedCause, withRunRecord } from './record-runs.ts';
-import { hasResult, isOfRun, type SeriesHistory, type SlotRecord } from './records.ts';
+import { hasResult, isOfRun, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
 import type { SeriesView } from './view.ts';
 
 /** The most slots that one tick records one by one. */
@@ -16,7 +16,11 @@ function begin(view: SeriesView): SeriesHistory {
   const { name, now, next, handled, success, totals } = view;
   const records = recordRuns([], view, 0);
   const slots = records.filter(({ isManual }) => !isManual).map(({ slot }) => slot);
-  const through = instant(Math.min(now, later(handled, slots.at(-1))));
+  const covered = instant(Math.min(now, later(handled, slots.at(-1))));
+  // A schedule may have been stopped for years.
+  let through = now;
+  for (let back = 0; back < RECENT_RECORDS && through > covered; back++)
+    through = later(covered, instant((view.previous(through) ?? 0) - 1));
   let since = instant(through + 1);
   for (const slot of slots.toReversed()) {
     // A run may be created a little after its slot.

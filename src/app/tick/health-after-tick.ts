@@ -101,8 +101,11 @@ export async function healthAfterTick(
   for (const { resource } of [...tick.kinds, ...forecasts])
     for (const { object } of objectsOf(tick.observed, resource))
       metadata.set(keyId(keyOf(object)), object.metadata);
+  const unselected = new Set(tick.leftOut.map(keyId));
   // A manifest that cannot be parsed hides its schedules without an unreadable list.
-  const stored = result.failedReads ? [] : [...(history?.homes.keys() ?? [])];
+  const stored = result.failedReads
+    ? []
+    : [...(history?.homes.keys() ?? [])].filter((id) => !unselected.has(id));
   return {
     health: [
       ...reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) })),

@@ -188,6 +188,24 @@ describe('what is recorded', () => {
     expect(JSON.stringify(cluster.pages())).not.toContain('other');
   });
 
+  test.each([
+    ['-n', 'bank'],
+    ['-l', 'team=bank'],
+  ])('a tick with %s %s keeps the history of the schedules that it leaves out', async (...flags) => {
+    const cluster = simulatedCluster([hourly, nativeCronJob('other', '0 * * * *', {}, 'bank')]);
+    await cluster.ticksAt(around(HOUR, 1));
+    const before = cluster.pages();
+    await cluster.command('reconcile', ...flags);
+    expect(cluster.pages()).toEqual(before);
+  });
+
+  test('the history of a schedule that has been suspended for a month starts with its last 20 slots', async () => {
+    const cluster = simulatedCluster([nativeCronJob('report', '0 * * * *', { suspend: true })]);
+    await cluster.tickAt(START + 30 * DAY + 10 * MINUTE);
+    expect(await outcomes(cluster)).toEqual(['20 skipped the schedule was suspended']);
+    expect((await cluster.status()).history.state).toBe('current');
+  });
+
   test('the totals of a CronWorkflow give the outcomes of Workflows that no tick saw', async () => {
     const workflow = {
       apiVersion: 'argoproj.io/v1alpha1',
