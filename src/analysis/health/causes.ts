@@ -32,9 +32,11 @@ export function statusMessage({ status }: KubeObject): string {
   if (text) return excerpt(text);
   const conditions = [memberAt(status, 'conditions') ?? []].flat().filter(isObject);
   const raised = ['Failed', 'FailureTarget', 'Suspended'].map((type) => conditionOf(status, type));
+  // These conditions are false in the normal case.
+  const quiet = [...raised, ...['Reconciling', 'Stalled'].map((type) => conditionOf(status, type))];
   return reasonText(
     raised.find((one) => one?.['status'] === 'True') ??
-      conditions.findLast((one) => one['status'] === 'False' && !raised.includes(one)),
+      conditions.findLast((one) => one['status'] === 'False' && !quiet.includes(one)),
   );
 }
 

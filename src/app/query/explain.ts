@@ -170,7 +170,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   let explanation = explain(entry, verdict, now, tick.settings.graceSeconds);
   explanation = withRetention(explanation, entry, { ...tick, changes: changeSet.retention });
   explanation = withManualRuns(explanation, entry, tick.observed);
-  const warnings = await listWarnings(evaluation.store, key.namespace);
+  const warnings = await listWarnings(evaluation.store, key.namespace, evaluation.origin === 'manifests');
   explanation = withEvents(explanation, entry.schedule.object, [listingOf(tick.observed, EVENT), warnings]);
   const isLate =
     evaluation.ref.kind === 'cluster' &&

@@ -78,10 +78,11 @@ function inNamespace(namespace: string) {
   return { namespaces: [namespace], optional: true, records: 'none' } as const;
 }
 
-/** Lists a namespace's Warning events from whichever of the two API groups can be read. */
-export async function listWarnings(store: Store, namespace: string): Promise<Listing> {
+/** Lists a namespace's Warning events from whichever of the two API groups can be read, or is in the files. */
+export async function listWarnings(store: Store, namespace: string, isExcerpt = false): Promise<Listing> {
   const listing = await store.list(WARNING_EVENT, inNamespace(namespace));
-  if (listing.state !== 'unreadable') return listing;
+  if (listing.state !== 'unreadable' && !(isExcerpt && !objectsIn(listing, namespace)?.length))
+    return listing;
   const core = await store.list(CORE_WARNING_EVENT, inNamespace(namespace));
   if (core.state !== 'read') return listing;
   const objects = core.objects.map(({ object }) => {
@@ -92,7 +93,11 @@ export async function listWarnings(store: Store, namespace: string): Promise<Lis
 }
 
 /** Collects the pods and events that a first health assessment requests, to read them in a few lists. */
-function evidenceReader(store: Store, onUnread: (what: string, listing: Listing) => void) {
+function evidenceReader(
+  store: Store,
+  isExcerpt: boolean,
+  onUnread: (what: string, listing: Listing) => void,
+) {
   const wantedPods = new Map<string, { namespace: string; label: string; values: Set<string> }>();
   const wantedEvents = new Set<string>();
   let requests = 0;
@@ -116,7 +121,7 @@ function evidenceReader(store: Store, onUnread: (what: string, listing: Listing)
     return objectsIn(listing, namespace);
   };
   const listEvents = async (namespace: string) => {
-    const listing = await listWarnings(store, namespace);
+    const listing = await listWarnings(store, namespace, isExcerpt);
     onUnread(WARNING_EVENT.plural, listing);
     return [namespace, objectsIn(listing, namespace)] as const;
   };
@@ -168,7 +173,7 @@ export async function readHealth(
     storedHistory: history?.get,
     isExcerpt: origin === 'manifests',
   };
-  const reader = evidenceReader(store, onUnread);
+  const reader = evidenceReader(store, origin === 'manifests', onUnread);
   const asking = { ...input, evidence: reader.asking };
   const first = changeSet.schedules.map((schedule) => {
     const before = reader.requests();

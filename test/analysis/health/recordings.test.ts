@@ -31,6 +31,7 @@ const retrying = (cause: string) => ({ reason: 'RunNotReady', cause: containing(
 /** The results that differ from the truth. */
 const EXCEPTIONS: Readonly<Record<string, object>> = {
   'cronjob/failure-policy-ignores-forever': retrying('login refused'),
+  'volsync/evicted': retrying('Evicted'),
   'volsync/mover-fails-after-success': retrying('exited with 1'),
   'volsync/out-of-memory': retrying('OOMKilled'),
   // A file without any Backup may be an export of only the Schedule.
@@ -79,4 +80,35 @@ test.each([
 test('coverage leaves out the cache claim that VolSync created', async () => {
   const { data } = await run('coverage', 'regressions/volsync-cache-claim-unprotected');
   expect(data).not.toContainEqual(expect.objectContaining({ name: 'volsync-src-data-cache' }));
+});
+
+test.each([
+  ['kopiur/after-hook-fails', 'no pod matches the hook'],
+  ['kopiur/claim-deleted', 'is being deleted'],
+  ['kopiur/handover-then-fails', 'invalid repository password'],
+  ['kopiur/no-snapshot-class', 'NoVolumeSnapshotClass'],
+  ['kopiur/one-policy-fails', 'permission denied'],
+  ['kopiur/out-of-memory', 'MoverJobFailed'],
+  ['kopiur/out-of-memory', 'OOMKilled'],
+  ['kopiur/policy-deleted', 'missing dependency: SnapshotPolicy'],
+  ['kopiur/quota', 'exceeded quota'],
+  ['kopiur/repository-fails', 'invalid repository password'],
+  ['kopiur/root-mover', 'PrivilegedMoverNotPermitted'],
+  ['kopiur/secret-deleted', 'Secret `repo` does not exist'],
+  ['k8up/evicted', 'Evicted'],
+  ['k8up/mount-fails', 'FailedMount'],
+  ['k8up/prune-blocks', 'ImagePullBackOff'],
+  ['volsync/attach-fails', 'Multi-Attach'],
+  ['volsync/claim-quota', 'exceeded quota'],
+  ['volsync/copy-trigger', 'copy-trigger'],
+])('status of the recording %s has the cause %s', async (id, cause) => {
+  expect((await run('status', id)).schedules).toMatchObject([{ cause: containing(cause) }]);
+});
+
+test('a successful Kopiur Snapshot that skipped files gives a warning', async () => {
+  const { objects = [], now = '' } = RECORDINGS.find(({ id }) => id === 'kopiur/good') ?? {};
+  const incomplete = JSON.parse(JSON.stringify(objects).replaceAll('"stats":{', '"stats":{"filesFailed":3,'));
+  expect((await runOnObjects(['status'], incomplete, { now })).json.schedules).toMatchObject([
+    { reason: 'BackupWarning', cause: containing('filesFailed: 3') },
+  ]);
 });
