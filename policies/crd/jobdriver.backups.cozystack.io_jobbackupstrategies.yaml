@@ -162,8 +162,35 @@ spec:
                           items:
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
+                defaults:
+                  description: Fields for every pod template, unless it sets them itself.
+                  type: object
+                  properties:
+                    metadata:
+                      description: Labels and annotations of the pods.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    pod:
+                      description: Fields of the pod spec.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                    container:
+                      description: Fields of each container.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
+                scripts:
+                  description: Files that a pod gets in /scripts if it names them. They are not templates.
+                  type: object
+                  additionalProperties:
+                    type: string
                 overridableParameters:
                   description: Parameters that a restore or restore test may set to any value. Others need a value that a BackupClass has.
+                  type: array
+                  items:
+                    description: The name of a parameter.
+                    type: string
+                planParameters:
+                  description: Parameters that a Plan may set with an annotation minutehand.dev/parameter.NAME.
                   type: array
                   items:
                     description: The name of a parameter.

@@ -35,12 +35,16 @@ function schemaFindings(
   const manifest = Object.fromEntries(Object.entries(object).filter(([key]) => key !== 'sops')) as Json;
   const isCovered = (path: FieldPath): boolean =>
     found.some((one) => one.severity === 'error' && startsWith(one.path, path));
-  return (TYPED_PARTS.get(object.kind) ?? [])
-    .flatMap(([type, ...path]) => check(manifest, path, type))
-    .filter(
-      ({ code, path }) =>
-        code === 'UnknownField' || !(isCovered(path) || isPlaceholder(valueAt(manifest, path))),
-    );
+  return (
+    (TYPED_PARTS.get(object.kind) ?? [])
+      .flatMap(([type, ...path]) => check(manifest, path, type))
+      // A strategy's `$json` stands for a value of any type.
+      .filter(({ path }) => [path, path.slice(0, -1)].every((one) => !valueAt(manifest, [...one, '$json'])))
+      .filter(
+        ({ code, path }) =>
+          code === 'UnknownField' || !(isCovered(path) || isPlaceholder(valueAt(manifest, path))),
+      )
+  );
 }
 
 /** Loads the schema only if one of the objects needs it. */

@@ -5,8 +5,9 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import type { FieldPath, KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { mistypedParameters, resolveBackupClass } from './backup-class.ts';
+import { annotatedParameters, annotatedProblem } from './parameters.ts';
 import { applicationOf, type TypedReference } from './reference.ts';
-import { BACKUP_CLASS } from './resources.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from './resources.ts';
 
 export function absentApplication(
   reference: TypedReference,
@@ -53,6 +54,27 @@ export function backupClassFindings(
       ...(nearest === undefined || nearest === kind ? {} : { fix: `did you mean ${nearest}?` }),
     },
   ];
+}
+
+/** Reports a parameter of a Plan that its strategy does not allow. */
+export function planParameterFindings(
+  plan: KubeObject,
+  spec: { applicationRef: TypedReference; backupClassName: string },
+  referents: Referents,
+): readonly Finding[] {
+  const parameters = annotatedParameters(plan);
+  if (Object.keys(parameters).length === 0) return [];
+  const entry = resolveBackupClass(
+    referents.find(BACKUP_CLASS, '', spec.backupClassName),
+    spec.applicationRef,
+  );
+  if (entry.state !== 'matched' || entry.strategyRef.apiGroup !== JOB_BACKUP_STRATEGY.group) return [];
+  const strategy = referents.find(JOB_BACKUP_STRATEGY, '', entry.strategyRef.name);
+  const what = strategy.state === 'found' && annotatedProblem(parameters, strategy.object);
+  const why = 'its backups fail immediately';
+  return what
+    ? [{ code: 'InvalidField', severity: 'error', path: ['metadata', 'annotations'], what, why }]
+    : [];
 }
 
 /** Describes a problem with the BackupClass. A missing class is ignored if no class is known, as they may be unread. */

@@ -1,10 +1,14 @@
+import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
+import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { resolveBackupClass } from './backup-class.ts';
 import { strategyRefOf } from './backup-status.ts';
+import { isOfSameApplication } from './plan-backups.ts';
 import { looseReference } from './reference.ts';
 import { JOB_DRIVER_GROUP, PARAMETER_PREFIX } from './resources.ts';
 
@@ -18,16 +22,47 @@ export interface ParameterSources {
   readonly plan: KubeObject | undefined;
 }
 
-export function recordedParameters({ spec }: KubeObject): Parameters {
-  const own = Object.entries(textMembers(memberAt(spec, 'driverMetadata'))).filter(([key]) =>
-    key.startsWith(PARAMETER_PREFIX),
-  );
-  return Object.fromEntries(own.map(([key, value]) => [key.slice(PARAMETER_PREFIX.length), value]));
+/** The parameter with the settings of a class's Jobs. No Backup supplies it, so only administrators can set it. */
+export const JOB_PARAMETER = 'minutehand.dev/job';
+const ANNOTATION = ANNOTATION_PREFIX + PARAMETER_KEY;
+
+export function withoutJobSettings({ [JOB_PARAMETER]: _, ...others }: Parameters): Parameters {
+  return others;
 }
 
-function overridableIn({ spec }: KubeObject): readonly string[] {
-  const names = memberAt(spec, 'overridableParameters');
-  return Array.isArray(names) ? names.map(String) : [];
+function withPrefix(members: Parameters, prefix: string): Parameters {
+  const own = Object.entries(members).filter(([key]) => key.startsWith(prefix));
+  return Object.fromEntries(own.map(([key, value]) => [key.slice(prefix.length), value]));
+}
+
+export function recordedParameters({ spec }: KubeObject): Parameters {
+  return withoutJobSettings(withPrefix(textMembers(memberAt(spec, 'driverMetadata')), PARAMETER_PREFIX));
+}
+
+/** The parameters that a Plan or BackupJob asks for. `annotatedProblem` checks them. */
+export function annotatedParameters(object: KubeObject | undefined): Parameters {
+  return withPrefix(object?.metadata.annotations ?? {}, ANNOTATION);
+}
+
+function namesIn({ spec }: KubeObject, field: 'overridableParameters' | 'planParameters'): readonly string[] {
+  const names = memberAt(spec, field);
+  return Array.isArray(names) ? names.map(String).filter((name) => name !== JOB_PARAMETER) : [];
+}
+
+function overridableIn(strategy: KubeObject): readonly string[] {
+  return [...namesIn(strategy, 'overridableParameters'), ...namesIn(strategy, 'planParameters')];
+}
+
+/** Rejects a parameter that the strategy does not leave to Plans. */
+export function annotatedProblem(parameters: Parameters, strategy: KubeObject): string | undefined {
+  const allowed = namesIn(strategy, 'planParameters');
+  const name = Object.keys(parameters).find((key) => !allowed.includes(key));
+  if (name === undefined) return undefined;
+  const meant = nearestName(name, allowed);
+  const fix = meant
+    ? `did you mean ${meant}?`
+    : `it allows ${listed(allowed.toSorted(compareText), 20) || 'none'}`;
+  return `JobBackupStrategy ${strategy.metadata.name} does not allow the annotation ${ANNOTATION}${name}; ${fix}`;
 }
 
 /** The parameters of each class that selects the Backup's strategy for its kind of application, by class name. */
@@ -64,9 +99,27 @@ function classParameters(sources: ParameterSources): Parameters {
   );
 }
 
-/** An override wins over a recorded parameter, and that wins over the BackupClass. */
-export function effectiveParameters(sources: ParameterSources, overrides: Parameters = {}): Parameters {
-  return { ...classParameters(sources), ...recordedParameters(sources.backup), ...overrides };
+/**
+ * An override wins over a recorded parameter, and that wins over the BackupClass. A Plan's parameters say how to reach
+ * its application, so they come from the Plan as it is today, and never apply to another application.
+ * @param isOtherTarget the Job restores into another application than the Backup's
+ */
+export function effectiveParameters(
+  sources: ParameterSources,
+  overrides: Parameters = {},
+  isOtherTarget = false,
+): Parameters {
+  const { backup, plan, strategy } = sources;
+  const names = namesIn(strategy, 'planParameters');
+  const recorded = Object.entries(recordedParameters(backup));
+  const current =
+    plan && isOfSameApplication(plan, backup) ? Object.entries(annotatedParameters(plan)) : recorded;
+  return Object.fromEntries([
+    ...Object.entries(classParameters(sources)),
+    ...recorded.filter(([name]) => !names.includes(name)),
+    ...current.filter(([name]) => names.includes(name) && !isOtherTarget),
+    ...Object.entries(overrides),
+  ]);
 }
 
 /** Rejects an override that no BackupClass approves. A parameter such as the image controls what a pod runs. */
@@ -81,7 +134,7 @@ export function overrideProblem(sources: ParameterSources, overrides: Parameters
   const free = overridable.toSorted(compareText);
   const rule =
     free.length > 0
-      ? `only ${listed(free)} can have any value`
+      ? `only ${listed(free, 20)} can have any value`
       : 'the strategy lets no parameter have any value';
   return `the parameter ${name} cannot be ${JSON.stringify(value)}, because ${rule}: first set this value in a BackupClass that uses JobBackupStrategy ${sources.strategy.metadata.name}`;
 }

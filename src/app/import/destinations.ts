@@ -1,4 +1,5 @@
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { withoutJobSettings } from '#api/backups/parameters.ts';
 import { applicationOf, looseReference, type TypedReference } from '#api/backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 import type { Session } from '#app/load/session.ts';
@@ -51,7 +52,8 @@ export function backupDestinationOfPlan(
   const resolved = resolveBackupClass(referents.find(BACKUP_CLASS, '', className), applicationRef);
   if (resolved.state !== 'matched')
     return `BackupClass ${className} is missing or has no strategy for ${applicationRef.kind}; apply it first`;
-  const { strategyRef, parameters } = resolved;
+  const { strategyRef } = resolved;
+  const parameters = withoutJobSettings(resolved.parameters);
   if (strategyRef.apiGroup !== JOB_DRIVER_GROUP) return undefined;
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
   if (found.state !== 'found') return `JobBackupStrategy ${strategyRef.name} does not exist; apply it first`;

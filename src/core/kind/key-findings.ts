@@ -1,5 +1,10 @@
 import { ANNOTATION_PREFIX, MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
-import { isKnownAnnotation, KNOWN_ANNOTATIONS, KNOWN_LABELS } from '#core/object/known-keys.ts';
+import {
+  isKnownAnnotation,
+  KNOWN_ANNOTATIONS,
+  KNOWN_LABELS,
+  PARAMETER_KEY,
+} from '#core/object/known-keys.ts';
 import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
@@ -50,7 +55,7 @@ function keyProblem(
     const place = homeOf(meant) === field ? '' : ` in metadata.${homeOf(meant)}`;
     return { what, fix: `did you mean ${ANNOTATION_PREFIX}${meant}${place}?` };
   }
-  if (allowed?.includes(name) === false)
+  if (allowed?.includes(name) === false && !name.startsWith(PARAMETER_KEY))
     return {
       what: `the ${noun} ${key} has no meaning on a ${kind}`,
       fix: 'remove it, or move it to the object that it is meant for',

@@ -36,6 +36,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'imported',
   'warnings',
   'notes',
+  'data-bytes',
   'artifact-state',
   'storage-check',
   'verify-parameters',
@@ -65,7 +66,10 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
 
 export const KNOWN_LABELS: readonly string[] = ['managed-job', 'aggregate-to-applications'];
 
+/** On a Plan or BackupJob, `parameter.NAME` sets a parameter of its strategy. */
+export const PARAMETER_KEY = 'parameter.';
+
 /** A Backup also has one annotation `restore.NAME` for each RestoreJob that used it. */
 export function isKnownAnnotation(name: string): boolean {
-  return KNOWN_ANNOTATIONS.includes(name) || name.startsWith('restore.');
+  return KNOWN_ANNOTATIONS.includes(name) || name.startsWith('restore.') || name.startsWith(PARAMETER_KEY);
 }

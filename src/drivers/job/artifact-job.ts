@@ -7,15 +7,14 @@ import type { EventDraft } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { type ArtifactMode, artifactContext, sourceOf } from './context.ts';
-import { type JobBuildResult, jobSpec, podTemplate } from './job.ts';
+import { type JobBuildResult, renderJobSpec } from './job.ts';
 import { parameterSources } from './parameter-sources.ts';
 import { MODE_LABEL } from './resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
-import { renderValue } from './templates/render-template.ts';
 
 /** A Job that deletes, tests or checks the stored data of a Backup. */
 interface ArtifactTask {
@@ -100,16 +99,21 @@ export function buildArtifactJob(
   const strategy = readStrategy(object ? { state: 'found', object } : { state: 'missing' }, name);
   if (strategy.state !== 'found')
     return { ok: false, problem: strategy.state === 'notReady' ? strategy.message : strategy.reason };
-  const { ttlSecondsAfterFinished: _ttl, [field]: template, ...spec } = strategy.spec;
-  if (template === undefined) return { ok: false, problem: `${kind} ${name} has no spec.${field}` };
+  const { ttlSecondsAfterFinished: _ttl, ...spec } = strategy.spec;
+  if (spec[field] === undefined) return { ok: false, problem: `${kind} ${name} has no spec.${field}` };
   if (render === undefined) return { ok: false, problem: 'the template engine is not loaded' };
   const source = sourceOf(backup);
   const sources = parameterSources(backup, strategy.object, referents, live.labelled(ALL_CLASSES));
   if (typeof sources === 'string') return { ok: false, problem: sources };
   const problem = overrideProblem(sources, task.overrides ?? {});
   if (problem !== undefined) return { ok: false, problem };
-  const context = artifactContext(task.mode, source, effectiveParameters(sources, task.overrides));
-  const rendered = renderValue(template as Json, ['spec', field], render({ ...context, ...task.variables }));
+  const parameters = effectiveParameters(sources, task.overrides);
+  const context = { ...artifactContext(task.mode, source, parameters), ...task.variables };
+  const rendered = renderJobSpec(
+    { strategy: { ...task.defaults, ...spec }, parameters, render: render(context) },
+    field,
+    labels,
+  );
   if (!rendered.ok) return { ok: false, problem: `${kind} ${name}: ${rendered.problem}` };
   const job: KubeObject = {
     apiVersion: apiVersionOf(JOB),
@@ -121,7 +125,7 @@ export function buildArtifactJob(
       annotations: { ...task.annotations, [OWNER_UID_ANNOTATION]: backup.metadata.uid ?? '' },
       ownerReferences: [controllerReference(backup)],
     },
-    spec: jobSpec({ ...task.defaults, ...spec }, podTemplate(rendered.value, labels)),
+    spec: rendered.value,
   };
   return { ok: true, job };
 }

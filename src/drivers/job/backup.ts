@@ -1,4 +1,4 @@
-import { NOTES_ANNOTATION, WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
+import { DATA_BYTES_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
 import { type BackupArtifact, newBackup } from '#api/backups/backup.ts';
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { BACKUP } from '#api/backups/resources.ts';
@@ -23,15 +23,18 @@ export interface NewBackupInput {
   readonly artifact: BackupArtifact | undefined;
   readonly warnings: string;
   readonly notes: string;
+  readonly dataBytes: number | undefined;
 }
 
-function buildBackup({ order, spec, pinned, job, artifact, warnings, notes }: NewBackupInput): KubeObject {
+function buildBackup(source: NewBackupInput): KubeObject {
+  const { order, spec, pinned, job, artifact, warnings, notes, dataBytes } = source;
   const { name, namespace, uid = '' } = order;
   const takenAt = timeOf(readTime(job.status, 'completionTime')) ?? order.now;
   const annotations = {
     [OWNER_UID_ANNOTATION]: uid,
     ...(warnings && { [WARNINGS_ANNOTATION]: warnings }),
     ...(notes && { [NOTES_ANNOTATION]: notes }),
+    ...(dataBytes && { [DATA_BYTES_ANNOTATION]: `${dataBytes}` }),
   };
   return newBackup({ ...spec, ...pinned, name, namespace, takenAt, artifact, annotations });
 }

@@ -1,4 +1,5 @@
-import { type Parameters, recordedParameters } from '#api/backups/parameters.ts';
+import { DATA_BYTES_ANNOTATION } from '#api/backups/annotations.ts';
+import { type Parameters, recordedParameters, withoutJobSettings } from '#api/backups/parameters.ts';
 import type { Application } from '#api/backups/reference.ts';
 import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
@@ -26,9 +27,13 @@ export function sourceOf(backup: KubeObject): SourceBackup {
     sizeBytes,
   } = restorePointOf(backup);
   const source = { name: key.name, namespace: key.namespace, application: { apiGroup, kind, name } };
-  return uri
-    ? { ...source, artifact: { URI: uri, Checksum: checksum ?? '', SizeBytes: sizeBytes ?? null } }
-    : source;
+  const DataBytes = Number(backup.metadata.annotations?.[DATA_BYTES_ANNOTATION]);
+  const artifact = {
+    Checksum: checksum ?? '',
+    SizeBytes: sizeBytes ?? null,
+    ...(DataBytes > 0 && { DataBytes }),
+  };
+  return uri ? { ...source, artifact: { URI: uri, ...artifact } } : source;
 }
 
 export interface ContextSource {
@@ -37,6 +42,8 @@ export interface ContextSource {
   /** The parameters that a RestoreJob sets. */
   readonly overrides?: Parameters | undefined;
   readonly backup: SourceBackup | undefined;
+  /** For a backup: the newest Backup of its Plan, if that was read. */
+  readonly previous?: KubeObject | undefined;
 }
 
 function backupContext({ name, namespace, application, artifact }: SourceBackup): JsonObject {
@@ -60,11 +67,11 @@ function recordText({ name, namespace, object }: Order): string {
 /** Returns the template variables. Using any other variable is an error. */
 export function templateContext(
   order: Order,
-  { application, parameters, overrides = {}, backup }: ContextSource,
+  { application, parameters, overrides = {}, backup, previous }: ContextSource,
 ): JsonObject {
   return {
     Application: isObject(application) ? application : {},
-    Parameters: parameters,
+    Parameters: withoutJobSettings(parameters),
     Release: { Name: application.metadata.name, Namespace: order.namespace },
     Mode: order.kindInfo.mode,
     [order.kindInfo.contextName]: {
@@ -74,6 +81,7 @@ export function templateContext(
       ...(backup === undefined ? { Record: recordText(order) } : { Parameters: overrides }),
     },
     Backup: backup === undefined ? null : backupContext(backup),
+    ...(previous && { Previous: backupContext(sourceOf(previous)) }),
   };
 }
 
@@ -116,7 +124,7 @@ export function artifactContext(
   parameters: Parameters,
 ): JsonObject {
   return {
-    Parameters: parameters,
+    Parameters: withoutJobSettings(parameters),
     Release: { Name: backup.application.name, Namespace: backup.namespace },
     Mode: mode,
     Backup: backupContext(backup),

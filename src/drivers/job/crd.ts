@@ -37,6 +37,10 @@ function podTemplate(description: string): JsonObject {
   };
 }
 
+const anyFields = (description: string): { instead: JsonObject } => ({
+  instead: { description, type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+});
+
 const notes: Notes<typeof JobBackupStrategySpec> = {
   description:
     'Defines the Jobs that back up and restore an application. Each string in a pod template is rendered separately.',
@@ -57,6 +61,22 @@ const notes: Notes<typeof JobBackupStrategySpec> = {
       instead: podTemplate(
         'Pod template that reports daily whether the kept Backups are still in the storage.',
       ),
+    },
+    defaults: {
+      description: 'Fields for every pod template, unless it sets them itself.',
+      fields: {
+        metadata: anyFields('Labels and annotations of the pods.'),
+        pod: anyFields('Fields of the pod spec.'),
+        container: anyFields('Fields of each container.'),
+      },
+    },
+    scripts: {
+      description: 'Files that a pod gets in /scripts if it names them. They are not templates.',
+      more: { additionalProperties: { type: 'string' } },
+    },
+    planParameters: {
+      description: 'Parameters that a Plan may set with an annotation minutehand.dev/parameter.NAME.',
+      items: { description: 'The name of a parameter.' },
     },
     overridableParameters: {
       description:

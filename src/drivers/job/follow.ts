@@ -2,6 +2,7 @@ import { absentApplication, backupClassFindings } from '#api/backups/absent.ts';
 import { BackupSpec } from '#api/backups/backup.ts';
 import { BackupClassSpec, mistypedParameters } from '#api/backups/backup-class.ts';
 import { BackupJobSpec } from '#api/backups/backup-job.ts';
+import { JOB_PARAMETER } from '#api/backups/parameters.ts';
 import { looseReference, type TypedReference } from '#api/backups/reference.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
 import { RestoreJobSpec, targetOf } from '#api/backups/restore-job.ts';
@@ -15,6 +16,7 @@ import { keyOf } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { jobSettingsOf } from './pod-settings.ts';
 import { cozystackWarnings } from './recovery/cozystack.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from './resources.ts';
 import { trialFindings } from './templates/trial.ts';
@@ -49,11 +51,20 @@ function strategyFindings(
   ];
 }
 
+function jobSettingsFindings(
+  { strategyRef, parameters = {} }: BackupClassSpec['strategies'][number],
+  path: FieldPath,
+): readonly Finding[] {
+  const what = strategyRef.apiGroup === JOB_DRIVER_GROUP && jobSettingsOf(parameters);
+  return typeof what === 'string' ? [{ code: 'InvalidField', severity: 'error', path, what }] : [];
+}
+
 function classFindings({ spec, referents }: ReferenceInput): readonly Finding[] {
   const parsed = BackupClassSpec.safeParse(spec);
   if (!parsed.success) return [];
   return parsed.data.strategies.flatMap((entry, index) => [
     ...strategyFindings(entry.strategyRef, ['spec', 'strategies', index, 'strategyRef'], referents),
+    ...jobSettingsFindings(entry, ['spec', 'strategies', index, 'parameters', JOB_PARAMETER]),
     ...mistypedParameters(entry, referents).map(
       ([key, what]): Finding => ({
         code: 'UnknownField',

@@ -19,6 +19,7 @@ import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
 import type { OrderEvaluation } from './order-evaluation.ts';
 import { plansOf } from './plans.ts';
 import { podsOf } from './pod-reports.ts';
+import { PodSettings } from './pod-settings.ts';
 import { withRecordSteps } from './recovery/record.ts';
 import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
 import { evaluateRestoreJob } from './restore-order.ts';
@@ -140,6 +141,7 @@ export const JOB_DRIVER: Driver = {
     ...KNOWN_FIELDS,
     [typeId(JOB_BACKUP_STRATEGY)]: {
       spec: Object.keys(JobBackupStrategySpec.shape),
+      'spec.defaults': Object.keys(PodSettings.shape),
       'spec.artifact': Object.keys(StrategyArtifact.shape),
     },
   },

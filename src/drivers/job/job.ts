@@ -1,16 +1,21 @@
+import { withoutJobSettings } from '#api/backups/parameters.ts';
 import type { TypedReference } from '#api/backups/reference.ts';
+import type { StrategyMode, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { Order } from './order.ts';
 import { type PinnedStrategy, pinnedStrategyJson } from './pinned.ts';
+import { jobSettingsOf, withSettings } from './pod-settings.ts';
 import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
+import { withScripts } from './scripts.ts';
 import { DEFAULT_BACKOFF_LIMIT, type JobBackupStrategySpec } from './strategy.ts';
-import { renderValue } from './templates/render-template.ts';
+import { type RenderedValue, renderValue } from './templates/render-template.ts';
 
 export interface JobBuildInput {
   readonly order: Order;
@@ -25,32 +30,34 @@ export type JobBuildResult =
   /** `problem` includes the field path. */
   | { readonly ok: false; readonly problem: string };
 
-function objectMember(value: Json | undefined, key: string): JsonObject {
-  const member = isObject(value) ? value[key] : undefined;
-  return isObject(member) ? member : {};
-}
-
 /** The Job's labels override the template's pod labels. */
-export function podTemplate(rendered: Json, labels: Readonly<Record<string, string>>): JsonObject {
-  const template = isObject(rendered) ? rendered : {};
-  const metadata = objectMember(template, 'metadata');
-  const spec = objectMember(template, 'spec');
-  const restartPolicy = textMember(spec, 'restartPolicy') ?? '';
-  return {
-    ...template,
-    metadata: { ...metadata, labels: { ...objectMember(metadata, 'labels'), ...labels } },
-    spec: { ...spec, restartPolicy: restartPolicy === '' ? 'Never' : restartPolicy },
-  };
+function podTemplate(template: Json, labels: Readonly<Record<string, string>>): JsonObject {
+  const restartPolicy = textMember(memberAt(template, 'spec'), 'restartPolicy') || 'Never';
+  return withSettings(template, {}, { metadata: { labels }, pod: { restartPolicy } });
 }
 
-export function jobSpec(strategy: JobBackupStrategySpec, template: JsonObject): JsonObject {
-  const { backoffLimit = DEFAULT_BACKOFF_LIMIT, activeDeadlineSeconds, ttlSecondsAfterFinished } = strategy;
-  return {
+/** Renders one of a strategy's pod templates into a Job spec, with the settings of the BackupClass. */
+export function renderJobSpec(
+  { strategy, parameters, render }: Pick<JobBuildInput, 'strategy' | 'parameters' | 'render'>,
+  field: (typeof TEMPLATE_FIELDS)[StrategyMode],
+  labels: Readonly<Record<string, string>>,
+): RenderedValue {
+  const settings = jobSettingsOf(parameters);
+  if (typeof settings === 'string') return { ok: false, problem: settings };
+  const template = renderValue(strategy[field] as Json, ['spec', field], render);
+  if (!template.ok) return template;
+  const defaults = renderValue((strategy.defaults ?? {}) as Json, ['spec', 'defaults'], render);
+  if (!defaults.ok) return defaults;
+  const pod = withScripts(withSettings(template.value, defaults.value, settings as Json), strategy.scripts);
+  const { backoffLimit = DEFAULT_BACKOFF_LIMIT, ttlSecondsAfterFinished } = strategy;
+  const { activeDeadlineSeconds = strategy.activeDeadlineSeconds } = settings;
+  const value = {
     backoffLimit,
     ...(activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds }),
     ...(ttlSecondsAfterFinished === undefined ? {} : { ttlSecondsAfterFinished }),
-    template,
+    template: podTemplate(pod, labels),
   };
+  return { ok: true, value };
 }
 
 function annotationsOf({ object, uid = '' }: Order, pinned: PinnedStrategy): Record<string, string> {
@@ -60,14 +67,6 @@ function annotationsOf({ object, uid = '' }: Order, pinned: PinnedStrategy): Rec
     [OWNER_UID_ANNOTATION]: uid,
     ...(slot === undefined ? {} : { [SLOT_ANNOTATION]: slot }),
   };
-}
-
-/** Returns the field name and value of the pod template to use. */
-function templateOf({ order, strategy }: JobBuildInput): readonly ['template' | 'restoreTemplate', Json] {
-  const { template, restoreTemplate } = strategy;
-  return order.kindInfo.mode === 'restore' && restoreTemplate !== undefined
-    ? ['restoreTemplate', restoreTemplate as Json]
-    : ['template', template as Json];
 }
 
 type Uri =
@@ -87,18 +86,19 @@ function artifactUri({ order, strategy, render }: JobBuildInput): Uri {
 }
 
 export function buildJob(source: JobBuildInput): JobBuildResult {
-  const { order, strategyRef, strategy, parameters, render } = source;
-  const [field, template] = templateOf(source);
-  const rendered = renderValue(template, ['spec', field], render);
+  const { order, strategyRef, strategy, parameters } = source;
+  const { mode, label } = order.kindInfo;
+  const labels = { [MODE_LABEL]: mode, [label]: order.name };
+  const field = mode === 'restore' && strategy.restoreTemplate ? 'restoreTemplate' : 'template';
+  const rendered = renderJobSpec(source, field, labels);
   if (!rendered.ok) return rendered;
   const artifact = artifactUri(source);
   if (!artifact.ok) return artifact;
   const pinned: PinnedStrategy = {
     strategyRef,
-    parameters: { ...parameters },
+    parameters: withoutJobSettings(parameters),
     ...(artifact.uri === undefined ? {} : { artifact: { uri: artifact.uri } }),
   };
-  const labels = { [MODE_LABEL]: order.kindInfo.mode, [order.kindInfo.label]: order.name };
   const job: KubeObject = {
     apiVersion: apiVersionOf(JOB),
     kind: JOB.kind,
@@ -109,7 +109,7 @@ export function buildJob(source: JobBuildInput): JobBuildResult {
       annotations: annotationsOf(order, pinned),
       ownerReferences: [controllerReference(order.object)],
     },
-    spec: jobSpec(strategy, podTemplate(rendered.value, labels)),
+    spec: rendered.value,
   };
   return { ok: true, job };
 }

@@ -20,6 +20,7 @@ const MAX_CAUSES = 3;
 const RestoreReport = z.object({ restoreSeconds: z.number().check(z.minimum(0), z.maximum(1e9)) });
 const CheckReport = z.object({ artifacts: z.string() });
 const SizeBytes = z.int().check(z.minimum(0));
+const DataReport = z.object({ dataBytes: SizeBytes });
 const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
 
 /** The exit code and termination message of a container. */
@@ -83,18 +84,28 @@ export function artifactOf(uri: string, pods: readonly KubeObject[], job: KubeOb
   return { uri, ...successMessages(pods, job).map(measures).find(Boolean) };
 }
 
+function firstReport<T>(
+  schema: z.ZodMiniType<T>,
+  pods: readonly KubeObject[],
+  job: KubeObject,
+): T | undefined {
+  return successMessages(pods, job)
+    .map((message) => schema.safeParse(reportIn(message)).data)
+    .find(Boolean);
+}
+
+export function dataBytesOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
+  return firstReport(DataReport, pods, job)?.dataBytes;
+}
+
 export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
-  const seconds = successMessages(pods, job)
-    .map((message) => RestoreReport.safeParse(reportIn(message)).data)
-    .find(Boolean)?.restoreSeconds;
+  const seconds = firstReport(RestoreReport, pods, job)?.restoreSeconds;
   return seconds && Math.round(seconds);
 }
 
 /** Returns a storage check's report: one letter per artifact, the initial of its state. */
 export function storageCheckReportOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
-  return successMessages(pods, job)
-    .map((message) => CheckReport.safeParse(reportIn(message)).data)
-    .find(Boolean)?.artifacts;
+  return firstReport(CheckReport, pods, job)?.artifacts;
 }
 
 /** Joins the lines that start with this word and a colon. Empty if there are none. */

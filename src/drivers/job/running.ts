@@ -14,7 +14,7 @@ import { isTerminating, jobEnd } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { artifactOf, podsOf, reportedLines, wasInterrupted } from './pod-reports.ts';
+import { artifactOf, dataBytesOf, podsOf, reportedLines, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -190,6 +190,7 @@ function completeBackup(running: RunningOrder, spec: BackupJobSpec, input: Order
         artifact,
         warnings,
         notes: reportedLines('note', pods, job),
+        dataBytes: dataBytesOf(pods, job),
       });
       return succeeded(running, { steps, message, warnings, backup: name });
     }

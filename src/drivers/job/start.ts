@@ -1,8 +1,16 @@
-import { effectiveParameters, overrideProblem } from '#api/backups/parameters.ts';
+import {
+  annotatedParameters,
+  annotatedProblem,
+  effectiveParameters,
+  overrideProblem,
+} from '#api/backups/parameters.ts';
+import { backupsIn, planNameOf, readyBackups } from '#api/backups/plan-backups.ts';
 import { referenceText } from '#api/backups/reference.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+import { BACKUP, PLAN } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
 import type { DriverInput, LiveReference, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import type { Referents } from '#core/model/referents.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
@@ -126,19 +134,44 @@ export function evaluateStart(start: ResolvedOrder, job: JobState, input: Driver
   }
 }
 
-/** Completes a restore's recorded parameters from the BackupClass, and applies its overrides. */
-function withParameters(
+/** Adds the parameters that a BackupJob or its Plan sets to those of the BackupClass. */
+function withPlanParameters(
   start: StartableOrder,
   strategy: KubeObject,
   { referents }: DriverInput,
 ): OrderEvaluation {
+  const { order, facts } = start;
+  const name = planNameOf(order.object);
+  const plan = name === undefined ? undefined : referents.find(PLAN, order.namespace, name);
+  if (plan?.state === 'unreadable' && start.strategy.planParameters?.length)
+    return { at: 'rest', work: planUnreadable(order, `plans: ${plan.reason}`, facts) };
+  const own = {
+    ...annotatedParameters(plan?.state === 'found' ? plan.object : undefined),
+    ...annotatedParameters(order.object),
+  };
+  const problem = annotatedProblem(own, strategy);
+  if (problem !== undefined) return { at: 'rest', work: planFailure(order, problem, { facts }) };
+  return { at: 'start', start: { ...start, parameters: { ...start.parameters, ...own } } };
+}
+
+/** Completes a restore's recorded parameters from the BackupClass, and applies its overrides. */
+function withParameters(start: StartableOrder, strategy: KubeObject, input: DriverInput): OrderEvaluation {
   const { order, restore, facts } = start;
-  if (restore === undefined) return { at: 'start', start };
-  const sources = parameterSources(restore.backup, strategy, referents);
+  if (restore === undefined) return withPlanParameters(start, strategy, input);
+  const sources = parameterSources(restore.backup, strategy, input.referents);
   if (typeof sources === 'string') return { at: 'rest', work: planUnreadable(order, sources, facts) };
   const problem = overrideProblem(sources, restore.overrides);
   if (problem !== undefined) return { at: 'rest', work: planFailure(order, problem, { facts }) };
-  return { at: 'start', start: { ...start, parameters: effectiveParameters(sources, restore.overrides) } };
+  const isOtherTarget = !sameValue(start.application, start.backup?.application);
+  const parameters = effectiveParameters(sources, restore.overrides, isOtherTarget);
+  return { at: 'start', start: { ...start, parameters } };
+}
+
+/** The newest Backup of a BackupJob's Plan, if this tick has read the Backups. */
+function previousBackup({ object, namespace, now }: Order, referents: Referents): KubeObject | undefined {
+  const name = planNameOf(object);
+  const backups = name === undefined ? undefined : backupsIn(referents, namespace)?.byPlan.get(name);
+  return readyBackups(backups ?? [], referents, now)[0]?.object;
 }
 
 export function applicationReference({ order, application }: ResolvedOrder): LiveReference {
@@ -199,7 +232,14 @@ export function planStart(start: StartableOrder, { live, render, referents }: Or
   }
   if (render === undefined) return planUnreadable(order, 'the template engine is not loaded', facts);
   const overrides = start.restore?.overrides;
-  const context = templateContext(order, { application: found.object, parameters, overrides, backup });
+  const previous = previousBackup(order, referents);
+  const context = templateContext(order, {
+    application: found.object,
+    parameters,
+    overrides,
+    backup,
+    previous,
+  });
   const built = buildJob({ order, strategyRef, strategy, parameters, render: render(context) });
   if (!built.ok)
     return planFailure(order, `JobBackupStrategy ${strategyRef.name}: ${built.problem}`, { facts });

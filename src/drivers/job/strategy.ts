@@ -6,6 +6,7 @@ import type { Referent } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { PodSettings } from './pod-settings.ts';
 import { templateRuleFindings } from './templates/template-rules.ts';
 
 const MAX_INT32 = 2_147_483_647;
@@ -24,7 +25,10 @@ export const JobBackupStrategySpec = z.object({
   deleteTemplate: z.optional(PodTemplate),
   verifyTemplate: z.optional(PodTemplate),
   checkTemplate: z.optional(PodTemplate),
+  defaults: z.optional(PodSettings),
+  scripts: z.optional(z.record(z.string(), z.string())),
   overridableParameters: z.optional(z.array(z.string())),
+  planParameters: z.optional(z.array(z.string())),
   backoffLimit: z.optional(Count),
   activeDeadlineSeconds: z.optional(z.int().check(z.minimum(1))),
   ttlSecondsAfterFinished: z.optional(Count),

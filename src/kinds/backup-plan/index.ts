@@ -1,4 +1,9 @@
-import { absentApplication, backupClassFindings, classProblem } from '#api/backups/absent.ts';
+import {
+  absentApplication,
+  backupClassFindings,
+  classProblem,
+  planParameterFindings,
+} from '#api/backups/absent.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts';
 import { restoreBlocker } from '#api/backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
@@ -131,13 +136,15 @@ function scheduleOf(
     ],
     absent: () => [
       ...backupClassFindings(spec, referents),
+      ...planParameterFindings(object, spec, referents),
       ...absentApplication(spec.applicationRef, {
         namespace,
         path: ['spec', 'applicationRef'],
         referents,
       }),
     ],
-    misconfiguration: () => classProblem(spec, referents),
+    misconfiguration: () =>
+      classProblem(spec, referents) ?? planParameterFindings(object, spec, referents)[0]?.what,
     restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
     readRun: (run) => readRun(run, object),
     judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),

@@ -18,9 +18,9 @@ const about = (key: string, diagnostics: Diagnostic[]) => diagnostics.filter(({ 
 const CONFIG_MAP = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } };
 
 test('the registry has every key in the sources, chart, policies and docs', async () => {
-  /** A value of `spec.managedBy`, and the docs' examples of mistakes. */
+  /** A value of `spec.managedBy`, the start of a Plan's parameters, and the docs' examples of mistakes. */
   const isNoKey = (name: string, directory: string) =>
-    name === 'job' || (directory === 'docs' && ['pin', 'retain'].includes(name));
+    name === 'job' || name === 'parameter' || (directory === 'docs' && ['pin', 'retain'].includes(name));
   for (const directory of ['src', 'charts', 'policies', 'docs']) {
     const files = (await readdir(directory, { recursive: true, withFileTypes: true })).filter((one) =>
       one.isFile(),

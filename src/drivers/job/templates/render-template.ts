@@ -1,7 +1,8 @@
 import { pathText } from '#api/issue.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
 
 /** Maximum characters in a rendered value, so that the Job stays within the API's size limit. */
 const MAX_TOTAL = 256 * 1024;
@@ -47,16 +48,33 @@ function renderText(text: string, path: FieldPath, rendering: Rendering): Json {
   return made;
 }
 
-function walk(value: Json, path: FieldPath, rendering: Rendering): Json {
+/** The template of a value that is written as `{ $json: TEMPLATE }`. */
+export function jsonTemplateOf(value: Json): string | undefined {
+  return textMember(value, '$json');
+}
+
+/** Returns undefined for a `$json` value that renders to nothing. */
+function walk(value: Json, path: FieldPath, rendering: Rendering): Json | undefined {
   if (rendering.problem !== undefined) return null;
   if (typeof value === 'string') return renderText(value, path, rendering);
   if (typeof value !== 'object' || value === null) return value;
   if (path.length > MAX_DEPTH) return fail(rendering, path, `nested more than ${MAX_DEPTH} levels deep`);
-  if (isObject(value)) {
-    const entries = Object.entries(value);
-    return Object.fromEntries(entries.map(([key, member]) => [key, walk(member, [...path, key], rendering)]));
+  if (!isObject(value))
+    return value
+      .map((item, index) => walk(item, [...path, index], rendering))
+      .filter((one) => one !== undefined);
+  const template = jsonTemplateOf(value);
+  if (template !== undefined) {
+    const text = String(renderText(template, path, rendering)).trim();
+    if (text === '') return undefined;
+    const parsed = parseJson(text);
+    return parsed === undefined ? fail(rendering, path, '$json does not render to JSON') : parsed;
   }
-  return value.map((item, index) => walk(item, [...path, index], rendering));
+  const entries = Object.entries(value).map(([key, member]) => [
+    key,
+    walk(member, [...path, key], rendering),
+  ]);
+  return Object.fromEntries(entries.filter(([, member]) => member !== undefined));
 }
 
 /**
@@ -65,7 +83,7 @@ function walk(value: Json, path: FieldPath, rendering: Rendering): Json {
  */
 export function renderValue(value: Json, path: FieldPath, render: ReturnType<RenderTemplate>): RenderedValue {
   const rendering: Rendering = { render, problem: undefined, total: 0, templates: 0 };
-  const made = walk(value, path, rendering);
+  const made = walk(value, path, rendering) ?? null;
   const { problem } = rendering;
   return problem === undefined ? { ok: true, value: made } : { ok: false, problem };
 }

@@ -7,7 +7,8 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { BACKUP_ORDER, RESTORE_ORDER } from '#drivers/job/order.ts';
-import { isTemplate } from './render-template.ts';
+import { withSettings } from '#drivers/job/pod-settings.ts';
+import { isTemplate, jsonTemplateOf } from './render-template.ts';
 
 /** Replaces template expressions during validation. It is valid in most fields. */
 const PLACEHOLDER = 'x';
@@ -23,6 +24,15 @@ function filled(value: Json): Json {
   if (Array.isArray(value)) return value.map(filled);
   if (!isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([key, member = null]) => [key, filled(member)]));
+}
+
+/** Leaves out the `$json` values, whose shape is unknown. */
+function withoutJson(value: Json): Json {
+  const isKnown = (member: Json = null): boolean => jsonTemplateOf(member) === undefined;
+  if (Array.isArray(value)) return value.filter(isKnown).map(withoutJson);
+  if (!isObject(value)) return value;
+  const known = Object.entries(value).filter(([, member]) => isKnown(member));
+  return Object.fromEntries(known.map(([key, member = null]) => [key, withoutJson(member)]));
 }
 
 /** The driver defaults restartPolicy to Never. */
@@ -58,8 +68,8 @@ function templateFindings(
   field: string,
   sorts: readonly [JobNaming, ...JobNaming[]],
 ): readonly Finding[] {
-  const template = spec[field];
-  if (!isObject(template)) return [];
+  if (!isObject(spec[field])) return [];
+  const template = withSettings(withoutJson(spec[field]), withoutJson(spec['defaults'] ?? {}));
   const job = { template: withRestartPolicy(filled(template) as JsonObject) };
   return checkJobSpec(job, [], jobContext(template, sorts))
     .filter(({ path }) => path[0] === 'template' && !isOpen(template, path.slice(1)))

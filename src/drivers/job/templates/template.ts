@@ -70,7 +70,7 @@ function rejectUnprintable(value: unknown, what: string): void {
 function asJson(this: ThisParameterType<Handler>, value: unknown, ...more: readonly unknown[]): unknown {
   if (more.length > 0) throw new Error('the json filter takes no arguments');
   chargeForDeepValue(value, this.context.memoryLimit.use);
-  return JSON.stringify(value);
+  return JSON.stringify(toValue(value));
 }
 
 /** Wraps a filter to charge for its input before it runs and for its output afterwards. */

@@ -1,6 +1,6 @@
 import { BackupSpec } from '#api/backups/backup.ts';
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
-import { effectiveParameters } from '#api/backups/parameters.ts';
+import { annotatedParameters, effectiveParameters } from '#api/backups/parameters.ts';
 import { type Application, applicationOf, TypedReference } from '#api/backups/reference.ts';
 import {
   BACKUP,
@@ -91,7 +91,7 @@ function ordersOfBackup(
   const { application, className } = asked;
   const resolution = resolveBackupClass(input.referents.find(BACKUP_CLASS, '', className), application);
   if (resolution.state !== 'matched' || !isOurs(resolution.strategyRef, strategy)) return [];
-  const { parameters } = resolution;
+  const parameters = { ...resolution.parameters, ...annotatedParameters(source.object) };
   const backup = trialOrder(source, BACKUP_ORDER, { application, parameters, backup: undefined }, input);
   const spec = isObject(strategy.spec) ? strategy.spec : {};
   const { restoreTemplate, artifact } = spec;

@@ -23,7 +23,7 @@ function textsIn(value: Json | undefined, path: FieldPath): readonly Text[] {
 function textsFor(spec: JsonObject, mode: SampleOrder['mode']): readonly Text[] {
   const own = TEMPLATE_FIELDS[mode];
   const fields = mode === 'backup' ? [own, 'artifact'] : [isObject(spec[own]) ? own : 'template'];
-  return fields.flatMap((field) => textsIn(spec[field], ['spec', field]));
+  return [...fields, 'defaults'].flatMap((field) => textsIn(spec[field], ['spec', field]));
 }
 
 /** Matches a LiquidJS error such as `undefined variable: Parameters.buckt`. */
@@ -84,7 +84,7 @@ function firstOfEach(findings: readonly Finding[]): readonly Finding[] {
 export function trialFindings(strategy: KubeObject, input: FollowInput): readonly Finding[] {
   if (!isObject(strategy.spec)) return [];
   const { spec } = strategy;
-  const all = textsIn(spec, ['spec']);
+  const all = textsIn({ ...spec, scripts: null }, ['spec']);
   const unreadable = all.slice(0, MAX_TEMPLATES).flatMap((text) => syntaxFinding(text, input));
   const tried = sampleOrders(strategy, input).flatMap((order) => {
     const render = input.render(order.context);

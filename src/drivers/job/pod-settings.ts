@@ -1,0 +1,71 @@
+import * as z from 'zod/mini';
+import { JOB_PARAMETER, type Parameters } from '#api/backups/parameters.ts';
+import { zodFindings } from '#api/zod-findings.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
+import type { Json, JsonObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { memberAt } from '#core/object/value-at.ts';
+
+const Fields = z.optional(z.looseObject({}));
+
+/** Fields for every pod of a strategy: its metadata, its spec and each of its containers. */
+export const PodSettings = z.object({ metadata: Fields, pod: Fields, container: Fields });
+
+const JobSettings = z.strictObject({
+  ...PodSettings.shape,
+  activeDeadlineSeconds: z.optional(z.int().check(z.minimum(1))),
+});
+export type JobSettings = z.infer<typeof JobSettings>;
+
+/** Reads the BackupClass parameter `minutehand.dev/job`. Returns a problem as text. */
+export function jobSettingsOf(parameters: Parameters): JobSettings | string {
+  const value = parseJson(parameters[JOB_PARAMETER] ?? '{}');
+  const parsed = JobSettings.safeParse(value);
+  if (parsed.success) return parsed.data;
+  const what = isObject(value)
+    ? zodFindings(parsed.error.issues, value, [])[0]?.what
+    : 'it is not a JSON object';
+  return `the BackupClass parameter ${JOB_PARAMETER} is invalid: ${what}; its fields are ${Object.keys(JobSettings.shape).join(', ')}`;
+}
+
+const nameOf = (item: Json): string | undefined => textMember(item, 'name');
+const isNamedList = (value: Json | undefined): value is readonly Json[] =>
+  Array.isArray(value) && value.every(nameOf);
+
+/** Like a JSON merge patch, except that a list of named items replaces only the items with those names. */
+function merged(base: Json | undefined, patch: Json | undefined): Json | undefined {
+  if (patch === undefined) return base;
+  if (isNamedList(base) && isNamedList(patch))
+    return [...base.filter((one) => !patch.some((other) => nameOf(other) === nameOf(one))), ...patch];
+  if (!isObject(patch)) return patch ?? undefined;
+  const old = isObject(base) ? base : {};
+  return Object.fromEntries(
+    Object.keys({ ...old, ...patch }).flatMap((key) => {
+      const value = merged(old[key], patch[key]);
+      return value === undefined ? [] : [[key, value]];
+    }),
+  );
+}
+
+export function containersOf(template: Json): readonly Json[] {
+  return ['initContainers', 'containers'].flatMap(
+    (field) => memberAt(memberAt(template, 'spec'), field) ?? [],
+  );
+}
+
+/** Applies `defaults` below the template's own fields, and `overrides` above them. */
+export function withSettings(template: Json, defaults: Json = {}, overrides: Json = {}): JsonObject {
+  const layered = (field: string, own: Json | undefined): Json | undefined =>
+    merged(merged(memberAt(defaults, field), own), memberAt(overrides, field));
+  const metadata = layered('metadata', memberAt(template, 'metadata'));
+  const spec = layered('pod', memberAt(template, 'spec'));
+  const containers = ['initContainers', 'containers'].flatMap((field) => {
+    const list = memberAt(spec, field);
+    return Array.isArray(list) ? [[field, list.map((one) => layered('container', one))]] : [];
+  });
+  return {
+    ...(isObject(template) && template),
+    ...(metadata !== undefined && { metadata }),
+    spec: { ...(isObject(spec) && spec), ...Object.fromEntries(containers) },
+  };
+}
