@@ -1,16 +1,34 @@
 # Generated from scripts/ by "npm run gen".
-# Backs up one PostgreSQL database to a volume. See docs/backups/backups.md for the Secrets.
-# Set the BackupClass parameter "image" to the server's version.
+# Backs up databases of one PostgreSQL server to a volume. See docs/backups/backups.md.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
-metadata: { name: postgres-volume }
+metadata:
+  name: postgres-volume
+  annotations: { kustomize.toolkit.fluxcd.io/substitute: disabled }
 spec:
   activeDeadlineSeconds: 14400
-  overridableParameters: [ encryptionSecret, restoreMode, capacity, preloadLibraries ]
+  planParameters:
+    - secret
+    - passwordKey
+    - user
+    - service
+    - port
+    - databases
+    - excludeDatabases
+    - excludeTables
+    - excludeRows
+  overridableParameters:
+    - encryptionSecret
+    - restoreMode
+    - capacity
+    - preloadLibraries
+    - database
+    - into
+    - discardExcluded
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
-  template:
-    spec:
+  defaults:
+    pod:
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -23,519 +41,111 @@ spec:
         - { name: work, emptyDir: {} }
         - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
+    container:
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: { drop: [ ALL ] }
+      resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { cpu: "1", memory: 1Gi } }
+      terminationMessagePolicy: FallbackToLogsOnError
+      workingDir: /work
+      volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
+  template:
+    spec:
+      volumes:
+        - name: secret
+          secret:
+            secretName: |-
+              {% liquid
+                assign spec = Application.spec | default: nil
+                if Parameters.secret
+                  echo Parameters.secret
+                elsif Application.apiVersion != "postgresql.cnpg.io/v1"
+                  echo Release.Name
+                elsif spec.enableSuperuserAccess
+                  assign name = Release.Name | append: "-superuser"
+                  echo spec.superuserSecret.name | default: name
+                elsif spec.bootstrap.recovery.secret.name
+                  echo spec.bootstrap.recovery.secret.name
+                elsif spec.bootstrap.pg_basebackup.secret.name
+                  echo spec.bootstrap.pg_basebackup.secret.name
+                else
+                  assign name = Release.Name | append: "-app"
+                  echo spec.bootstrap.initdb.secret.name | default: name
+                endif
+              %}
+            optional: true
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
-          envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
+          command: [ bash, /scripts/postgres-databases.sh, /scripts/postgres-dump.sh ]
+          resources:
+            requests:
+              ephemeral-storage: "{% assign stored = Previous.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 256 }}Mi"
+          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
+          envFrom:
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
           env:
+            - { name: SECRET_DIRECTORY, value: /secret }
+            - name: SECRET
+              value: |-
+                {% liquid
+                  assign spec = Application.spec | default: nil
+                  if Parameters.secret
+                    echo Parameters.secret
+                  elsif Application.apiVersion != "postgresql.cnpg.io/v1"
+                    echo Release.Name
+                  elsif spec.enableSuperuserAccess
+                    assign name = Release.Name | append: "-superuser"
+                    echo spec.superuserSecret.name | default: name
+                  elsif spec.bootstrap.recovery.secret.name
+                    echo spec.bootstrap.recovery.secret.name
+                  elsif spec.bootstrap.pg_basebackup.secret.name
+                    echo spec.bootstrap.pg_basebackup.secret.name
+                  else
+                    assign name = Release.Name | append: "-app"
+                    echo spec.bootstrap.initdb.secret.name | default: name
+                  endif
+                %}
+            - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
+            - name: SERVICE
+              value: '{{ Release.Name }}{% if Application.apiVersion == "postgresql.cnpg.io/v1" %}-rw{% endif %}'
+            - name: PLAN_SECRET
+              value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PASSWORD_KEY
+              value: '{{ Parameters.passwordKey | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_USER
+              value: '{{ Parameters.user | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_SERVICE
+              value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PORT
+              value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - name: DATABASES
+              value: '{{ Parameters.databases | default: "" | replace: "$", "$$" }}'
+            - name: EXCLUDE_DATABASES
+              value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}'
+            - name: EXCLUDE_TABLES
+              value: '{{ Parameters.excludeTables | default: "" | replace: "$", "$$" }}'
+            - name: EXCLUDE_ROWS
+              value: '{{ Parameters.excludeRows | default: "" | replace: "$", "$$" }}'
             - name: RESTORE_USER
               valueFrom: { secretKeyRef: { name: "{{ Release.Name }}-restore", optional: true, key: PGUSER } }
             - name: RESTORE_MODE
               valueFrom:
                 secretKeyRef: { name: "{{ Release.Name }}-restore", optional: true, key: RESTORE_MODE }
-          command: [ bash, -c ]
-          args:
-            - |
-              # Writes ./dump, and ./roles: a JSON object with what a restore needs and pg_dump leaves out.
-              # RESTORE_USER names the role that restores, if it is not PGUSER.
-              set -euo pipefail
-              shopt -s inherit_errexit
-              export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
-              log=${TERMINATION_LOG:-/dev/termination-log}
-              mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
-              lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
-              tmp=$$(mktemp -d "$PWD/tmp.XXXXXX")
-              UNCHANGED='The database was not changed.'
-              UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
-              UNCOMMITTED='The restore was not committed, but the server may be down.'
-              outcome=''
-              touch "$tmp/warnings"
-              exec 3>&2 2>>"$tmp/errors"
-
-              warn() { echo "warning: $*" >>"$tmp/warnings"; }
-              note() { echo "note: $*" >>"$tmp/warnings"; }
-              fail() {
-                echo "$*" >"$tmp/failure"
-                exit 1
-              }
-              forget_errors() {
-                cat "$tmp/errors" >&3
-                : >"$tmp/errors"
-              }
-
-              # Joins lines, as many as fit into a message.
-              enumerate() {
-                awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
-                  END { if (NR) print text (more ? " and " more " more" : "") }'
-              }
-              # A Backup keeps its image, so only a backup can rely on the BackupClass.
-              use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
-
-              # Prints the first error of a PostgreSQL program, and its usual fix.
-              cause() {
-                local error fix='See the log of the pod'
-                error=$$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-                error=$$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
-                case $error in
-                  *'No space left'*)
-                    fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
-                  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
-                    error='The connection to the server was lost'
-                    fix="Check the server's log"
-                    [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
-                  *'depend on it'*)
-                    error+=$$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-                    fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
-                  *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
-                  *'being accessed'*) fix='End its sessions and prepared transactions' ;;
-                  *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-                  *'version mismatch'*)
-                    error+=$$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-                    fix=$$(use_image "$$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
-                  # The header has the versions of the server and of pg_dump as text.
-                  *'unsupported version'*) fix=$$(use_image "$$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
-                  *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
-                  *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
-                  *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-                  *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
-                esac
-                echo "${error:0:330}. $fix."
-              }
-
-              leftovers() { :; }
-              report() {
-                local rest
-                rest=${outcome:+ $outcome}
-                [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
-                rest+=$$(leftovers)
-                echo "$$(head -c $$((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
-              }
-
-              # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
-              on_exit() {
-                local status=$?
-                set +e
-                if [ "$status" != 0 ]; then
-                  if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
-                    cp "$tmp/stopped" "$tmp/failure"
-                  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
-                    touch "$tmp/lost"
-                  fi
-                  [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-                  [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-                  report
-                fi
-                forget_errors
-                "$@" 2>&3
-                if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
-                rm -rf "$tmp"
-              }
-              succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
-
-              # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
-              sql() {
-                PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
-                  SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
-                  SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-                  SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
-              }
-
-              # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
-              dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
-              # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
-              NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
-              options=(--no-subscriptions)
-
-              # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
-              list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
-              entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
-              without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-              except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
-
-              # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
-              script() {
-                pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
-              }
-
-              # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
-              # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
-              definitions() {
-                script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
-                  function finish() { if (open) print ""; open = 0 }
-                  quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
-                  !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
-                  {
-                    if (open++) printf "\001n"
-                    rest = $0
-                    gsub("\001", "\001e", rest)
-                    while (rest != "") {
-                      if (quote != "") {
-                        n = index(rest, quote)
-                        text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
-                        rest = substr(rest, length(text) + 1)
-                        gsub(" ", "\001s", text)
-                        if (n) quote = ""
-                      } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
-                        quote = substr(rest, RSTART, RLENGTH)
-                        text = substr(rest, 1, RSTART + RLENGTH - 1)
-                        rest = substr(rest, RSTART + RLENGTH)
-                      } else { text = rest; rest = "" }
-                      printf "%s", text
-                    }
-                    if (quote == "" && !whole && /;$/) finish()
-                  }
-                  END { finish() }'
-              }
-              UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
-              unmask() { awk "$UNMASK"' { print unmask($0) }'; }
-
-              # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
-              DB=$'\001d'
-              execute() {
-                awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
-                  /^--/ { next }
-                  { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
-                  n == 100 { print "\\gexec"; n = 0 }
-                  END { if (n) print "\\gexec" }'
-              }
-
-              # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
-              render() {
-                local parts part
-                parts=$$(mktemp -d "$tmp/parts.XXXXXX")
-                # pg_restore puts grants after all data.
-                awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
-                  $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
-                  END { for (i = 1; i <= NR; i++) {
-                    if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
-                    if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
-                    print line[i] >file } }' "$2"
-                touch "$parts/last.SQL"
-                for part in "$parts"/*; do
-                  case $part:${3:-} in
-                    *.SQL:*) definitions "$1" "$part" | execute ;;
-                    *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
-                    *) script "$1" "$part" ;;
-                  esac
-                done
-              }
-
-              # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
-              drops() {
-                awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
-                  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
-              }
-
-              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
-              properties() {
-                pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-                definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-                  s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
-              }
-
-              # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
-              unlogged() {
-                list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
-                  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
-                definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
-              }
-
-              # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
-              FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
-              foundation() {
-                # A dump has the schema public as a difference from its initial state.
-                cat <<'SQL'
-              SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
-              SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
-              \if :reset
-                SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
-                COMMENT ON SCHEMA public IS 'standard public schema';
-                SELECT DISTINCT format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
-                  FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
-                SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
-                  format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
-                  FROM pg_namespace WHERE nspname = 'public' \gexec
-                SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
-              \endif
-              SQL
-                render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
-                # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
-                cat <<'SQL'
-              DO $do$ DECLARE e jsonb; BEGIN
-                FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
-                    (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
-                EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
-              END $do$;
-              SQL
-                render dump <(entries EXTENSION <"$1")
-              }
-
-              # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
-              reset_default_privileges() {
-                cat <<'SQL'
-              SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
-                coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
-              FROM pg_default_acl, LATERAL (
-                SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i]) UNION ALL
-                SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole)) WHERE defaclnamespace = 0) a,
-                concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole, ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
-                concat(privilege_type, ' ON ', ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
-                coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
-                format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
-                format('%s REVOKE %s FROM %s;', head, what, who) take
-              WHERE pg_has_role(defaclrole, 'USAGE') \gset
-              SELECT :'undo' \gexec
-              SQL
-              }
-
-              # Replaces the properties of the current database, which are in the file $1, with those of the dump.
-              set_properties() {
-                cat <<'SQL'
-              COMMENT ON DATABASE :"db" IS NULL;
-              ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
-              SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
-                format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
-                FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
-              SQL
-                # A setting that is already equal is left alone, because only a superuser may be able to change it.
-                {
-                  definitions dump /dev/null
-                  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
-                  sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
-                } | execute
-              }
-              # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
-
-              # Prints the SQL that sets :need and :needs (as text) for :size. With :logged false, only files are copied.
-              needs() {
-                cat <<'SQL'
-              SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
-                pg_size_bytes(current_setting('wal_keep_size')) AS keep, pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
-                CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
-                (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data, (:'size'::jsonb->>'sort')::numeric AS sort,
-                has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
-
-              -- A logical slot keeps the log of a whole transaction, even if its consumer is connected.
-              SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
-              SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
-                  SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck, backlog
-              FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
-                  last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
-                regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
-                coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
-                LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
-
-              -- The size of the log, and its recycled files, which take new records without growing.
-              \if :listable
-                SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
-                FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
-              \else
-                SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
-                FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
-                  (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
-              \endif
-
-              SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
-                pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint), pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
-                pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
-              FROM (SELECT CASE WHEN :'stuck' THEN 'a failing or slow archiver' WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
-                -- After a checkpoint, checksums make the first read of a new page write it to the log again.
-                :segment + :logged::int * :data * CASE WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2 ELSE 1.05 END,
-                -- max_wal_size is a soft limit.
-                :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)) w(keeper, written, most),
-                LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
-              SQL
-              }
-              trap on_exit EXIT
-              use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
-
-              # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
-              # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
-              inspect_standby() {
-                local target='' patience problem last age checked wait=${STANDBY_WAIT_SECONDS:-60}
-                [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
-                SECONDS=0
-                while true; do
-                  sql "$PGDATABASE" -v target="$target" -v wait="$wait" >"$tmp/standby" <<'SQL'
-              SET TimeZone = 'UTC';
-              SET IntervalStyle = postgres;
-              SELECT coalesce(min(pid), 0) AS pid, coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
-                coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
-              SELECT pg_sleep(1) \g /dev/null
-              SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-                date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
-              FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
-                  coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
-                  (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
-              LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
-                (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
-                (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
-                (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
-                (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
-                (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
-              ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
-              SQL
-                  IFS='|' read -r target patience problem last age checked <"$tmp/standby"
-                  ((SECONDS < ${patience:-0})) || break
-                done
-                if [ -n "$problem" ]; then
-                  warn "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
-                  note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
-                  standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
-                else
-                  note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
-                  standby="{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
-                fi
-              }
-
-              # Prints the size after a restore. A sample of each large table tells its live rows from bloat.
-              measure() {
-                sql "$PGDATABASE" <<'SQL'
-              DO $do$ DECLARE t record; share float8; live float8; widths float8[]; raw float8; bytes float8; part record; sort float8 = 0; sizes jsonb = '{}'; BEGIN
-                FOR t IN SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
-                    relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') AND pg_total_relation_size(oid) > 1e6 AS sampled,
-                    coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
-                  FROM pg_class WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
-                LOOP
-                  live = NULL; bytes = t.stored;
-                  IF t.sampled THEN
-                    share = least(1, 16e6 / (t.heap + 1));
-                    EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
-                      SELECT string_agg(CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END, ', ' ORDER BY attnum)
-                      FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0), t.oid::regclass) INTO live, widths USING share;
-                    raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
-                    bytes = greatest(raw, least(t.stored, raw * 1.2));
-                  END IF;
-                  FOR part IN SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted UNION ALL
-                    SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
-                    FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam, pg_relation_size(indexrelid) stored,
-                      LATERAL (SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8)) FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
-                        UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
-                      LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
-                    WHERE indrelid = t.oid
-                  LOOP
-                    SELECT jsonb_set(sizes, ARRAY[spcname::text], to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
-                    FROM pg_tablespace s, pg_database WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
-                    IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
-                  END LOOP;
-                END LOOP;
-                PERFORM set_config('minutehand.size', jsonb_build_object('tablespaces', sizes, 'sort', sort::bigint)::text, false);
-              END $do$;
-              SHOW minutehand.size;
-              SQL
-              }
-
-              standby=$$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
-              [ -n "$standby" ] || inspect_standby
-
-              pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" --dbname="$PGDATABASE"
-
-              server=$$(dumped from) client=$$(dumped by)
-              [ "$server" = "$client" ] ||
-                warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $$(use_image "$server")."
-              [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
-
-              if [ "$standby" != null ]; then
-                tables=$$(unlogged)
-                [ -z "$tables" ] || warn "A standby has no rows of unlogged tables, so a restore empties: $tables. Back up from the primary, or make them logged."
-              fi
-
-              # Without a size, a restore estimates it from the dump.
-              size=$$(measure) || size=null
-              if [ "$size" != null ]; then
-                { needs && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
-                  sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
-              fi
-              forget_errors
-
-              sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
-              SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
-                current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
-              FROM pg_database WHERE datname = current_database() \gset
-
-              -- The roles that the database refers to, their members, and the groups of both.
-              WITH RECURSIVE users(id) AS (
-                SELECT oid FROM pg_roles WHERE rolname !~ '^pg_' AND (oid = 10 OR rolname IN (:'user', session_user)
-                  OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
-                  OR oid IN (SELECT refobjid FROM pg_shdepend WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
-                UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
-              ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
-              SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
-                'size', :'size'::jsonb, 'standby', :'taken'::jsonb,
-                -- A role that cannot read the setting still sees the settings that the libraries have added.
-                'preload', coalesce((SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
-                  (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
-                    SELECT FROM pg_settings, split_part(name, '.', 1) prefix WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
-                'public', to_regnamespace('public') IS NOT NULL,
-                'extensions', array(SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
-                  FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
-                'roles', array(SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
-                    'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
-                    'bypassrls', rolbypassrls, 'limit', rolconnlimit, 'until', rolvaliduntil,
-                    -- Custom settings, which have a dot in their name, can hold secrets.
-                    'settings', array(SELECT s FROM unnest(rolconfig) s WHERE s ~ '^\w+='))
-                  FROM pg_roles JOIN needed ON oid = id WHERE rolname !~ '^pg_'),
-                'members', array(SELECT jsonb_build_object('role', pg_get_userbyid(roleid), 'member', pg_get_userbyid(member),
-                    'admin', bool_or(admin_option), 'inherit', bool_or((to_jsonb(m)->>'inherit_option')::bool),
-                    'set', bool_or((to_jsonb(m)->>'set_option')::bool))
-                  FROM pg_auth_members m JOIN needed ON member = id GROUP BY roleid, member)) \g roles
-
-              WITH me AS (SELECT * FROM pg_roles WHERE rolname = :'user'),
-              objects(name, owner, schema) AS (
-                SELECT pg_describe_object(class, id, 0), owner, schema FROM (
-                  SELECT tableoid, oid, relowner, relnamespace FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
-                  UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
-                  UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
-                  UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
-                  UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
-                ) o(class, id, owner, schema)
-                WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
-              )
-              SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret.', :'user', name) FROM (
-                SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
-                UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
-                  WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
-                UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
-                  WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
-                LIMIT 1) p(name)
-              UNION ALL SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.' WHERE :'standby'
-              UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
-                FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
-                  AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks
-              UNION ALL SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
-                FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
-              UNION ALL SELECT format('warning: Subscription %I must be dropped before a restore, and is not restored.', subname)
-                FROM pg_subscription WHERE subdbid = :db
-              UNION ALL SELECT format('warning: Extension %s needs its own restore procedure, which this strategy does not run.', extname)
-                FROM pg_extension WHERE extname IN ('timescaledb', 'citus');
-              SQL
-                warn "Roles and privileges could not be checked: $$(cause)"
-              [ -s roles ] || rm -f roles
-              succeed
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: false }
+          command: [ sh, /scripts/upload.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -550,204 +160,36 @@ spec:
             - name: KEY_SECRET
               value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
-              set -eu
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-
-              warning=
-              report() { printf '{"sizeBytes":%d,"checksum":"%s"}%s' "$size" "$sum" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-              read_back() { # SUFFIX CHECKSUM
-                [ "$$(rclone cat "$object$1" | checksum)" = "$2" ] ||
-                  fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
-              }
-              put() { # FILE SUFFIX
-                # In the background, because a trap waits for a foreground command.
-                # Some servers deny a request for a missing key to credentials that are limited to a prefix.
-                rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
-                wait $! || explain write
-                ! on_volume || sync "$object$2" "$directory"
-                read_back "$2" "$$(checksum <"$1")"
-              }
-
-              # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
-              check_passphrase() (
-                stem=$$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
-                previous=$$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
-                [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
-                secret=$$(recorded passphraseSecret)
-                [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
-                first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
-                find_passphrase head || printf '\nwarning: %s' "$$(undecryptable "${URI%/*}/${previous%.json}")"
-              )
-
-              locate "$URI"
-              [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
-              taken=$$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
-              ! on_volume || storage write mkdir "$directory"
-              list
-              mkdir -p stored
-              warning=$$(check_passphrase)
-              if exists .json; then
-                storage read cat "$object.json" >record
-                [ "$$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-                # An earlier pod of this Job has finished the upload.
-                sum=$$(recorded checksum)
-                size=$$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-                read_back "" "$sum"
-                report
-                exit
-              fi
-
-              # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
-              encrypted=false secret=
-              if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
-                use_passphrase ENCRYPTION_PASSPHRASE ||
-                  fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
-                encrypted=true secret=$KEY_SECRET
-              fi
-              for file in dump roles; do
-                [ -f $file ] || continue
-                if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
-              done
-              sum=$$(checksum <stored/dump)
-              size=$$(wc -c <stored/dump)
-              echo "${sum#sha256:}" >stored/sha256
-              roles=
-              [ ! -f stored/roles ] || roles=$$(checksum <stored/roles)
-              printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-                "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
-
-              # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
-              discard() {
-                rclone lsf --files-only "$directory" >listing || return 0
-                grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
-              }
-              trap discard EXIT
-              # An evicted pod must stop at once, because its replacement writes the same key.
-              trap 'trap - EXIT; kill $! || true; exit 143' TERM
-              put stored/dump ""
-              [ -z "$roles" ] || put stored/roles .roles
-              put stored/sha256 .sha256
-              put record .json
-              trap - EXIT
-              report
   restoreTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
       volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
+        - name: secret
+          secret:
+            secretName: |-
+              {% liquid
+                assign spec = Application.spec | default: nil
+                if Parameters.secret
+                  echo Parameters.secret
+                elsif Application.apiVersion != "postgresql.cnpg.io/v1"
+                  echo Release.Name
+                elsif spec.enableSuperuserAccess
+                  assign name = Release.Name | append: "-superuser"
+                  echo spec.superuserSecret.name | default: name
+                elsif spec.bootstrap.recovery.secret.name
+                  echo spec.bootstrap.recovery.secret.name
+                elsif spec.bootstrap.pg_basebackup.secret.name
+                  echo spec.bootstrap.pg_basebackup.secret.name
+                else
+                  assign name = Release.Name | append: "-app"
+                  echo spec.bootstrap.initdb.secret.name | default: name
+                endif
+              %}
+            optional: true
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: true }
+          command: [ sh, /scripts/download.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -766,1027 +208,69 @@ spec:
             - name: KEY_SECRET
               value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
-              set -eu
-              outcome=" The target was not changed."
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-
-              # Without a recorded URI, the artifact has the name of the Backup.
-              locate "${URI:-$STEM.$EXTENSION}"
-              list
-              exists "" || fail "The artifact $URI does not exist. Use another Backup."
-              : >record
-              if exists .json; then storage read cat "$object.json" >record; fi
-
-              # A Backup has no checksum if its pod was deleted before a tick saw it.
-              expected=${CHECKSUM:-$$(recorded checksum)}
-              if [ -z "$expected" ]; then
-                exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
-                storage read cat "$object.sha256" >sha256
-                expected=sha256:$$(cat sha256)
-              fi
-
-              storage read copyto "$object" stored/dump
-              if [ "$$(checksum <stored/dump)" != "$expected" ]; then
-                size=$$(wc -c <stored/dump)
-                whole=${SIZE:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
-                [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
-                fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
-              fi
-
-              roles=$$(recorded rolesChecksum)
-              if exists .roles; then
-                storage read copyto "$object.roles" stored/roles
-                [ -z "$roles" ] || [ "$$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
-              elif [ -n "$roles" ]; then
-                fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
-              fi
-
-              if is_encrypted stored/dump; then
-                env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-                  fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-                find_passphrase dump || fail "$$(undecryptable "$URI")"
-                for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
-              else
-                mv stored/* .
-              fi
-              rm -rf stored listing record sha256 rclone.log
       containers:
         - name: restore
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
+          command: [ bash, /scripts/postgres-databases.sh, /scripts/postgres-restore.sh ]
+          resources:
+            requests:
+              ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 64 }}Mi"
+          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
           envFrom:
-            - { secretRef: { name: "{{ Release.Name }}-backup" } }
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
           env:
+            - { name: SECRET_DIRECTORY, value: /secret }
+            - name: SECRET
+              value: |-
+                {% liquid
+                  assign spec = Application.spec | default: nil
+                  if Parameters.secret
+                    echo Parameters.secret
+                  elsif Application.apiVersion != "postgresql.cnpg.io/v1"
+                    echo Release.Name
+                  elsif spec.enableSuperuserAccess
+                    assign name = Release.Name | append: "-superuser"
+                    echo spec.superuserSecret.name | default: name
+                  elsif spec.bootstrap.recovery.secret.name
+                    echo spec.bootstrap.recovery.secret.name
+                  elsif spec.bootstrap.pg_basebackup.secret.name
+                    echo spec.bootstrap.pg_basebackup.secret.name
+                  else
+                    assign name = Release.Name | append: "-app"
+                    echo spec.bootstrap.initdb.secret.name | default: name
+                  endif
+                %}
+            - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
+            - name: SERVICE
+              value: '{{ Release.Name }}{% if Application.apiVersion == "postgresql.cnpg.io/v1" %}-rw{% endif %}'
+            - name: PLAN_SECRET
+              value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PASSWORD_KEY
+              value: '{{ Parameters.passwordKey | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_USER
+              value: '{{ Parameters.user | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_SERVICE
+              value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PORT
+              value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - name: REQUESTED_RESTORE_MODE
               value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
             - name: REQUESTED_CAPACITY
               value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
-          command: [ bash, -c ]
-          args:
-            - |
-              # Restores ./dump into PGDATABASE, completely or not at all. See docs/backups/postgresql.md.
-              set -euo pipefail
-              shopt -s inherit_errexit
-              export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
-              log=${TERMINATION_LOG:-/dev/termination-log}
-              mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
-              lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
-              tmp=$$(mktemp -d "$PWD/tmp.XXXXXX")
-              UNCHANGED='The database was not changed.'
-              UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
-              UNCOMMITTED='The restore was not committed, but the server may be down.'
-              outcome=''
-              touch "$tmp/warnings"
-              exec 3>&2 2>>"$tmp/errors"
-
-              warn() { echo "warning: $*" >>"$tmp/warnings"; }
-              note() { echo "note: $*" >>"$tmp/warnings"; }
-              fail() {
-                echo "$*" >"$tmp/failure"
-                exit 1
-              }
-              forget_errors() {
-                cat "$tmp/errors" >&3
-                : >"$tmp/errors"
-              }
-
-              # Joins lines, as many as fit into a message.
-              enumerate() {
-                awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
-                  END { if (NR) print text (more ? " and " more " more" : "") }'
-              }
-              # A Backup keeps its image, so only a backup can rely on the BackupClass.
-              use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
-
-              # Prints the first error of a PostgreSQL program, and its usual fix.
-              cause() {
-                local error fix='See the log of the pod'
-                error=$$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-                error=$$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
-                case $error in
-                  *'No space left'*)
-                    fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
-                  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
-                    error='The connection to the server was lost'
-                    fix="Check the server's log"
-                    [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
-                  *'depend on it'*)
-                    error+=$$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-                    fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
-                  *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
-                  *'being accessed'*) fix='End its sessions and prepared transactions' ;;
-                  *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-                  *'version mismatch'*)
-                    error+=$$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-                    fix=$$(use_image "$$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
-                  # The header has the versions of the server and of pg_dump as text.
-                  *'unsupported version'*) fix=$$(use_image "$$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
-                  *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
-                  *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
-                  *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-                  *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
-                esac
-                echo "${error:0:330}. $fix."
-              }
-
-              leftovers() { :; }
-              report() {
-                local rest
-                rest=${outcome:+ $outcome}
-                [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
-                rest+=$$(leftovers)
-                echo "$$(head -c $$((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
-              }
-
-              # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
-              on_exit() {
-                local status=$?
-                set +e
-                if [ "$status" != 0 ]; then
-                  if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
-                    cp "$tmp/stopped" "$tmp/failure"
-                  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
-                    touch "$tmp/lost"
-                  fi
-                  [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-                  [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-                  report
-                fi
-                forget_errors
-                "$@" 2>&3
-                if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
-                rm -rf "$tmp"
-              }
-              succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
-
-              # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
-              sql() {
-                PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
-                  SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
-                  SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-                  SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
-              }
-
-              # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
-              dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
-              # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
-              NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
-              options=(--no-subscriptions)
-
-              # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
-              list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
-              entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
-              without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-              except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
-
-              # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
-              script() {
-                pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
-              }
-
-              # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
-              # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
-              definitions() {
-                script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
-                  function finish() { if (open) print ""; open = 0 }
-                  quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
-                  !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
-                  {
-                    if (open++) printf "\001n"
-                    rest = $0
-                    gsub("\001", "\001e", rest)
-                    while (rest != "") {
-                      if (quote != "") {
-                        n = index(rest, quote)
-                        text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
-                        rest = substr(rest, length(text) + 1)
-                        gsub(" ", "\001s", text)
-                        if (n) quote = ""
-                      } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
-                        quote = substr(rest, RSTART, RLENGTH)
-                        text = substr(rest, 1, RSTART + RLENGTH - 1)
-                        rest = substr(rest, RSTART + RLENGTH)
-                      } else { text = rest; rest = "" }
-                      printf "%s", text
-                    }
-                    if (quote == "" && !whole && /;$/) finish()
-                  }
-                  END { finish() }'
-              }
-              UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
-              unmask() { awk "$UNMASK"' { print unmask($0) }'; }
-
-              # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
-              DB=$'\001d'
-              execute() {
-                awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
-                  /^--/ { next }
-                  { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
-                  n == 100 { print "\\gexec"; n = 0 }
-                  END { if (n) print "\\gexec" }'
-              }
-
-              # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
-              render() {
-                local parts part
-                parts=$$(mktemp -d "$tmp/parts.XXXXXX")
-                # pg_restore puts grants after all data.
-                awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
-                  $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
-                  END { for (i = 1; i <= NR; i++) {
-                    if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
-                    if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
-                    print line[i] >file } }' "$2"
-                touch "$parts/last.SQL"
-                for part in "$parts"/*; do
-                  case $part:${3:-} in
-                    *.SQL:*) definitions "$1" "$part" | execute ;;
-                    *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
-                    *) script "$1" "$part" ;;
-                  esac
-                done
-              }
-
-              # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
-              drops() {
-                awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
-                  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
-              }
-
-              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
-              properties() {
-                pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-                definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-                  s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
-              }
-
-              # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
-              unlogged() {
-                list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
-                  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
-                definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
-              }
-
-              # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
-              FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
-              foundation() {
-                # A dump has the schema public as a difference from its initial state.
-                cat <<'SQL'
-              SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
-              SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
-              \if :reset
-                SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
-                COMMENT ON SCHEMA public IS 'standard public schema';
-                SELECT DISTINCT format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
-                  FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
-                SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
-                  format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
-                  FROM pg_namespace WHERE nspname = 'public' \gexec
-                SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
-              \endif
-              SQL
-                render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
-                # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
-                cat <<'SQL'
-              DO $do$ DECLARE e jsonb; BEGIN
-                FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
-                    (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
-                EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
-              END $do$;
-              SQL
-                render dump <(entries EXTENSION <"$1")
-              }
-
-              # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
-              reset_default_privileges() {
-                cat <<'SQL'
-              SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
-                coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
-              FROM pg_default_acl, LATERAL (
-                SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i]) UNION ALL
-                SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole)) WHERE defaclnamespace = 0) a,
-                concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole, ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
-                concat(privilege_type, ' ON ', ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
-                coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
-                format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
-                format('%s REVOKE %s FROM %s;', head, what, who) take
-              WHERE pg_has_role(defaclrole, 'USAGE') \gset
-              SELECT :'undo' \gexec
-              SQL
-              }
-
-              # Replaces the properties of the current database, which are in the file $1, with those of the dump.
-              set_properties() {
-                cat <<'SQL'
-              COMMENT ON DATABASE :"db" IS NULL;
-              ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
-              SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
-                format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
-                FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
-              SQL
-                # A setting that is already equal is left alone, because only a superuser may be able to change it.
-                {
-                  definitions dump /dev/null
-                  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
-                  sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
-                } | execute
-              }
-              # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
-              create_roles() {
-                # Roles are also read from the dump itself, because older Backups have no ./roles.
-                definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
-                  sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
-                entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
-                definitions dump "$tmp/list" >"$tmp/grants"
-                if [ "$mode" = exact ]; then
-                  cat "$tmp/properties" >>"$tmp/grants"
-                  sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
-                fi
-                sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
-                  s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-                  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
-                  { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
-
-                sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
-              \set owners `sort -u :'tmp'/owners`
-              \set grantees `sort -u :'tmp'/grantees`
-              \set record `cat :'tmp'/record`
-              BEGIN;
-              \encoding :encoding
-              SELECT set_config('minutehand.owners', :'owners', true), set_config('minutehand.grantees', :'grantees', true) \g /dev/null
-              \encoding UTF8
-              WITH named AS (
-                SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners') AS owns
-                FROM unnest(ARRAY['owners', 'grantees']) kind, unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n
-                WHERE kind = 'grantees' OR :'super' OR :'mode' = 'exact' GROUP BY 1
-              ), recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r),
-              me AS (SELECT rolsuper OR rolcreaterole AS can FROM pg_roles WHERE rolname = current_user)
-              SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns)), '{}') AS missing,
-                coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names, bool_or(NOT can) IS TRUE AS stuck
-              FROM named FULL JOIN recorded USING (name), me
-              WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND (owns IS NOT NULL
-                OR :'super' OR (can AND :'mode' = 'exact' AND r @> '{"superuser":false,"replication":false,"bypassrls":false}')) \gset
-              \if :stuck
-                SELECT format('The server lacks the roles %s. Create them, or restore as a role with CREATEROLE.', :'names') \g :tmp/failure
-                \quit
-              \endif
-              SELECT concat_ws(' ', format('CREATE ROLE %I', name), 'CONNECTION LIMIT ' || (r->>'limit')::int, 'VALID UNTIL ' || quote_literal(r->>'until'),
-                (SELECT string_agg(CASE r->>a WHEN 'true' THEN a WHEN 'false' THEN 'no' || a END, ' ')
-                  FROM unnest('{superuser,inherit,createrole,createdb,login,replication,bypassrls}'::text[]) a))
-              FROM jsonb_each(:'missing') m(name, r) \gexec
-              SELECT format('GRANT %I TO %I', role, member) || CASE
-                WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL
-                  THEN format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
-                WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
-              FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
-              WHERE :'missing'::jsonb ?| ARRAY[role, member] AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles) \gexec
-              SELECT format('GRANT %I TO CURRENT_USER', name) || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
-              FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
-              SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
-                CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
-                  FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item) ELSE quote_literal(s[2]) END)
-              FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
-              SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
-              WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
-              \echo -n :names
-              COMMIT;
-              SQL
-                [ ! -s "$tmp/failure" ]
-                [ ! -s "$tmp/created" ] || echo "Created the roles $$(<"$tmp/created")."
-                [ -z "$$(<"$tmp/memberships")" ] ||
-                  warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $$(<"$tmp/memberships")."
-                [ ! -s "$tmp/created" ] ||
-                  warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $$(<"$tmp/created")."
-              }
-              # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
-
-              # Prints the SQL that sets :need and :needs (as text) for :size. With :logged false, only files are copied.
-              needs() {
-                cat <<'SQL'
-              SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
-                pg_size_bytes(current_setting('wal_keep_size')) AS keep, pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
-                CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
-                (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data, (:'size'::jsonb->>'sort')::numeric AS sort,
-                has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
-
-              -- A logical slot keeps the log of a whole transaction, even if its consumer is connected.
-              SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
-              SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
-                  SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck, backlog
-              FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
-                  last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
-                regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
-                coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
-                LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
-
-              -- The size of the log, and its recycled files, which take new records without growing.
-              \if :listable
-                SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
-                FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
-              \else
-                SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
-                FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
-                  (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
-              \endif
-
-              SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
-                pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint), pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
-                pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
-              FROM (SELECT CASE WHEN :'stuck' THEN 'a failing or slow archiver' WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
-                -- After a checkpoint, checksums make the first read of a new page write it to the log again.
-                :segment + :logged::int * :data * CASE WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2 ELSE 1.05 END,
-                -- max_wal_size is a soft limit.
-                :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)) w(keeper, written, most),
-                LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
-              SQL
-              }
-              capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs='' watcher=''
-
-              # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, and shortage.
-              room() {
-                local answer
-                answer=$$({
-                  needs
-                  cat <<'SQL'
-              BEGIN;
-              SET LOCAL minutehand.volumes = '[]';
-              SELECT set_config('minutehand.paths', string_agg(' pg_tblspc/' || oid, ''), true) FROM pg_tablespace WHERE oid >= 16384 \g /dev/null
-              DO $do$ BEGIN
-                CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
-                EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')', 'for p in base pg_wal' || current_setting('minutehand.paths')
-                  || '; do echo $p $$(stat -c %d $p/) $$(stat -fc "%a %S" $p/); done');
-                PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
-              EXCEPTION WHEN OTHERS THEN NULL; END $do$;
-              WITH wanted(path, bytes) AS (
-                SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
-                FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
-                UNION ALL VALUES ('base', :sort), ('pg_wal', :log)
-              ), used(bytes) AS (SELECT :wal + sum(pg_database_size(oid)) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')),
-              places(place, need, free) AS (
-                SELECT 'of the stated capacity', :need, m[1]::numeric * (CASE WHEN m[4] IS NULL THEN 1000 ELSE 1024 END)::numeric
-                  ^ coalesce(strpos('KMGTP', upper(m[3])), 0) - bytes
-                FROM used, regexp_matches(:'capacity', '^([0-9]+(\.[0-9]+)?)([kKMGTP])?(i)?') m
-                UNION ALL SELECT 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
-                FROM wanted JOIN jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric) USING (path)
-                WHERE :'capacity' = '' GROUP BY device)
-              SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
-                pg_size_pretty(greatest(0, floor(free))), place,
-                (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((bytes + :need) / 1048576)), :'needs'
-              FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
-              ROLLBACK;
-              SQL
-                } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity") || return
-                IFS='|' read -r fits shortage needs <<<"$answer"
-              }
-
-              # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
-              guess_size() {
-                local rows bytes most tables indexes
-                script dump <(entries 'ROWS|BLOBS' <"$tmp/all") | wc -lc >"$tmp/counts"
-                read -r rows bytes <"$tmp/counts"
-                most=$$((rows * 2000 + 3 * $$(wc -c <dump)))
-                tables=$$(entries ROWS <"$tmp/all" | wc -l) indexes=$$(entries 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
-                bytes=$$((8000000 + (bytes < most ? bytes : most) + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
-                echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $$((indexes ? rows * 20 : 0))}"
-              }
-
-              # The estimate can be too low, for example if the archiver falls behind. This ends the load while a reserve is left.
-              watch_space() {
-                local reserve pause
-                IFS='|' read -r reserve pause < <(sql "$home" -v size="$1" <<'SQL'
-              SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))),
-                CASE WHEN sum(value::numeric) < 5e9 THEN 0.2 ELSE 1 END FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
-              SQL
-                )
-                while sleep "$pause"; do
-                  if ! room "$reserve" true || [ "$fits" != f ]; then continue; fi
-                  echo "The restore was stopped, because the server was about to run out of space. ${shortage%%. *}. Free some space, or enlarge the volume." >"$tmp/stopped"
-                  sql "$home" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'minutehand load $key'" || true
-                done
-              }
-              stop_watching() {
-                [ -z "$watcher" ] || kill "$watcher" || true
-                watcher=''
-              }
-
-              check_space() {
-                local size
-                [[ $capacity =~ ^([0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?)?$ ]] ||
-                  fail "The capacity \"$capacity\" is not a size. Give the size of the server's volumes, such as 20Gi."
-                size=$$(recorded size)
-                [ -n "$size" ] || size=$$(guess_size)
-                if ! room "$size" true; then
-                  warn "The free space was not checked: $$(cause)"
-                  return
-                fi
-                [ "$fits" != f ] || fail "The restore needs $needs. $shortage"
-                echo "The restore needs $needs."
-                if [ "$fits" = t ]; then
-                  watch_space "$size" >/dev/null 2>&1 3>&- &
-                  watcher=$!
-                else
-                  echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
-                fi
-              }
-              # Every role can see these columns. A slot stands for a replica that is disconnected at the moment.
-              replicas() {
-                sql "$admin" <<'SQL' | enumerate
-              SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
-              FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
-              WHERE datid IS NULL AND r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_)'
-              UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL
-              SQL
-              }
-
-              # A replica ends the sessions of a database only when that is dropped. So this replaces the database $1 with a copy.
-              renew() {
-                local size original=minutehand_new_${key}_0
-                size=$$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
-                  FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") &&
-                  room "$size" false && [ "$fits" = t ] &&
-                  pg_dump -w -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" -d "$$(sibling "$1")" &&
-                  properties "$tmp/undo" >"$tmp/undo.properties" || return
-                name_scratch
-                # FILE_COPY, the only strategy before version 15, writes no log.
-                sed "s/ TEMPLATE = template0/ TEMPLATE = $1$$([ "$$(dumped from "$tmp/undo")" -lt 15 ] || echo ' STRATEGY = FILE_COPY')/;q" "$tmp/undo.properties" |
-                  execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-                  { definitions "$tmp/undo" /dev/null && sed 1d "$tmp/undo.properties"; } | execute | load "$$(sibling "$scratch")" &&
-                  sql "$admin" <<<"BEGIN; ALTER DATABASE $1 RENAME TO $original; ALTER DATABASE $scratch RENAME TO $1; COMMIT" &&
-                  scratch=$original && drop_database "$scratch" && scratch=''
-              }
-
-              leave_replicas() {
-                local found
-                found=$$(replicas)
-                if [ -z "$found" ]; then
-                  [ "$$(sql "$admin" <<<'SHOW archive_mode')" = off ] || warn "If a replica replays the archive, restart its clients: they still read $1."
-                elif ! renew "$1"; then
-                  warn "Open sessions on replicas still read the previous data. Restart their clients, or end them with DROP DATABASE $1. The replicas: $found."
-                  [ -z "$scratch" ] || drop_database "$scratch" || true
-                  scratch=''
-                fi
-              }
-              USE_OWNER='Put the owner or a superuser into the restore Secret'
-              USE_MERGE='pass --parameter restoreMode=merge'
-              scratch='' home=''
-
-              digest() { sha256sum | cut -c-8; }
-
-              # Names another database of the same server. PGDATABASE can be a URI or a connection string.
-              sibling() {
-                case $PGDATABASE in
-                  postgres*://*\?*) echo "$PGDATABASE&dbname=$1" ;;
-                  postgres*://*) echo "$PGDATABASE?dbname=$1" ;;
-                  *=*) echo "$PGDATABASE dbname=$1" ;;
-                  *) echo "$1" ;;
-                esac
-              }
-
-              # Sets target (its name), exists, admin (another database, if one accepts us) and home (one of the two).
-              connect() {
-                local name
-                exists=true admin='' home=$PGDATABASE
-                target=$$(sql "$home" <<<'SELECT current_database()') || { exists=false target=$PGDATABASE; }
-                for name in postgres template1; do
-                  if [[ -z $admin && $name != "$target" ]] && sql "$$(sibling $name)" </dev/null; then admin=$$(sibling $name); fi
-                done
-                if ! $exists; then
-                  [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
-                  [ "$$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
-                  home=$admin
-                fi
-                forget_errors
-                key=$$(digest <<<"$target")
-                super=$$(sql "$home" <<<'SELECT rolsuper FROM pg_roles WHERE rolname = current_user')
-              }
-
-              # The lock belongs to an idle session, so it ends with the pod.
-              lock() {
-                coproc LOCK { sql "$home"; }
-                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-                  BEGIN; SELECT pg_try_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
-                read -r <&"${LOCK[0]}"
-                [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
-              }
-
-              # Runs SQL from the dump in a database.
-              load() {
-                cat <(
-                  cat <<'SQL'
-              \set record `cat :'tmp'/record`
-              SET minutehand.record = :'record';
-              \encoding :encoding
-              SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
-              SELECT current_database() AS db \gset
-              SQL
-                ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$$(dumped by)" -v tmp="$tmp"
-              }
-
-              # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
-              mine() {
-                awk -v want="$1" 'NR == FNR { ends[substr($0, 2)] = substr($0, 1, 1); next }
-                  { mine = / $/; for (i = length; i > 0; i--) if (substr($0, i) in ends) mine = ends[substr($0, i)] } mine + 0 == want' "$tmp/endings" -
-              }
-              find_foreign() {
-                sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
-              \encoding :encoding
-              SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
-              -- Dropping an extension or a schema would also drop what another role has granted or installed in it.
-              WITH kept AS (
-                SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
-                  SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
-                  WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
-              SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
-              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
-              WHERE nspname <> 'public' AND oid IN (
-                SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
-              SQL
-                mine 0 <"$tmp/all" >"$tmp/foreign"
-              }
-              foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
-
-              # DROP DATABASE waits for every process of the server, even for an archiver that hangs.
-              drop_database() {
-                sql "$admin" -v db="$1" <<'SQL'
-              SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
-              SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
-              DROP DATABASE IF EXISTS :"db" WITH (FORCE);
-              SQL
-              }
-              name_scratch() {
-                scratch=minutehand_new_${key}_$$(date +%s)$RANDOM
-                progress
-              }
-              databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
-
-              # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
-              prepare_swap() {
-                name_scratch
-                sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-                  { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
-              }
-
-              swap() {
-                local prefix attempt undo oids renaming name status=0
-                {
-                  echo 'SET synchronous_commit = off;'
-                  render dump <(without "$FOUNDATION" <"$tmp/all")
-                  set_properties /dev/null
-                } | load "$$(sibling "$scratch")"
-                stop_watching
-                sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
-
-                # The pods of one Job have the same name, except for the last five characters.
-                attempt=$$({ echo "${HOSTNAME%?????}" && head -c 65536 dump; } | digest)
-                prefix=${target//[^a-z0-9]/_}
-                prefix=undo_${prefix:0:20}_$key
-                undo=${prefix}_$$(sql "$admin" <<<"SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')")_$attempt
-                oids=$$(sql "$admin" -v db="$target" <<<"SELECT array_agg(oid) FROM pg_database WHERE datname = '$scratch' OR ($exists AND datname = :'db')")
-
-                # RENAME holds new clients back and waits five seconds for the others, which a second session disconnects.
-                # Unlike ALLOW_CONNECTIONS false, this leaves nothing behind if the pod is killed.
-                outcome=$UNKNOWN
-                sql "$admin" -v db="$target" -v undo="$undo" -v new="$scratch" -v exists="$exists" <<'SQL' &
-              BEGIN;
-              \if :exists
-                ALTER DATABASE :"db" RENAME TO :"undo";
-              \endif
-              ALTER DATABASE :"new" RENAME TO :"db";
-              COMMIT;
-              SQL
-                renaming=$!
-                while kill -0 "$renaming"; do
-                  echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity WHERE datid = ANY('$oids') AND datid IN (
-                    SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
-                  sleep 0.05
-                done 2>/dev/null | sql "$admin" -v ON_ERROR_STOP=0 >/dev/null 2>&3 &
-                wait "$renaming" || status=$?
-                wait $! || true
-                [ "$status" != 3 ] || outcome=$UNCHANGED
-                [ "$status" = 0 ]
-                scratch=''
-
-                if ! $exists; then
-                  warn "Database $target did not exist and was created."
-                  return
-                fi
-                # After a retry, the first copy of this restore has the data that it replaced.
-                local first='' kept=()
-                for name in $$(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
-                  if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
-                    first=$name
-                    warn "The previous database is kept as $name until the next restore. Drop it to free its space."
-                    kept+=("$name")
-                  else
-                    drop_database "$name" || warn "The older copy $name could not be dropped."
-                  fi
-                done
-                outcome='The database was restored.'
-                for name in "${kept[@]}"; do leave_replicas "$name"; done
-              }
-
-              # Dumps the target's schema, and the rows that PGUSER cannot replace.
-              dump_target() {
-                local skip
-                sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
-              \encoding :encoding
-              SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
-              SQL
-                mapfile -d '' skip <"$tmp/skip"
-                pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
-              }
-
-              # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
-              contents() {
-                entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
-                definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
-                script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
-              }
-              same_contents() { [ "$$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
-
-              # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
-              foreign_is_equal() {
-                list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
-                  FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-                same_contents '' && return
-                # Each major version prints queries and describes extensions in its own way.
-                [ "$$(dumped from)" != "$$(dumped from "$tmp/target")" ] &&
-                  same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
-                warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
-              }
-              name_foreign() {
-                cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
-              }
-
-              # Without the privileges to assign the owners, a merge gives the objects to PGUSER, unless that locks an owner out.
-              adopt() {
-                local owners
-                owners=$$(sql "$home" -v owners="$$(sort -u "$tmp/owners")" <<'SQL'
-              SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
-              WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user AND NOT rolsuper AND rolname !~ '^pg_'
-                AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n')))) AND NOT pg_has_role(r.oid, current_user, 'USAGE')
-              SQL
-                )
-                [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. $USE_OWNER."
-                warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $$(name_foreign)."
-                options+=(--no-owner)
-                except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
-              }
-
-              # DROP TABLE silently takes these objects of other roles with it.
-              ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
-                SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
-                UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
-                UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
-              ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
-
-              in_place() {
-                mine 1 <"$tmp/all" >"$tmp/mine"
-                if [ "$mode" = exact ]; then
-                  dump_target
-                  properties "$tmp/target" >"$tmp/target.properties"
-                  cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
-                    fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
-                  foreign_is_equal ||
-                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or $USE_MERGE."
-                  list "$tmp/target" | mine 1 >"$tmp/target.mine"
-                elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
-                  adopt
-                fi
-                forget_errors
-                UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
-                {
-                  echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
-                  if [ "$mode" = exact ]; then
-                    drops "$tmp/target" "$tmp/target.mine"
-                    echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
-                    cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
-                  else
-                    drops dump "$tmp/mine"
-                  fi
-                  echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
-                    FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
-                  reset_default_privileges
-                  foundation "$tmp/mine"
-                  render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
-                  [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
-                  printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
-                } | load "$home"
-                stop_watching
-                [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
-                sql "$home" <<<'ANALYZE' 2>/dev/null || true
-              }
-
-              # Lists the roles that can log in and read a table. The owner of an empty database counts as one.
-              readers() {
-                sql "$PGDATABASE" <<'SQL'
-              SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
-                AND (EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
-                  OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database()) AND NOT EXISTS (TABLE pg_stat_user_tables)))
-              SQL
-              }
-
-              read_dump() {
-                list dump >"$tmp/all"
-                properties dump >"$tmp/properties"
-                encoding=$$(script dump /dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
-                if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
-              }
-
-              # Prints a member of the record, given its path.
-              recorded() {
-                sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
-              \set record `cat :'tmp'/record`
-              SELECT :'record'::jsonb #>> :'path'
-              SQL
-              }
-
-              restore() {
-                local name found reason='' owns=t
-                [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
-                connect
-                [ "$$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
-                lock
-                if $exists; then
-                  found=$$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
-                  [ -z "$found" ] || fail "A restore would break the subscriptions $found. Drop them first."
-                  found=$$(sql "$home" <<<"SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
-                  [[ -z $found || $mode = merge ]] || fail "A restore would break the replication slots $found. Stop their consumers and drop them first."
-                  [ -z "$found" ] || warn "Resynchronize the consumers of the replication slots $found."
-                  owns=$$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
-                  readers
-                fi >"$tmp/readers"
-                [ -z "$$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
-                found=$$(unlogged)
-                [ -z "$found" ] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
-                [ "$$(recorded standby,current)" != false ] ||
-                  warn "The backup was taken from a standby that was behind. Its data is from $$(recorded standby,dataTime)."
-                if [ -n "$admin" ]; then
-                  for name in $$(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
-                  forget_errors
-                fi
-                check_space
-                forget_errors
-                create_roles
-                find_foreign
-
-                if [ "$mode" = merge ]; then
-                  in_place
-                elif [ -z "$admin" ]; then
-                  reason='PGUSER cannot connect to postgres or template1'
-                elif $exists && [[ $owns = f || -s $tmp/foreign ]]; then
-                  [[ $owns = t || -z $$(foreign_table) ]] || fail "PGUSER owns neither the database nor $$(foreign_table). $USE_OWNER."
-                  reason='PGUSER does not own everything'
-                elif prepare_swap; then
-                  swap
-                else
-                  # A passing error, such as a full disk or a lost connection, must not cost the undo copy.
-                  $exists && grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors" || exit 1
-                  reason=$$(cause)
-                  drop_database "$scratch" 2>/dev/null || true
-                  forget_errors
-                  scratch=''
-                fi
-                if [ -n "$reason" ]; then
-                  in_place
-                  warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
-                fi
-                if readers >"$tmp/readers.now" && found=$$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
-                  warn "These roles can no longer read any table, because the backup grants them none: $found."
-                fi
-              }
-
-              leftovers() {
-                local commands=${scratch:+DROP DATABASE IF EXISTS $scratch;}
-                if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then
-                  commands+=" DROP ROLE IF EXISTS $$(sed 's/, /\n/g' "$tmp/created" | enumerate);"
-                fi
-                [ -z "$commands" ] || echo " To remove what may be left, run: ${commands# }"
-              }
-              # If the pod is killed, the new roles may be in use already.
-              progress() { echo "The restore was interrupted. $UNKNOWN$$(outcome='' leftovers)" >"$log"; }
-
-              # Removes what the restore has created. A server that has crashed gets a moment to recover.
-              clean_up() {
-                stop_watching
-                [ -n "$$(leftovers)" ] || return 0
-                for _ in {1..10}; do
-                  if pg_isready -q -t 3 -d "$home"; then break; fi
-                  sleep 1
-                done
-                [ -z "$scratch" ] || { drop_database "$scratch" && scratch=''; }
-                if [[ $$(leftovers) = *'DROP ROLE'* ]]; then sql "$home" <<<"DROP ROLE IF EXISTS $$(<"$tmp/created")" && rm "$tmp/created"; fi
-              }
-
-              progress
-              outcome=$UNCHANGED
-              trap 'on_exit clean_up' EXIT
-              read_dump
-              restore
-              outcome='The database was restored.'
-              succeed
+            - name: DATABASE
+              value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
+            - { name: INTO, value: '{{ Parameters.into | default: "" | replace: "$", "$$" }}' }
+            - name: DISCARD_EXCLUDED
+              value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
   verifyTemplate:
     metadata:
       annotations:
@@ -1794,18 +278,7 @@ spec:
           root:x:0:0::/root:/bin/false
           postgres:x:999:999::/tmp:/bin/false
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
       volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
         - name: passwd
           downwardAPI:
             items:
@@ -1814,16 +287,8 @@ spec:
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: true }
+          command: [ sh, /scripts/download.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -1842,976 +307,28 @@ spec:
             - name: KEY_SECRET
               value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
-              set -eu
-              outcome=" The target was not changed."
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-
-              # Without a recorded URI, the artifact has the name of the Backup.
-              locate "${URI:-$STEM.$EXTENSION}"
-              list
-              exists "" || fail "The artifact $URI does not exist. Use another Backup."
-              : >record
-              if exists .json; then storage read cat "$object.json" >record; fi
-
-              # A Backup has no checksum if its pod was deleted before a tick saw it.
-              expected=${CHECKSUM:-$$(recorded checksum)}
-              if [ -z "$expected" ]; then
-                exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
-                storage read cat "$object.sha256" >sha256
-                expected=sha256:$$(cat sha256)
-              fi
-
-              storage read copyto "$object" stored/dump
-              if [ "$$(checksum <stored/dump)" != "$expected" ]; then
-                size=$$(wc -c <stored/dump)
-                whole=${SIZE:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
-                [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
-                fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
-              fi
-
-              roles=$$(recorded rolesChecksum)
-              if exists .roles; then
-                storage read copyto "$object.roles" stored/roles
-                [ -z "$roles" ] || [ "$$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
-              elif [ -n "$roles" ]; then
-                fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
-              fi
-
-              if is_encrypted stored/dump; then
-                env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-                  fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-                find_passphrase dump || fail "$$(undecryptable "$URI")"
-                for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
-              else
-                mv stored/* .
-              fi
-              rm -rf stored listing record sha256 rclone.log
       containers:
         - name: verify
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true }
+          command: [ bash, /scripts/postgres-databases.sh, /scripts/postgres-verify.sh ]
+          resources:
+            requests:
+              ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ Backup.Artifact.DataBytes | default: stored | times: 2 | plus: stored | divided_by: 1048576 | ceil | plus: 384 }}Mi"
+          volumeMounts: [ { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true } ]
           env:
-            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
+            - name: DATABASE
+              value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
             - name: PRELOAD_LIBRARIES
               value: '{{ Parameters.preloadLibraries | default: "" | replace: "$", "$$" }}'
-          command: [ bash, -c ]
-          args:
-            - |
-              # Restores ./dump into a throwaway server, and runs the query in CHECK.
-              set -euo pipefail
-              shopt -s inherit_errexit
-              export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
-              log=${TERMINATION_LOG:-/dev/termination-log}
-              mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
-              lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
-              tmp=$$(mktemp -d "$PWD/tmp.XXXXXX")
-              UNCHANGED='The database was not changed.'
-              UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
-              UNCOMMITTED='The restore was not committed, but the server may be down.'
-              outcome=''
-              touch "$tmp/warnings"
-              exec 3>&2 2>>"$tmp/errors"
-
-              warn() { echo "warning: $*" >>"$tmp/warnings"; }
-              note() { echo "note: $*" >>"$tmp/warnings"; }
-              fail() {
-                echo "$*" >"$tmp/failure"
-                exit 1
-              }
-              forget_errors() {
-                cat "$tmp/errors" >&3
-                : >"$tmp/errors"
-              }
-
-              # Joins lines, as many as fit into a message.
-              enumerate() {
-                awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
-                  END { if (NR) print text (more ? " and " more " more" : "") }'
-              }
-              # A Backup keeps its image, so only a backup can rely on the BackupClass.
-              use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
-
-              # Prints the first error of a PostgreSQL program, and its usual fix.
-              cause() {
-                local error fix='See the log of the pod'
-                error=$$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-                error=$$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
-                case $error in
-                  *'No space left'*)
-                    fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
-                  *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
-                    error='The connection to the server was lost'
-                    fix="Check the server's log"
-                    [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
-                  *'depend on it'*)
-                    error+=$$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-                    fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
-                  *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
-                  *'being accessed'*) fix='End its sessions and prepared transactions' ;;
-                  *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-                  *'version mismatch'*)
-                    error+=$$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-                    fix=$$(use_image "$$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
-                  # The header has the versions of the server and of pg_dump as text.
-                  *'unsupported version'*) fix=$$(use_image "$$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
-                  *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
-                  *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
-                  *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-                  *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
-                esac
-                echo "${error:0:330}. $fix."
-              }
-
-              leftovers() { :; }
-              report() {
-                local rest
-                rest=${outcome:+ $outcome}
-                [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
-                rest+=$$(leftovers)
-                echo "$$(head -c $$((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
-              }
-
-              # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
-              on_exit() {
-                local status=$?
-                set +e
-                if [ "$status" != 0 ]; then
-                  if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
-                    cp "$tmp/stopped" "$tmp/failure"
-                  elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
-                    touch "$tmp/lost"
-                  fi
-                  [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-                  [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-                  report
-                fi
-                forget_errors
-                "$@" 2>&3
-                if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
-                rm -rf "$tmp"
-              }
-              succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
-
-              # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
-              sql() {
-                PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
-                  SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
-                  SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-                  SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
-              }
-
-              # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
-              dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
-              # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
-              NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
-              options=(--no-subscriptions)
-
-              # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
-              list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
-              entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
-              without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-              except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
-
-              # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
-              script() {
-                pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-                  s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
-              }
-
-              # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
-              # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
-              definitions() {
-                script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
-                  function finish() { if (open) print ""; open = 0 }
-                  quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
-                  !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
-                  {
-                    if (open++) printf "\001n"
-                    rest = $0
-                    gsub("\001", "\001e", rest)
-                    while (rest != "") {
-                      if (quote != "") {
-                        n = index(rest, quote)
-                        text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
-                        rest = substr(rest, length(text) + 1)
-                        gsub(" ", "\001s", text)
-                        if (n) quote = ""
-                      } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
-                        quote = substr(rest, RSTART, RLENGTH)
-                        text = substr(rest, 1, RSTART + RLENGTH - 1)
-                        rest = substr(rest, RSTART + RLENGTH)
-                      } else { text = rest; rest = "" }
-                      printf "%s", text
-                    }
-                    if (quote == "" && !whole && /;$/) finish()
-                  }
-                  END { finish() }'
-              }
-              UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
-              unmask() { awk "$UNMASK"' { print unmask($0) }'; }
-
-              # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
-              DB=$'\001d'
-              execute() {
-                awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
-                  /^--/ { next }
-                  { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
-                  n == 100 { print "\\gexec"; n = 0 }
-                  END { if (n) print "\\gexec" }'
-              }
-
-              # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
-              render() {
-                local parts part
-                parts=$$(mktemp -d "$tmp/parts.XXXXXX")
-                # pg_restore puts grants after all data.
-                awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
-                  $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
-                  END { for (i = 1; i <= NR; i++) {
-                    if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
-                    if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
-                    print line[i] >file } }' "$2"
-                touch "$parts/last.SQL"
-                for part in "$parts"/*; do
-                  case $part:${3:-} in
-                    *.SQL:*) definitions "$1" "$part" | execute ;;
-                    *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
-                    *) script "$1" "$part" ;;
-                  esac
-                done
-              }
-
-              # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
-              drops() {
-                awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $$(NF - 1)]; next }
-                  !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $$(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-                definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
-              }
-
-              # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
-              properties() {
-                pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-                definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-                  s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
-              }
-
-              # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
-              unlogged() {
-                list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
-                  END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
-                definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
-              }
-
-              # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
-              FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
-              foundation() {
-                # A dump has the schema public as a difference from its initial state.
-                cat <<'SQL'
-              SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
-              SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
-              \if :reset
-                SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
-                COMMENT ON SCHEMA public IS 'standard public schema';
-                SELECT DISTINCT format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
-                  FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
-                SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
-                  format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
-                  FROM pg_namespace WHERE nspname = 'public' \gexec
-                SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
-              \endif
-              SQL
-                render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
-                # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
-                cat <<'SQL'
-              DO $do$ DECLARE e jsonb; BEGIN
-                FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-                  EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
-                    (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
-                EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
-              END $do$;
-              SQL
-                render dump <(entries EXTENSION <"$1")
-              }
-
-              # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
-              reset_default_privileges() {
-                cat <<'SQL'
-              SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
-                coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
-              FROM pg_default_acl, LATERAL (
-                SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i]) UNION ALL
-                SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole)) WHERE defaclnamespace = 0) a,
-                concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole, ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
-                concat(privilege_type, ' ON ', ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
-                coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
-                format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
-                format('%s REVOKE %s FROM %s;', head, what, who) take
-              WHERE pg_has_role(defaclrole, 'USAGE') \gset
-              SELECT :'undo' \gexec
-              SQL
-              }
-
-              # Replaces the properties of the current database, which are in the file $1, with those of the dump.
-              set_properties() {
-                cat <<'SQL'
-              COMMENT ON DATABASE :"db" IS NULL;
-              ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
-              SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
-                format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
-                FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
-              SQL
-                # A setting that is already equal is left alone, because only a superuser may be able to change it.
-                {
-                  definitions dump /dev/null
-                  except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
-                  sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
-                } | execute
-              }
-              # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
-              create_roles() {
-                # Roles are also read from the dump itself, because older Backups have no ./roles.
-                definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
-                  sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
-                entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
-                definitions dump "$tmp/list" >"$tmp/grants"
-                if [ "$mode" = exact ]; then
-                  cat "$tmp/properties" >>"$tmp/grants"
-                  sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
-                fi
-                sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
-                  s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-                  /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
-                  { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
-
-                sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
-              \set owners `sort -u :'tmp'/owners`
-              \set grantees `sort -u :'tmp'/grantees`
-              \set record `cat :'tmp'/record`
-              BEGIN;
-              \encoding :encoding
-              SELECT set_config('minutehand.owners', :'owners', true), set_config('minutehand.grantees', :'grantees', true) \g /dev/null
-              \encoding UTF8
-              WITH named AS (
-                SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners') AS owns
-                FROM unnest(ARRAY['owners', 'grantees']) kind, unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n
-                WHERE kind = 'grantees' OR :'super' OR :'mode' = 'exact' GROUP BY 1
-              ), recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r),
-              me AS (SELECT rolsuper OR rolcreaterole AS can FROM pg_roles WHERE rolname = current_user)
-              SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns)), '{}') AS missing,
-                coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names, bool_or(NOT can) IS TRUE AS stuck
-              FROM named FULL JOIN recorded USING (name), me
-              WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND (owns IS NOT NULL
-                OR :'super' OR (can AND :'mode' = 'exact' AND r @> '{"superuser":false,"replication":false,"bypassrls":false}')) \gset
-              \if :stuck
-                SELECT format('The server lacks the roles %s. Create them, or restore as a role with CREATEROLE.', :'names') \g :tmp/failure
-                \quit
-              \endif
-              SELECT concat_ws(' ', format('CREATE ROLE %I', name), 'CONNECTION LIMIT ' || (r->>'limit')::int, 'VALID UNTIL ' || quote_literal(r->>'until'),
-                (SELECT string_agg(CASE r->>a WHEN 'true' THEN a WHEN 'false' THEN 'no' || a END, ' ')
-                  FROM unnest('{superuser,inherit,createrole,createdb,login,replication,bypassrls}'::text[]) a))
-              FROM jsonb_each(:'missing') m(name, r) \gexec
-              SELECT format('GRANT %I TO %I', role, member) || CASE
-                WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL
-                  THEN format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
-                WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
-              FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
-              WHERE :'missing'::jsonb ?| ARRAY[role, member] AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles) \gexec
-              SELECT format('GRANT %I TO CURRENT_USER', name) || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
-              FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
-              SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
-                CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
-                  FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item) ELSE quote_literal(s[2]) END)
-              FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
-              SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
-              WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
-              \echo -n :names
-              COMMIT;
-              SQL
-                [ ! -s "$tmp/failure" ]
-                [ ! -s "$tmp/created" ] || echo "Created the roles $$(<"$tmp/created")."
-                [ -z "$$(<"$tmp/memberships")" ] ||
-                  warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $$(<"$tmp/memberships")."
-                [ ! -s "$tmp/created" ] ||
-                  warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $$(<"$tmp/created")."
-              }
-              USE_OWNER='Put the owner or a superuser into the restore Secret'
-              USE_MERGE='pass --parameter restoreMode=merge'
-              scratch='' home=''
-
-              digest() { sha256sum | cut -c-8; }
-
-              # Names another database of the same server. PGDATABASE can be a URI or a connection string.
-              sibling() {
-                case $PGDATABASE in
-                  postgres*://*\?*) echo "$PGDATABASE&dbname=$1" ;;
-                  postgres*://*) echo "$PGDATABASE?dbname=$1" ;;
-                  *=*) echo "$PGDATABASE dbname=$1" ;;
-                  *) echo "$1" ;;
-                esac
-              }
-
-              # Sets target (its name), exists, admin (another database, if one accepts us) and home (one of the two).
-              connect() {
-                local name
-                exists=true admin='' home=$PGDATABASE
-                target=$$(sql "$home" <<<'SELECT current_database()') || { exists=false target=$PGDATABASE; }
-                for name in postgres template1; do
-                  if [[ -z $admin && $name != "$target" ]] && sql "$$(sibling $name)" </dev/null; then admin=$$(sibling $name); fi
-                done
-                if ! $exists; then
-                  [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
-                  [ "$$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
-                  home=$admin
-                fi
-                forget_errors
-                key=$$(digest <<<"$target")
-                super=$$(sql "$home" <<<'SELECT rolsuper FROM pg_roles WHERE rolname = current_user')
-              }
-
-              # The lock belongs to an idle session, so it ends with the pod.
-              lock() {
-                coproc LOCK { sql "$home"; }
-                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-                  BEGIN; SELECT pg_try_advisory_xact_lock($$((16#$key)));" >&"${LOCK[1]}"
-                read -r <&"${LOCK[0]}"
-                [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
-              }
-
-              # Runs SQL from the dump in a database.
-              load() {
-                cat <(
-                  cat <<'SQL'
-              \set record `cat :'tmp'/record`
-              SET minutehand.record = :'record';
-              \encoding :encoding
-              SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
-              SELECT current_database() AS db \gset
-              SQL
-                ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$$(dumped by)" -v tmp="$tmp"
-              }
-
-              # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
-              mine() {
-                awk -v want="$1" 'NR == FNR { ends[substr($0, 2)] = substr($0, 1, 1); next }
-                  { mine = / $/; for (i = length; i > 0; i--) if (substr($0, i) in ends) mine = ends[substr($0, i)] } mine + 0 == want' "$tmp/endings" -
-              }
-              find_foreign() {
-                sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
-              \encoding :encoding
-              SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
-              -- Dropping an extension or a schema would also drop what another role has granted or installed in it.
-              WITH kept AS (
-                SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
-                  SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
-                  WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
-              SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
-              SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
-              WHERE nspname <> 'public' AND oid IN (
-                SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
-              SQL
-                mine 0 <"$tmp/all" >"$tmp/foreign"
-              }
-              foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
-
-              # DROP DATABASE waits for every process of the server, even for an archiver that hangs.
-              drop_database() {
-                sql "$admin" -v db="$1" <<'SQL'
-              SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
-              SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
-              DROP DATABASE IF EXISTS :"db" WITH (FORCE);
-              SQL
-              }
-              name_scratch() {
-                scratch=minutehand_new_${key}_$$(date +%s)$RANDOM
-                progress
-              }
-              databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
-
-              # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
-              prepare_swap() {
-                name_scratch
-                sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-                  { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$$(sibling "$scratch")"
-              }
-
-              swap() {
-                local prefix attempt undo oids renaming name status=0
-                {
-                  echo 'SET synchronous_commit = off;'
-                  render dump <(without "$FOUNDATION" <"$tmp/all")
-                  set_properties /dev/null
-                } | load "$$(sibling "$scratch")"
-                stop_watching
-                sql "$$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
-
-                # The pods of one Job have the same name, except for the last five characters.
-                attempt=$$({ echo "${HOSTNAME%?????}" && head -c 65536 dump; } | digest)
-                prefix=${target//[^a-z0-9]/_}
-                prefix=undo_${prefix:0:20}_$key
-                undo=${prefix}_$$(sql "$admin" <<<"SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')")_$attempt
-                oids=$$(sql "$admin" -v db="$target" <<<"SELECT array_agg(oid) FROM pg_database WHERE datname = '$scratch' OR ($exists AND datname = :'db')")
-
-                # RENAME holds new clients back and waits five seconds for the others, which a second session disconnects.
-                # Unlike ALLOW_CONNECTIONS false, this leaves nothing behind if the pod is killed.
-                outcome=$UNKNOWN
-                sql "$admin" -v db="$target" -v undo="$undo" -v new="$scratch" -v exists="$exists" <<'SQL' &
-              BEGIN;
-              \if :exists
-                ALTER DATABASE :"db" RENAME TO :"undo";
-              \endif
-              ALTER DATABASE :"new" RENAME TO :"db";
-              COMMIT;
-              SQL
-                renaming=$!
-                while kill -0 "$renaming"; do
-                  echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity WHERE datid = ANY('$oids') AND datid IN (
-                    SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
-                  sleep 0.05
-                done 2>/dev/null | sql "$admin" -v ON_ERROR_STOP=0 >/dev/null 2>&3 &
-                wait "$renaming" || status=$?
-                wait $! || true
-                [ "$status" != 3 ] || outcome=$UNCHANGED
-                [ "$status" = 0 ]
-                scratch=''
-
-                if ! $exists; then
-                  warn "Database $target did not exist and was created."
-                  return
-                fi
-                # After a retry, the first copy of this restore has the data that it replaced.
-                local first='' kept=()
-                for name in $$(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
-                  if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
-                    first=$name
-                    warn "The previous database is kept as $name until the next restore. Drop it to free its space."
-                    kept+=("$name")
-                  else
-                    drop_database "$name" || warn "The older copy $name could not be dropped."
-                  fi
-                done
-                outcome='The database was restored.'
-                for name in "${kept[@]}"; do leave_replicas "$name"; done
-              }
-
-              # Dumps the target's schema, and the rows that PGUSER cannot replace.
-              dump_target() {
-                local skip
-                sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
-              \encoding :encoding
-              SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
-              SQL
-                mapfile -d '' skip <"$tmp/skip"
-                pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
-              }
-
-              # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
-              contents() {
-                entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
-                definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
-                script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
-              }
-              same_contents() { [ "$$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
-
-              # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
-              foreign_is_equal() {
-                list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
-                  FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-                same_contents '' && return
-                # Each major version prints queries and describes extensions in its own way.
-                [ "$$(dumped from)" != "$$(dumped from "$tmp/target")" ] &&
-                  same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
-                warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
-              }
-              name_foreign() {
-                cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
-              }
-
-              # Without the privileges to assign the owners, a merge gives the objects to PGUSER, unless that locks an owner out.
-              adopt() {
-                local owners
-                owners=$$(sql "$home" -v owners="$$(sort -u "$tmp/owners")" <<'SQL'
-              SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
-              WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user AND NOT rolsuper AND rolname !~ '^pg_'
-                AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n')))) AND NOT pg_has_role(r.oid, current_user, 'USAGE')
-              SQL
-                )
-                [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. $USE_OWNER."
-                warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $$(name_foreign)."
-                options+=(--no-owner)
-                except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
-              }
-
-              # DROP TABLE silently takes these objects of other roles with it.
-              ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
-                SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
-                UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
-                UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
-              ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
-
-              in_place() {
-                mine 1 <"$tmp/all" >"$tmp/mine"
-                if [ "$mode" = exact ]; then
-                  dump_target
-                  properties "$tmp/target" >"$tmp/target.properties"
-                  cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
-                    fail "The backup needs a database with $$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
-                  foreign_is_equal ||
-                    fail "Objects that PGUSER does not own differ from the backup: $$(name_foreign). $USE_OWNER, or $USE_MERGE."
-                  list "$tmp/target" | mine 1 >"$tmp/target.mine"
-                elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
-                  adopt
-                fi
-                forget_errors
-                UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
-                {
-                  echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
-                  if [ "$mode" = exact ]; then
-                    drops "$tmp/target" "$tmp/target.mine"
-                    echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
-                    cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
-                  else
-                    drops dump "$tmp/mine"
-                  fi
-                  echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
-                    FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
-                  reset_default_privileges
-                  foundation "$tmp/mine"
-                  render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
-                  [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
-                  printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
-                } | load "$home"
-                stop_watching
-                [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
-                sql "$home" <<<'ANALYZE' 2>/dev/null || true
-              }
-
-              # Lists the roles that can log in and read a table. The owner of an empty database counts as one.
-              readers() {
-                sql "$PGDATABASE" <<'SQL'
-              SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
-                AND (EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
-                  OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database()) AND NOT EXISTS (TABLE pg_stat_user_tables)))
-              SQL
-              }
-
-              read_dump() {
-                list dump >"$tmp/all"
-                properties dump >"$tmp/properties"
-                encoding=$$(script dump /dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
-                if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
-              }
-
-              # Prints a member of the record, given its path.
-              recorded() {
-                sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
-              \set record `cat :'tmp'/record`
-              SELECT :'record'::jsonb #>> :'path'
-              SQL
-              }
-
-              restore() {
-                local name found reason='' owns=t
-                [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
-                connect
-                [ "$$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
-                lock
-                if $exists; then
-                  found=$$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
-                  [ -z "$found" ] || fail "A restore would break the subscriptions $found. Drop them first."
-                  found=$$(sql "$home" <<<"SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
-                  [[ -z $found || $mode = merge ]] || fail "A restore would break the replication slots $found. Stop their consumers and drop them first."
-                  [ -z "$found" ] || warn "Resynchronize the consumers of the replication slots $found."
-                  owns=$$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
-                  readers
-                fi >"$tmp/readers"
-                [ -z "$$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
-                found=$$(unlogged)
-                [ -z "$found" ] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
-                [ "$$(recorded standby,current)" != false ] ||
-                  warn "The backup was taken from a standby that was behind. Its data is from $$(recorded standby,dataTime)."
-                if [ -n "$admin" ]; then
-                  for name in $$(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
-                  forget_errors
-                fi
-                check_space
-                forget_errors
-                create_roles
-                find_foreign
-
-                if [ "$mode" = merge ]; then
-                  in_place
-                elif [ -z "$admin" ]; then
-                  reason='PGUSER cannot connect to postgres or template1'
-                elif $exists && [[ $owns = f || -s $tmp/foreign ]]; then
-                  [[ $owns = t || -z $$(foreign_table) ]] || fail "PGUSER owns neither the database nor $$(foreign_table). $USE_OWNER."
-                  reason='PGUSER does not own everything'
-                elif prepare_swap; then
-                  swap
-                else
-                  # A passing error, such as a full disk or a lost connection, must not cost the undo copy.
-                  $exists && grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors" || exit 1
-                  reason=$$(cause)
-                  drop_database "$scratch" 2>/dev/null || true
-                  forget_errors
-                  scratch=''
-                fi
-                if [ -n "$reason" ]; then
-                  in_place
-                  warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
-                fi
-                if readers >"$tmp/readers.now" && found=$$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
-                  warn "These roles can no longer read any table, because the backup grants them none: $found."
-                fi
-              }
-
-              # Nothing outlives the pod, and its server has no other users.
-              progress() { :; }
-              check_space() { :; }
-              stop_watching() { :; }
-              leave_replicas() { :; }
-
-              unset "${!PG@}"
-              # The path of a socket is limited to about 100 bytes.
-              PGHOST=$tmp
-              [ ${#tmp} -lt 80 ] || PGHOST=$$(mktemp -d)
-              export PGHOST PGDATA=$tmp/data PGUSER=minutehand_verify
-              stop() {
-                pg_ctl -s -m immediate stop
-                [ "$PGHOST" = "$tmp" ] || rm -rf "$PGHOST"
-              }
-              trap 'on_exit stop' EXIT
-
-              options+=(--no-tablespaces)
-              read_dump
-              sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
-              server=$$(dumped from) client=$$(dumped by) image=$$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-              [ "$server" = "$client" ] ||
-                fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server and take a new backup."
-              [ "$server" -le "$image" ] || fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $$(use_image "$server")."
-
-              # initdb needs a name for its user. The pod's /etc/passwd has one for 999, and nss_wrapper can add one for any other.
-              as_named=()
-              if ! id -un >/dev/null 2>&1; then
-                for wrapper in {/usr,}/lib{/*,}/libnss_wrapper.so ''; do [ ! -s "$wrapper" ] || break; done
-                [ -n "$wrapper" ] || fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper. Apply the current strategy, and run the pod as user 999."
-                echo "postgres:x:$UID:$$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
-                as_named=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
-              fi
-              env "${as_named[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
-
-              # A Debian image has few compiled locales, but the sources of all. LOCPATH hides the compiled ones. Alpine needs none.
-              mapfile -t locales < <(definitions dump "$tmp/all" --create | grep -aE '^CREATE (DATABASE|COLLATION) ' | grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u)
-              for locale in "${locales[@]}"; do
-                ! command -v localedef >/dev/null || [ -z "$$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ] || export LOCPATH=$tmp
-              done
-              for locale in ${LOCPATH:+"${locales[@]}" en_US.utf8}; do
-                charset=${locale#*.}
-                localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
-              done
-
-              # The lock table is about as large as the real server's, so a restore that would overflow it there fails here.
-              locks=$$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
-              cat >>"$PGDATA/postgresql.conf" <<CONF
-              listen_addresses = ''
-              unix_socket_directories = '$PGHOST'
-              max_connections = 100
-              max_locks_per_transaction = $$((${locks:-6400} < 1000 ? 10 : ${locks:-6400} / 100))
-              dynamic_shared_memory_type = mmap # /dev/shm has 64 MB in a pod.
-              huge_pages = off
-              fsync = off
-              full_page_writes = off
-              autovacuum = off
-              cron.database_name = restored
-              cron.launch_active_jobs = off
-              CONF
-              start() {
-                echo "shared_preload_libraries = '${1#,}'" >"$PGDATA/postgresql.auto.conf"
-                rm -f "$tmp/server.log"
-                pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
-              }
-              # The server's libraries are optional, because a hosted service or an operator adds some that no dump needs.
-              libraries=$$({
-                echo "${PRELOAD_LIBRARIES:-$$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record")}"
-                sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron) $/\1/p' "$tmp/all"
-              } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,)
-              loaded='' skipped=''
-              if ! start "$libraries"; then
-                [ -z "${PRELOAD_LIBRARIES:-}" ] ||
-                  fail "The test server did not start: $$(grep -am1 -o 'FATAL.*' "$tmp/server.log"). Check the parameters preloadLibraries and image."
-                for library in ${libraries//,/ }; do
-                  if start "$loaded,$library"; then
-                    loaded+=,$library
-                    pg_ctl -s -m fast stop
-                  else
-                    skipped+=", $library"
-                  fi
-                done
-                start "$loaded" || fail "The test server did not start: $$(grep -am1 FATAL "$tmp/server.log")"
-                skipped="The server preloads ${skipped#, }, which this image cannot load. Set the parameter image to the server's image."
-                echo "$skipped"
-              fi
-              outcome=$skipped
-
-              home=postgres
-              user=$$(recorded user) real_mode=$$(recorded mode)
-              user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
-              export PGDATABASE=restored
-
-              # The first restore rebuilds the live database. The second replaces it, with the role and mode of a real restore.
-              mode=exact SECONDS=0
-              # pg_cron can be created only in a database with its final name, which makes this a restore in place.
-              if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
-                sed 1q "$tmp/properties" | execute | sql postgres -v db="$PGDATABASE" -c "\\encoding $encoding"
-              fi
-              (restore)
-              PGUSER=$user mode=$real_mode
-              if [[ $mode != exact || $$(sql "$PGDATABASE" <<<'SHOW is_superuser') != on ]]; then
-                outcome="The dump loads, but role $user cannot restore it in mode $mode." SECONDS=0
-                (
-                  # The real role may be unable to change these rows, which are equal here only because no application has run.
-                  connect
-                  find_foreign
-                  [ -z "$$(foreign_table)" ] || fail "PGUSER does not own $$(foreign_table). $USE_OWNER, and take a new backup."
-                  restore
-                )
-              fi
-              seconds=$SECONDS outcome=$skipped
-
-              if [ -n "${CHECK:-}" ]; then
-                forget_errors
-                result=$$(PGCLIENTENCODING=UTF8 psql -XAtqw -P null=NULL -c "$CHECK") || fail "The check failed: $$(cause)"
-                [ "$result" != f ] || fail 'The check returned false. Inspect the data of this Backup.'
-                [ "$result" = t ] || fail 'The check did not return true. It must return one row with one boolean.'
-              fi
-              echo "{\"restoreSeconds\":$seconds}" >"$log"
   checkTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
-      volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       containers:
         - name: check
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: true }
+          command: [ sh, /scripts/check.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -2821,191 +338,13 @@ spec:
           env:
             - { name: ARTIFACTS, value: '{{ Check.Artifacts | replace: "$", "$$" }}' }
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
-              set -eu
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-              # Compares artifacts with what their Backups record, and downloads as little as possible.
-
-              # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
-              read_failed() {
-                [ -n "$states" ] || explain read
-                return 1
-              }
-
-              # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
-              was_rewritten() { # SUFFIX
-                written=$$(listed "$1" 1)
-                [ "${written:-0}" -gt "$$(($$(listed .sha256 1) + 0))" ] && [ "$$((written / 1000000000))" -gt "$$(($$(date +%s) - 259200))" ]
-              }
-
-              differs() { # SUFFIX CHECKSUM
-                [ -n "$2" ] || return
-                rm -f unread
-                actual=$$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-                if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
-              }
-
-              # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
-              inspect() { # SIZE CHECKSUM DEPTH
-                state=M
-                exists "" || return 0
-                : >record
-                if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-                roles=$$(recorded rolesChecksum)
-                [ -z "$roles" ] || exists .roles || return 0
-                state=C
-                whole=${1#-} sum=${2#-}
-                whole=${whole:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$$(recorded checksum)}
-                [ -z "$whole" ] || [ "$$(listed "" 2)" = "$whole" ] || return 0
-                if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-                  if differs "" "$sum" || differs .roles "$roles"; then return; fi
-                fi
-                state=P
-                mkdir -p stored
-                if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  # A damaged first block does not decrypt either.
-                  if ! find_passphrase head; then
-                    state=U
-                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-                  fi
-                fi
-              }
-
-              # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
-              inspect_all() { # COMMAND
-                states='' inspected=''
-                printf '%s\n' "$ARTIFACTS" >artifacts
-                while read -r size expected depth uri <&3; do
-                  [ -n "$uri" ] || continue
-                  locate "$uri"
-                  [ "$directory" = "$inspected" ] || list
-                  inspected=$directory
-                  inspect "$size" "$expected" "$depth"
-                  states=$states$state
-                  "$1"
-                done 3<artifacts
-              }
-
-              print_state() { echo "$state $URI"; }
-              inspect_all print_state
-              printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
   deleteTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
-      volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: false }
+          command: [ sh, /scripts/delete.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
             - { secretRef: { name: backup-s3, optional: true } }
             - prefix: ENCRYPTION_
@@ -3027,199 +366,1879 @@ spec:
               value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: CLAIM, value: "{{ Parameters.claim }}" }
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
-              # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
-              set -eu
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+  scripts:
+    artifact.sh: |
+      #!/bin/sh
+      # The record and the encryption of an artifact.
 
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
+      # Prints a top-level string of the record. These follow the nested Backup.
+      recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+      is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+      # Prints the encryption header and the first block, which is authenticated by itself.
+      first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
+      # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+      use_passphrase() { # VARIABLE
+        passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
+        # rclone would use the first line only.
+        [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+        RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
+        export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+        unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+      }
 
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
+      # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+      find_passphrase() { # FILE
+        for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+          if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+        done
+        return 1
+      }
+      undecryptable() { # URI
+        echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+      }
+    check.sh: |
+      #!/bin/sh
+      # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
+      set -eu
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
+      . "${0%/*}/inspect.sh"
 
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
+      print_state() { echo "$state $URI"; }
+      inspect_all print_state
+      printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
+    connection.sh: |
+      #!/bin/sh
+      # Finds the server in an existing Secret, which is mounted at SECRET_DIRECTORY. PLAN_* are the Plan's parameters.
 
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
+      ANNOTATION=minutehand.dev/parameter
 
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
+      # Whether the Secret <application>-backup exists. It then has the whole connection.
+      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
+      # Prints the value of the first key that the Secret has.
+      secret_value() ( # KEY[,KEY...]
+        IFS=,
+        for key in $1; do
+          if [ -f "$SECRET_DIRECTORY/$key" ]; then exec cat "$SECRET_DIRECTORY/$key"; fi
+        done
+      )
 
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-              # Compares artifacts with what their Backups record, and downloads as little as possible.
+      # Sets DB_HOST, DB_PORT, DB_USER and DB_NAME, unless the restore Secret has. A Plan can name only a Service of its own namespace.
+      read_server() { # DEFAULT_USER
+        case ${PLAN_SERVICE:-} in *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;; esac
+        case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
+        case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
+        keys=$(cd "$SECRET_DIRECTORY" && echo *)
+        [ "$keys" != '*' ] || [ -z "${PLAN_SECRET:-}" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_HOST:=$SERVICE.$NAMESPACE.svc}"
+        : "${DB_PORT:=${PLAN_PORT:-$(secret_value port,PGPORT)}}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
+        : "${DB_USER:=${PLAN_USER:-$(secret_value username,user,POSTGRES_USER,PGUSER)}}" "${DB_USER:=$1}"
+      }
 
-              # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
-              read_failed() {
-                [ -n "$states" ] || explain read
-                return 1
-              }
+      # Sets DB_PASSWORD. It must exist if the Plan names its key, or if a second argument is given.
+      read_password() { # DEFAULT_KEYS [required]
+        : "${DB_PASSWORD:=$(secret_value "${PLAN_PASSWORD_KEY:-$1}")}"
+        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}${2:-}" ] || return 0
+        [ "$keys" != '*' ] || fail "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret, or create the Secret <application>-backup."
+        fail "Secret $SECRET has no key ${PLAN_PASSWORD_KEY:-$1}. Set the Plan's annotation $ANNOTATION.passwordKey to one of: $keys."
+      }
+    delete.sh: |
+      #!/bin/sh
+      # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
+      # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
+      set -eu
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
+      . "${0%/*}/inspect.sh"
 
-              # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
-              was_rewritten() { # SUFFIX
-                written=$$(listed "$1" 1)
-                [ "${written:-0}" -gt "$$(($$(listed .sha256 1) + 0))" ] && [ "$$((written / 1000000000))" -gt "$$(($$(date +%s) - 259200))" ]
-              }
+      own=$URI
+      locate "$own"
+      keep="To remove only the record, delete the Backup with kubectl."
+      # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
+      case $URI in
+        "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
+        *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
+      esac
+      ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
 
-              differs() { # SUFFIX CHECKSUM
-                [ -n "$2" ] || return
-                rm -f unread
-                actual=$$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-                if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
-              }
+      list
+      # Two clusters can have written the same key if it has no uid.
+      if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
+        storage read cat "$object.sha256" >sha256
+        [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
+      fi
 
-              # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
-              inspect() { # SIZE CHECKSUM DEPTH
-                state=M
-                exists "" || return 0
-                : >record
-                if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-                roles=$$(recorded rolesChecksum)
-                [ -z "$roles" ] || exists .roles || return 0
-                state=C
-                whole=${1#-} sum=${2#-}
-                whole=${whole:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$$(recorded checksum)}
-                [ -z "$whole" ] || [ "$$(listed "" 2)" = "$whole" ] || return 0
-                if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-                  if differs "" "$sum" || differs .roles "$roles"; then return; fi
-                fi
-                state=P
-                mkdir -p stored
-                if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  # A damaged first block does not decrypt either.
-                  if ! find_passphrase head; then
-                    state=U
-                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-                  fi
-                fi
-              }
+      # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
+      if exists ""; then outcome=" Nothing was deleted."; fi
+      unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
+      require_intact() {
+        case $state in
+          M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
+          C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
+          U) fail "$(undecryptable "$URI")" ;;
+        esac
+      }
+      inspect_all require_intact
+      [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
 
-              # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
-              inspect_all() { # COMMAND
-                states='' inspected=''
-                printf '%s\n' "$ARTIFACTS" >artifacts
-                while read -r size expected depth uri <&3; do
-                  [ -n "$uri" ] || continue
-                  locate "$uri"
-                  [ "$directory" = "$inspected" ] || list
-                  inspected=$directory
-                  inspect "$size" "$expected" "$depth"
-                  states=$states$state
-                  "$1"
-                done 3<artifacts
-              }
+      outcome=
+      locate "$own"
+      list
+      for suffix in "" .roles .sha256 .json; do
+        if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
+      done
+      list
+      for suffix in "" .roles .sha256 .json; do
+        if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
+      done
+    download.sh: |
+      #!/bin/sh
+      # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
+      set -eu
+      outcome=" The target was not changed."
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
 
-              own=$URI
-              locate "$own"
-              keep="To remove only the record, delete the Backup with kubectl."
-              # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
-              case $URI in
-                "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
-                *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
-              esac
-              ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
+      # Without a recorded URI, the artifact has the name of the Backup.
+      locate "${URI:-$STEM.$EXTENSION}"
+      list
+      exists "" || fail "The artifact $URI does not exist. Use another Backup."
+      : >record
+      if exists .json; then storage read cat "$object.json" >record; fi
 
-              list
-              # Two clusters can have written the same key if it has no uid.
-              if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
-                storage read cat "$object.sha256" >sha256
-                [ "sha256:$$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
-              fi
+      # A Backup has no checksum if its pod was deleted before a tick saw it.
+      expected=${CHECKSUM:-$(recorded checksum)}
+      if [ -z "$expected" ]; then
+        exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
+        storage read cat "$object.sha256" >sha256
+        expected=sha256:$(cat sha256)
+      fi
 
-              # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
-              if exists ""; then outcome=" Nothing was deleted."; fi
-              unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
-              require_intact() {
-                case $state in
-                  M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
-                  C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
-                  U) fail "$$(undecryptable "$URI")" ;;
-                esac
-              }
-              inspect_all require_intact
-              [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+      storage read copyto "$object" stored/dump
+      if [ "$(checksum <stored/dump)" != "$expected" ]; then
+        size=$(wc -c <stored/dump)
+        whole=${SIZE:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
+        [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
+        fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
+      fi
 
-              outcome=
-              locate "$own"
-              list
-              for suffix in "" .roles .sha256 .json; do
-                if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
-              done
-              list
-              for suffix in "" .roles .sha256 .json; do
-                if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
-              done
+      roles=$(recorded rolesChecksum)
+      if exists .roles; then
+        storage read copyto "$object.roles" stored/roles
+        [ -z "$roles" ] || [ "$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
+      elif [ -n "$roles" ]; then
+        fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
+      fi
+
+      if is_encrypted stored/dump; then
+        env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+          fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+        find_passphrase dump || fail "$(undecryptable "$URI")"
+        for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
+      else
+        mv stored/* .
+      fi
+      rm -rf stored listing record sha256 rclone.log
+    inspect.sh: |
+      #!/bin/sh
+      # Compares artifacts with what their Backups record, and downloads as little as possible.
+      # shellcheck disable=SC2154
+
+      # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
+      read_failed() {
+        [ -n "$states" ] || explain read
+        return 1
+      }
+
+      # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
+      was_rewritten() { # SUFFIX
+        written=$(listed "$1" 1)
+        [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
+      }
+
+      differs() { # SUFFIX CHECKSUM
+        [ -n "$2" ] || return
+        rm -f unread
+        actual=$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
+        if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+      }
+
+      # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
+      inspect() { # SIZE CHECKSUM DEPTH
+        state=M
+        exists "" || return 0
+        : >record
+        if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
+        roles=$(recorded rolesChecksum)
+        [ -z "$roles" ] || exists .roles || return 0
+        state=C
+        whole=${1#-} sum=${2#-}
+        whole=${whole:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$(recorded checksum)}
+        [ -z "$whole" ] || [ "$(listed "" 2)" = "$whole" ] || return 0
+        if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
+          if differs "" "$sum" || differs .roles "$roles"; then return; fi
+        fi
+        state=P
+        mkdir -p stored
+        if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
+          # A damaged first block does not decrypt either.
+          if ! find_passphrase head; then
+            state=U
+            if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+          fi
+        fi
+      }
+
+      # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
+      inspect_all() { # COMMAND
+        states='' inspected=''
+        printf '%s\n' "$ARTIFACTS" >artifacts
+        while read -r size expected depth uri <&3; do
+          [ -n "$uri" ] || continue
+          locate "$uri"
+          [ "$directory" = "$inspected" ] || list
+          inspected=$directory
+          inspect "$size" "$expected" "$depth"
+          states=$states$state
+          "$1"
+        done 3<artifacts
+      }
+    postgres-archive.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
+      NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
+      options=(--no-subscriptions)
+
+      # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
+      list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
+      entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
+      without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
+      except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
+
+      # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
+      script() {
+        pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
+          s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
+      }
+
+      # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
+      # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
+      definitions() {
+        script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
+          function finish() { if (open) print ""; open = 0 }
+          quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
+          !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+          {
+            if (open++) printf "\001n"
+            rest = $0
+            gsub("\001", "\001e", rest)
+            while (rest != "") {
+              if (quote != "") {
+                n = index(rest, quote)
+                text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
+                rest = substr(rest, length(text) + 1)
+                gsub(" ", "\001s", text)
+                if (n) quote = ""
+              } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
+                quote = substr(rest, RSTART, RLENGTH)
+                text = substr(rest, 1, RSTART + RLENGTH - 1)
+                rest = substr(rest, RSTART + RLENGTH)
+              } else { text = rest; rest = "" }
+              printf "%s", text
+            }
+            if (quote == "" && !whole && /;$/) finish()
+          }
+          END { finish() }'
+      }
+      UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
+      unmask() { awk "$UNMASK"' { print unmask($0) }'; }
+
+      # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
+      DB=$'\001d'
+      execute() {
+        awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+          /^--/ { next }
+          { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
+          n == 100 { print "\\gexec"; n = 0 }
+          END { if (n) print "\\gexec" }'
+      }
+
+      # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
+      render() {
+        local parts part
+        parts=$(mktemp -d "$tmp/parts.XXXXXX")
+        # pg_restore puts grants after all data.
+        awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
+          $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
+          END { for (i = 1; i <= NR; i++) {
+            if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
+            if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
+            print line[i] >file } }' "$2"
+        touch "$parts/last.SQL"
+        for part in "$parts"/*; do
+          case $part:${3:-} in
+            *.SQL:*) definitions "$1" "$part" | execute ;;
+            *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+            *) script "$1" "$part" ;;
+          esac
+        done
+      }
+
+      # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
+      drops() {
+        awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
+          !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
+        definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
+      }
+
+      # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
+      properties() {
+        pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
+        definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+          s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
+      }
+
+      # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
+      unlogged() {
+        list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+          END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
+        definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
+      }
+
+      # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
+      FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
+      foundation() {
+        # A dump has the schema public as a difference from its initial state.
+        cat <<'SQL'
+      SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
+      SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
+      \if :reset
+        SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
+        COMMENT ON SCHEMA public IS 'standard public schema';
+        SELECT DISTINCT format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
+          FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
+        SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
+          format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
+          FROM pg_namespace WHERE nspname = 'public' \gexec
+        SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
+      \endif
+      SQL
+        render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+        # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
+        cat <<'SQL'
+      DO $do$ DECLARE e jsonb; BEGIN
+        FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
+          EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
+            (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
+        EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
+      END $do$;
+      SQL
+        render dump <(entries EXTENSION <"$1")
+      }
+
+      # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
+      reset_default_privileges() {
+        cat <<'SQL'
+      SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
+        coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
+      FROM pg_default_acl, LATERAL (
+        SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i]) UNION ALL
+        SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole)) WHERE defaclnamespace = 0) a,
+        concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole, ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
+        concat(privilege_type, ' ON ', ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
+        coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
+        format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
+        format('%s REVOKE %s FROM %s;', head, what, who) take
+      WHERE pg_has_role(defaclrole, 'USAGE') \gset
+      SELECT :'undo' \gexec
+      SQL
+      }
+
+      # Replaces the properties of the current database, which are in the file $1, with those of the dump.
+      set_properties() {
+        cat <<'SQL'
+      COMMENT ON DATABASE :"db" IS NULL;
+      ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
+      SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
+        format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
+        FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
+      SQL
+        # A setting that is already equal is left alone, because only a superuser may be able to change it.
+        {
+          definitions dump /dev/null
+          except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+          sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
+        } | execute
+      }
+    postgres-common.sh: |
+      # shellcheck shell=bash disable=SC2034
+      set -euo pipefail
+      shopt -s inherit_errexit
+      export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
+      log=${TERMINATION_LOG:-/dev/termination-log}
+      mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
+      lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
+      tmp=$(mktemp -d "$PWD/tmp.XXXXXX")
+      UNCHANGED='The database was not changed.'
+      UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
+      UNCOMMITTED='The restore was not committed, but the server may be down.'
+      outcome=''
+      touch "$tmp/warnings"
+      exec 3>&2 2>>"$tmp/errors"
+
+      warn() { echo "warning: $*" >>"$tmp/warnings"; }
+      note() { echo "note: $*" >>"$tmp/warnings"; }
+      fail() {
+        echo "$*" >"$tmp/failure"
+        exit 1
+      }
+      forget_errors() {
+        cat "$tmp/errors" >&3
+        : >"$tmp/errors"
+      }
+
+      # Joins lines, as many as fit into a message.
+      enumerate() {
+        awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
+          END { if (NR) print text (more ? " and " more " more" : "") }'
+      }
+      # A Backup keeps its image, so only a backup can rely on the BackupClass.
+      use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
+
+      # Prints the first error of a PostgreSQL program, and its usual fix.
+      cause() {
+        local error fix='See the log of the pod'
+        error=$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
+        error=$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
+        case $error in
+          *'No space left'*)
+            fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
+          *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
+            error='The connection to the server was lost'
+            fix="Check the server's log"
+            [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
+          *'depend on it'*)
+            error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
+            fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
+          *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
+          *'being accessed'*) fix='End its sessions and prepared transactions' ;;
+          *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
+          *'version mismatch'*)
+            error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
+            fix=$(use_image "$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
+          # The header has the versions of the server and of pg_dump as text.
+          *'unsupported version'*) fix=$(use_image "$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
+          *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
+          *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
+          *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
+          *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
+        esac
+        echo "${error:0:330}. $fix."
+      }
+
+      leftovers() { :; }
+      report() {
+        local rest
+        rest=${outcome:+ $outcome}
+        [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
+        rest+=$(leftovers)
+        echo "$(head -c $((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
+      }
+
+      # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
+      on_exit() {
+        local status=$?
+        set +e
+        if [ "$status" != 0 ]; then
+          # pg_restore, which loads a new database, reports an ended session as a lost connection.
+          if [ -s "$tmp/stopped" ] && { [ -n "${scratch:-}" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
+            cp "$tmp/stopped" "$tmp/failure"
+          elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+            touch "$tmp/lost"
+          fi
+          [ -s "$tmp/failure" ] || cause >"$tmp/failure"
+          [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
+          report
+        fi
+        forget_errors
+        "$@" 2>&3
+        if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
+        rm -rf "$tmp"
+      }
+      succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
+
+      # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
+      sql() {
+        PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
+          SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
+          SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
+          SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+      }
+
+      # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
+      dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
+    postgres-databases.sh: |
+      #!/usr/bin/env bash
+      # Runs the script $1 for each database. If a Secret names the only database, ./dump is its dump. Otherwise, ./dump is a
+      # tar file with a directory for each database, which has the files name, dump and roles.
+      # shellcheck source-path=SCRIPTDIR
+      . "${0%/*}/postgres-common.sh"
+      . "${0%/*}/connection.sh"
+      trap on_exit EXIT
+      script=$1 step=${1##*-}
+      step=${step%.sh}
+
+      # Variables from the restore Secret win.
+      if ! has_own_secret; then
+        read_server postgres
+        # Bitnami's Secret has both postgres-password and the password of another role.
+        keys_of_role=password,POSTGRES_PASSWORD,PGPASSWORD
+        [ "$DB_USER" != postgres ] || keys_of_role=postgres-password,$keys_of_role
+        read_password "$keys_of_role" required
+        export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
+        # CloudNativePG's superuser Secret has the database "*".
+        [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
+      fi
+
+      # The programs would read such a name as a connection string, which can name another server.
+      is_plain() { [[ -n $1 && $1 != *=* && $1 != *://* && $1 != *$'\n'* ]]; }
+      require_plain() { is_plain "$1" || fail "The database \"$1\" cannot be selected by name. Rename it, or give it its own Plan and Secret."; }
+      run_alone() {
+        rm -rf "$tmp"
+        exec bash "$script" 2>&3
+      }
+
+      # Runs the script in a database's directory. Returns 1 if it fails.
+      run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
+        local status=0 line
+        : >"$tmp/message"
+        (cd "$1" && env TERMINATION_LOG="$tmp/message" "${@:3}" bash "$script" 2>&3) || status=1
+        while IFS= read -r line; do
+          if [[ $line =~ ^(warning|note):\ (.*) ]]; then echo "${BASH_REMATCH[1]}: $2: ${BASH_REMATCH[2]}" >>"$tmp/${BASH_REMATCH[1]}"; fi
+        done <"$tmp/message"
+        return $status
+      }
+      # Fails with a message that is already short enough.
+      pass_on() {
+        trap - EXIT
+        echo "$*" | tee "$log" >&3
+        exit 1
+      }
+      # The termination message has room for only some lines, so the notes of single databases come last.
+      finish() {
+        touch "$tmp/warning" "$tmp/note"
+        cat "$tmp/warning" "$tmp/note" >>"$tmp/warnings"
+        succeed
+      }
+
+      # Prints the selected databases, each followed by a zero byte.
+      select_databases() {
+        local home name
+        for home in ${PGDATABASE:+"$PGDATABASE"} postgres template1 ''; do
+          [ -n "$home" ] || exit 1
+          ! sql "$home" </dev/null || break
+        done
+        forget_errors
+        sql "$home" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
+      SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
+      SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+      SELECT CASE WHEN datname = ANY(:'wanted'::text[]) THEN 'N' WHEN has_database_privilege(oid, 'CONNECT') THEN 'F' ELSE 'D' END || datname
+      FROM pg_database WHERE datname <> ALL(:'unwanted'::text[]) AND (datname = ANY(:'wanted'::text[]) OR ('*' = ANY(:'wanted'::text[])
+        AND datallowconn AND NOT datistemplate AND datconnlimit <> -2
+        -- The copies that a restore makes, and the databases of hosted services.
+        AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$'))
+      ORDER BY datname;
+      SQL
+        name=$(tr -d '\0' <"$tmp/missing")
+        [ -z "$name" ] || fail "The server has no database $name. Correct $ANNOTATION.databases."
+        # A name follows N if it was named, F if it was found, and D if access is denied.
+        while IFS= read -rd '' -u4 name; do
+          case $name in
+            D*) warn "The database ${name:1} was left out, because PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases." ;;
+            Fpostgres) [ "$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables')" = 0 ] || printf '%s\0' postgres ;;
+            *) printf '%s\0' "${name:1}" ;;
+          esac
+        done 4<"$tmp/found"
+      }
+
+      dump_all() {
+        local names name directory directories=()
+        [ -n "${DATABASES:-}${EXCLUDE_DATABASES:-}" ] || [ -z "${PGDATABASE:-}" ] || run_alone
+        is_plain "${PGDATABASE:-unset}" || fail "PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead."
+        select_databases >"$tmp/names"
+        mapfile -d '' names <"$tmp/names"
+        [ ${#names[@]} != 0 ] || fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
+        for name in "${names[@]}"; do
+          require_plain "$name"
+          directory=$((${#directories[@]} + 1))-${name//[^A-Za-z0-9_-]/_}
+          directories+=("$directory")
+          mkdir "$directory"
+          printf %s "$name" >"$directory/name"
+          run_in "$directory" "$name" PGDATABASE="$name" || pass_on "Database $name: $(<"$tmp/message")"
+          if [ -f "$directory/data-bytes" ]; then cat "$directory/data-bytes" >>"$tmp/sizes" && rm "$directory/data-bytes"; fi
+        done
+        tar -cf dump "${directories[@]}"
+        rm -r "${directories[@]}"
+        # A restore test loads one database at a time.
+        [ ! -f "$tmp/sizes" ] || sort -n "$tmp/sizes" | tail -n1 >data-bytes
+        note "The Backup has the databases $(printf '%s\n' "${names[@]}" | enumerate). To restore one alone, pass --parameter database=NAME."
+        finish
+      }
+
+      # Sets directories and names to those of the requested databases.
+      read_index() {
+        local directory name
+        directories=() names=()
+        tar -tf dump | sed -nE 's|^([0-9]+-[A-Za-z0-9_-]*)/name$|\1|p' >"$tmp/index" || fail 'The dump is damaged. Use another Backup.'
+        while read -r directory; do
+          name=$(tar -xOf dump "$directory/name")
+          require_plain "$name"
+          echo "$name" >>"$tmp/stored"
+          [[ -n ${DATABASE:-} && $name != "$DATABASE" ]] || directories+=("$directory") names+=("$name")
+        done <"$tmp/index"
+        [ -s "$tmp/stored" ] || fail 'The dump is damaged. Use another Backup.'
+        [ ${#names[@]} != 0 ] || fail "The Backup has no database $DATABASE. It has $(enumerate <"$tmp/stored")."
+      }
+
+      restore_all() {
+        local index name restored=() failed=() first
+        is_plain "${PGDATABASE:-unset}" || fail 'PGDATABASE is a connection string. For a Backup of several databases, use PGHOST and PGUSER instead.'
+        [[ -z ${INTO:-} || ${#names[@]} = 1 ]] || fail 'The parameter into needs one database. Pass --parameter database=NAME too.'
+        for index in "${!names[@]}"; do
+          name=${names[index]}
+          echo "The restore was interrupted at the database $name, which is either unchanged or completely restored. Run it again." >"$log"
+          tar -xf dump "${directories[index]}"
+          outcome=''
+          if run_in "${directories[index]}" "$name" PGDATABASE="${INTO:-$name}"; then
+            restored+=("$name")
+          else
+            failed+=("$name") first=${first:-"Database $name: $(<"$tmp/message")"}
+          fi
+          rm -r "${directories[index]}"
+        done
+        [ ${#failed[@]} != 0 ] || { finish && return; }
+        [ ${#names[@]} != 1 ] || pass_on "$first"
+        pass_on "$first Failed: $(printf '%s\n' "${failed[@]}" | enumerate). Restored: $(printf '%s\n' "${restored[@]:-none}" | enumerate)."
+      }
+
+      # A check is one query for every database, or lines of the form "DATABASE: QUERY".
+      verify_all() {
+        local index name line seconds=0 common=${CHECK:-}
+        local -A checks=()
+        while IFS= read -r line; do
+          if [[ $line =~ ^([^\ :]+):\ (.+) ]]; then
+            name=${BASH_REMATCH[1]} common=''
+            checks[$name]=${BASH_REMATCH[2]}
+            grep -qxF -- "$name" "$tmp/stored" || fail "The check names the database $name, but the Backup has $(enumerate <"$tmp/stored")."
+          elif [ ${#checks[@]} = 0 ]; then
+            break
+          else
+            checks[$name]+=$'\n'$line
+          fi
+        done <<<"${CHECK:-}"
+        for index in "${!names[@]}"; do
+          name=${names[index]}
+          tar -xf dump "${directories[index]}"
+          run_in "${directories[index]}" "$name" CHECK="${checks[$name]:-$common}" || pass_on "Database $name: $(<"$tmp/message")"
+          seconds=$((seconds + $(tr -dc 0-9 <"$tmp/message")))
+          rm -r "${directories[index]}"
+        done
+        echo "{\"restoreSeconds\":$seconds}" >"$log"
+      }
+
+      if [ "$step" = dump ]; then
+        dump_all
+        exit
+      fi
+      [ "$step" != restore ] || outcome=$UNCHANGED
+      [ -z "${INTO:-}" ] || require_plain "$INTO"
+      if [ "$(head -c 262 dump | tail -c 5 | tr -d '\0')" = ustar ] && [ "$(head -c 5 dump | tr -d '\0')" != PGDMP ]; then
+        read_index
+        "${step}_all"
+        exit
+      fi
+      if [[ -n ${DATABASE:-} || ( $step = restore && -z ${INTO:-}${PGDATABASE:-} ) ]]; then
+        name=$(pg_restore -l dump | sed -n 's/^; *dbname: //p')
+        [ "${DATABASE:-$name}" = "$name" ] || fail "The Backup has no database $DATABASE. It has only $name."
+        [ -n "${PGDATABASE:-}" ] || { require_plain "$name" && export PGDATABASE=$name; }
+      fi
+      if [ -n "${INTO:-}" ]; then
+        is_plain "${PGDATABASE:-unset}" || fail 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
+        export PGDATABASE=$INTO
+      fi
+      run_alone
+    postgres-dump.sh: |
+      #!/usr/bin/env bash
+      # Writes ./dump, and ./roles: a JSON object with what a restore needs and pg_dump leaves out.
+      # RESTORE_USER names the role that restores, if it is not PGUSER.
+      # shellcheck source-path=SCRIPTDIR
+      . "${0%/*}/postgres-common.sh"
+      . "${0%/*}/postgres-archive.sh"
+      . "${0%/*}/postgres-space.sh"
+      . "${0%/*}/postgres-exclusions.sh"
+      trap on_exit EXIT
+      use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
+
+      # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
+      # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
+      inspect_standby() {
+        local target='' patience problem last age checked wait=${STANDBY_WAIT_SECONDS:-60}
+        [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
+        SECONDS=0
+        while true; do
+          sql "$PGDATABASE" -v target="$target" -v wait="$wait" >"$tmp/standby" <<'SQL'
+      SET TimeZone = 'UTC';
+      SET IntervalStyle = postgres;
+      SELECT coalesce(min(pid), 0) AS pid, coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
+        coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
+      SELECT pg_sleep(1) \g /dev/null
+      SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+        date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+      FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
+          coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
+          (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
+      LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
+        (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
+        (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
+        (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
+        (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
+        (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
+      ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
+      SQL
+          IFS='|' read -r target patience problem last age checked <"$tmp/standby"
+          ((SECONDS < ${patience:-0})) || break
+        done
+        if [ -n "$problem" ]; then
+          warn "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
+          note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
+          standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
+        else
+          note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
+          standby="{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
+        fi
+      }
+
+      # Prints the size after a restore. A sample of each large table tells its live rows from bloat.
+      measure() {
+        sql "$PGDATABASE" <<'SQL'
+      DO $do$ DECLARE t record; share float8; live float8; widths float8[]; raw float8; bytes float8; part record; sort float8 = 0; sizes jsonb = '{}'; BEGIN
+        FOR t IN SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
+            relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') AND pg_total_relation_size(oid) > 1e6 AS sampled,
+            coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
+          FROM pg_class WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
+        LOOP
+          live = NULL; bytes = t.stored;
+          IF t.sampled THEN
+            share = least(1, 16e6 / (t.heap + 1));
+            EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
+              SELECT string_agg(CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END, ', ' ORDER BY attnum)
+              FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0), t.oid::regclass) INTO live, widths USING share;
+            raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
+            bytes = greatest(raw, least(t.stored, raw * 1.2));
+          END IF;
+          FOR part IN SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted UNION ALL
+            SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
+            FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam, pg_relation_size(indexrelid) stored,
+              LATERAL (SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8)) FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
+                UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
+              LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
+            WHERE indrelid = t.oid
+          LOOP
+            SELECT jsonb_set(sizes, ARRAY[spcname::text], to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
+            FROM pg_tablespace s, pg_database WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
+            IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
+          END LOOP;
+        END LOOP;
+        PERFORM set_config('minutehand.size', jsonb_build_object('tablespaces', sizes, 'sort', sort::bigint)::text, false);
+      END $do$;
+      SHOW minutehand.size;
+      SQL
+      }
+
+      standby=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
+      [ -n "$standby" ] || inspect_standby
+
+      prepare_exclusions
+      pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${exclusions[@]}" --dbname="$PGDATABASE"
+      report_exclusions
+
+      server=$(dumped from) client=$(dumped by)
+      [ "$server" = "$client" ] ||
+        warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $(use_image "$server")."
+      [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
+
+      if [ "$standby" != null ]; then
+        tables=$(unlogged)
+        [ -z "$tables" ] || warn "A standby has no rows of unlogged tables, so a restore empties: $tables. Back up from the primary, or make them logged."
+      fi
+
+      # Without a size, a restore estimates it from the dump.
+      size=$(measure) || size=null
+      if [ "$size" != null ]; then
+        grep -oE ': [0-9]+' <<<"$size" | awk '{ sum += $2 } END { printf "%.0f\n", sum }' >data-bytes
+        { needs && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
+          sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
+      fi
+      forget_errors
+
+      sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v excluded="$excluded" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
+      SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
+        current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
+      FROM pg_database WHERE datname = current_database() \gset
+
+      -- The roles that the database refers to, their members, and the groups of both.
+      WITH RECURSIVE users(id) AS (
+        SELECT oid FROM pg_roles WHERE rolname !~ '^pg_' AND (oid = 10 OR rolname IN (:'user', session_user)
+          OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
+          OR oid IN (SELECT refobjid FROM pg_shdepend WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
+        UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
+      ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
+      SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
+        'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
+        -- A role that cannot read the setting still sees the settings that the libraries have added.
+        'preload', coalesce((SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
+          (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
+            SELECT FROM pg_settings, split_part(name, '.', 1) prefix WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
+        'public', to_regnamespace('public') IS NOT NULL,
+        'extensions', array(SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
+          FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
+        'roles', array(SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
+            'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
+            'bypassrls', rolbypassrls, 'limit', rolconnlimit, 'until', rolvaliduntil,
+            -- Custom settings, which have a dot in their name, can hold secrets.
+            'settings', array(SELECT s FROM unnest(rolconfig) s WHERE s ~ '^\w+='))
+          FROM pg_roles JOIN needed ON oid = id WHERE rolname !~ '^pg_'),
+        'members', array(SELECT jsonb_build_object('role', pg_get_userbyid(roleid), 'member', pg_get_userbyid(member),
+            'admin', bool_or(admin_option), 'inherit', bool_or((to_jsonb(m)->>'inherit_option')::bool),
+            'set', bool_or((to_jsonb(m)->>'set_option')::bool))
+          FROM pg_auth_members m JOIN needed ON member = id GROUP BY roleid, member)) \g roles
+
+      WITH me AS (SELECT * FROM pg_roles WHERE rolname = :'user'),
+      objects(name, owner, schema) AS (
+        SELECT pg_describe_object(class, id, 0), owner, schema FROM (
+          SELECT tableoid, oid, relowner, relnamespace FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
+          UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
+          UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
+          UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
+          UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
+        ) o(class, id, owner, schema)
+        WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
+      )
+      SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret.', :'user', name) FROM (
+        SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
+        UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
+          WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
+        UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
+          WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
+        LIMIT 1) p(name)
+      UNION ALL SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.' WHERE :'standby'
+      UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
+        FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
+          AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks
+      UNION ALL SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
+        FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
+      UNION ALL SELECT format('warning: Subscription %I must be dropped before a restore, and is not restored.', subname)
+        FROM pg_subscription WHERE subdbid = :db
+      UNION ALL SELECT format('warning: Extension %s needs its own restore procedure, which this strategy does not run.', extname)
+        FROM pg_extension WHERE extname IN ('timescaledb', 'citus');
+      SQL
+        warn "Roles and privileges could not be checked: $(cause)"
+      # Without this file, a restore would not know what is left out.
+      [[ -s roles || $excluded = null ]] || exit 1
+      [ -s roles ] || rm -f roles
+      succeed
+    postgres-exclusions.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      # Leaves out the tables in EXCLUDE_TABLES and the rows of those in EXCLUDE_ROWS, which are lists of pg_dump patterns.
+
+      # Sets exclusions to the options of pg_dump, and lists the tables that exist before the dump.
+      prepare_exclusions() {
+        local pattern suffix=''
+        exclusions=()
+        [[ $(pg_dump --help) != *-and-children* ]] || suffix=-and-children
+        while read -r pattern; do
+          [ -z "$pattern" ] || exclusions+=("--exclude-table$suffix=$pattern")
+        done < <(tr , '\n' <<<"${EXCLUDE_TABLES:-}")
+        while read -r pattern; do
+          [ -z "$pattern" ] || exclusions+=("--exclude-table-data$suffix=$pattern")
+        done < <(tr , '\n' <<<"${EXCLUDE_ROWS:-}")
+        [ ${#exclusions[@]} = 0 ] || sql "$PGDATABASE" >"$tmp/tables" <<'SQL'
+      SELECT oid FROM pg_class c WHERE oid >= 16384 AND relkind IN ('r', 'p') AND relpersistence <> 't'
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e'))
+      SQL
+      }
+
+      # Sets excluded to the JSON of what the dump really lacks, and reports that.
+      report_exclusions() {
+        excluded=null
+        [ ${#exclusions[@]} != 0 ] || return 0
+        list dump >"$tmp/entries"
+        awk '$2 == 1259 && $4 == "TABLE" { print $3 }' "$tmp/entries" >"$tmp/defined"
+        awk '$4 == "ROWS" { print $3 }' "$tmp/entries" >"$tmp/filled"
+        sql "$PGDATABASE" -v tmp="$tmp" >>"$tmp/warnings" <<'SQL'
+      \set tables `paste -sd, :'tmp'/tables`
+      \set defined `paste -sd, :'tmp'/defined`
+      \set filled `paste -sd, :'tmp'/filled`
+      SELECT coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE NOT defined), '{}') AS gone,
+        coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE defined AND relkind = 'r' AND oid <> ALL(string_to_array(:'filled', ',')::oid[])), '{}') AS emptied
+      FROM pg_class, LATERAL (SELECT oid = ANY(string_to_array(:'defined', ',')::oid[])) d(defined) WHERE oid = ANY(string_to_array(:'tables', ',')::oid[]) \gset
+      SELECT jsonb_build_object('tables', :'gone'::text[], 'rows', :'emptied'::text[]) \g :tmp/excluded
+      SELECT format('warning: A restore will fail, because %s needs %s, which is left out. Leave out both or neither.', dependent, needed) FROM (
+        SELECT conrelid::regclass, confrelid::regclass FROM pg_constraint WHERE contype = 'f' AND conrelid <> ALL(:'gone'::regclass[])
+          AND (confrelid = ANY(:'gone'::regclass[]) OR (confrelid = ANY(:'emptied'::regclass[]) AND conrelid = ANY(string_to_array(:'filled', ',')::oid[])))
+        LIMIT 1) d(dependent, needed)
+      UNION ALL SELECT 'note: The Backup leaves out ' || concat_ws(' and ',
+        'the tables ' || nullif(array_to_string(:'gone'::text[], ', '), ''), 'the rows of ' || nullif(array_to_string(:'emptied'::text[], ', '), '')) || '.'
+        WHERE :'gone' <> '{}' OR :'emptied' <> '{}';
+      SQL
+        excluded=$(<"$tmp/excluded")
+      }
+
+      # Stops a restore that would remove rows which the Backup left out, unless DISCARD_EXCLUDED allows that.
+      check_exclusions() {
+        local found
+        grep -q '"excluded": {' "$tmp/record" || return 0
+        sql "$home" -v tmp="$tmp" -v mode="$mode" -v exists="$exists" >"$tmp/losses" <<'SQL'
+      \set record `cat :'tmp'/record`
+      SELECT :'record'::jsonb #> '{excluded,tables}' AS gone, :'record'::jsonb #> '{excluded,rows}' AS emptied \gset
+      SELECT name FROM jsonb_array_elements_text(:'gone') name \g :tmp/gone
+      SELECT name FROM jsonb_array_elements_text(:'emptied') name \g :tmp/emptied
+      SELECT format('SELECT %L WHERE EXISTS (SELECT FROM %s)', name, to_regclass(name))
+      FROM jsonb_array_elements_text(:'emptied'::jsonb || CASE :'mode' WHEN 'exact' THEN :'gone'::jsonb ELSE '[]' END) name
+      WHERE :exists AND to_regclass(name) IS NOT NULL \gexec
+      SQL
+        found=$(enumerate <"$tmp/losses")
+        [[ -z $found || ${DISCARD_EXCLUDED:-} = true ]] ||
+          fail "The Backup leaves out $found, so a restore would remove their rows. To accept that, pass --parameter discardExcluded=true."
+        [ ! -s "$tmp/gone" ] || warn "These tables were left out of the Backup, and are not restored: $(enumerate <"$tmp/gone")."
+        [ ! -s "$tmp/emptied" ] || warn "These tables are now empty, because their rows were left out of the Backup: $(enumerate <"$tmp/emptied")."
+      }
+    postgres-load.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      USE_OWNER='Put the owner or a superuser into the restore Secret'
+      USE_MERGE='pass --parameter restoreMode=merge'
+      scratch='' home=''
+
+      digest() { sha256sum | cut -c-8; }
+
+      # Names another database of the same server. PGDATABASE can be a URI or a connection string.
+      sibling() {
+        case $PGDATABASE in
+          postgres*://*\?*) echo "$PGDATABASE&dbname=$1" ;;
+          postgres*://*) echo "$PGDATABASE?dbname=$1" ;;
+          *=*) echo "$PGDATABASE dbname=$1" ;;
+          *) echo "$1" ;;
+        esac
+      }
+
+      # Sets target (its name), exists, admin (another database, if one accepts us) and home (one of the two).
+      connect() {
+        local name
+        exists=true admin='' home=$PGDATABASE
+        target=$(sql "$home" <<<'SELECT current_database()') || { exists=false target=$PGDATABASE; }
+        for name in postgres template1; do
+          if [[ -z $admin && $name != "$target" ]] && sql "$(sibling $name)" </dev/null; then admin=$(sibling $name); fi
+        done
+        if ! $exists; then
+          [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
+          [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
+          home=$admin
+        fi
+        forget_errors
+        key=$(digest <<<"$target")
+        super=$(sql "$home" <<<'SELECT rolsuper FROM pg_roles WHERE rolname = current_user')
+      }
+
+      # The lock belongs to an idle session, so it ends with the pod.
+      lock() {
+        coproc LOCK { sql "$home"; }
+        echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
+          BEGIN; SELECT pg_try_advisory_xact_lock($((16#$key)));" >&"${LOCK[1]}"
+        read -r <&"${LOCK[0]}"
+        [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
+      }
+
+      # Runs SQL from the dump in a database.
+      load() {
+        cat <(
+          cat <<'SQL'
+      \set record `cat :'tmp'/record`
+      SET minutehand.record = :'record';
+      \encoding :encoding
+      SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
+      SELECT current_database() AS db \gset
+      SQL
+        ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$(dumped by)" -v tmp="$tmp"
+      }
+
+      # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
+      mine() {
+        awk -v want="$1" 'NR == FNR { ends[substr($0, 2)] = substr($0, 1, 1); next }
+          { mine = / $/; for (i = length; i > 0; i--) if (substr($0, i) in ends) mine = ends[substr($0, i)] } mine + 0 == want' "$tmp/endings" -
+      }
+      find_foreign() {
+        sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
+      \encoding :encoding
+      SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
+      -- Dropping an extension or a schema would also drop what another role has granted or installed in it.
+      WITH kept AS (
+        SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
+          SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
+          WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
+      SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
+      SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
+      WHERE nspname <> 'public' AND oid IN (
+        SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
+      SQL
+        mine 0 <"$tmp/all" >"$tmp/foreign"
+      }
+      foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
+
+      # DROP DATABASE waits for every process of the server, even for an archiver that hangs.
+      drop_database() {
+        sql "$admin" -v db="$1" <<'SQL'
+      SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
+      SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
+      DROP DATABASE IF EXISTS :"db" WITH (FORCE);
+      SQL
+      }
+      name_scratch() {
+        scratch=minutehand_new_${key}_$(date +%s)$RANDOM
+        progress
+      }
+      databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
+
+      # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
+      prepare_swap() {
+        name_scratch
+        sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
+          { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$(sibling "$scratch")"
+      }
+
+      # Prints the number of connections for the rows of a large dump. It leaves some to the application.
+      count_jobs() {
+        sql "$home" -v most="${RESTORE_JOBS:-4}" -v bytes="$(wc -c <dump)" <<'SQL'
+      SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
+        current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
+        nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
+      FROM pg_roles WHERE rolname = session_user
+      SQL
+      }
+
+      # Loads the new database. pg_restore copies the rows itself, several tables at a time, unless it is newer than the server.
+      # Indexes are built one by one, because the space was checked for that.
+      fill() { # DATABASE
+        local jobs
+        without "$FOUNDATION" <"$tmp/all" >"$tmp/after"
+        if [ "$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')" -le "$(($(sql "$1" <<<'SHOW server_version_num') / 10000))" ]; then
+          entries ROWS <"$tmp/after" >"$tmp/rows"
+          awk 'NR == FNR { if ($4 == "ROWS") last = FNR; next } FNR < last' "$tmp/after" "$tmp/after" | without 'ROWS|ACL|DEFAULT ACL' >"$tmp/before"
+          {
+            echo 'SET synchronous_commit = off;'
+            render dump "$tmp/before"
+          } | load "$1"
+          jobs=$(count_jobs)
+          [ ! -s "$tmp/rows" ] ||
+            PGAPPNAME="minutehand load $key" PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
+              pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$1" dump
+          without "$FOUNDATION|ROWS" <"$tmp/all" | except "$tmp/before" >"$tmp/after"
+        fi
+        {
+          echo 'SET synchronous_commit = off;'
+          render dump "$tmp/after"
+          set_properties /dev/null
+        } | load "$1"
+      }
+
+      swap() {
+        local prefix attempt undo oids renaming name status=0
+        fill "$(sibling "$scratch")"
+        stop_watching
+        sql "$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
+
+        # The pods of one Job have the same name, except for the last five characters.
+        attempt=$({ echo "${HOSTNAME%?????}" && head -c 65536 dump; } | digest)
+        prefix=${target//[^a-z0-9]/_}
+        prefix=undo_${prefix:0:20}_$key
+        undo=${prefix}_$(sql "$admin" <<<"SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')")_$attempt
+        oids=$(sql "$admin" -v db="$target" <<<"SELECT array_agg(oid) FROM pg_database WHERE datname = '$scratch' OR ($exists AND datname = :'db')")
+
+        # RENAME holds new clients back and waits five seconds for the others, which a second session disconnects.
+        # Unlike ALLOW_CONNECTIONS false, this leaves nothing behind if the pod is killed.
+        outcome=$UNKNOWN
+        sql "$admin" -v db="$target" -v undo="$undo" -v new="$scratch" -v exists="$exists" <<'SQL' &
+      BEGIN;
+      \if :exists
+        ALTER DATABASE :"db" RENAME TO :"undo";
+      \endif
+      ALTER DATABASE :"new" RENAME TO :"db";
+      COMMIT;
+      SQL
+        renaming=$!
+        while kill -0 "$renaming"; do
+          echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity WHERE datid = ANY('$oids') AND datid IN (
+            SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
+          sleep 0.05
+        done 2>/dev/null | sql "$admin" -v ON_ERROR_STOP=0 >/dev/null 2>&3 &
+        wait "$renaming" || status=$?
+        wait $! || true
+        [ "$status" != 3 ] || outcome=$UNCHANGED
+        [ "$status" = 0 ]
+        scratch=''
+
+        if ! $exists; then
+          warn "Database $target did not exist and was created."
+          return
+        fi
+        # After a retry, the first copy of this restore has the data that it replaced.
+        local first='' kept=()
+        for name in $(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
+          if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
+            first=$name
+            warn "The previous database is kept as $name until the next restore. Drop it to free its space."
+            kept+=("$name")
+          else
+            drop_database "$name" || warn "The older copy $name could not be dropped."
+          fi
+        done
+        outcome='The database was restored.'
+        for name in "${kept[@]}"; do leave_replicas "$name"; done
+      }
+
+      # Dumps the target's schema, and the rows that PGUSER cannot replace.
+      dump_target() {
+        local skip
+        sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
+      \encoding :encoding
+      SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
+      SQL
+        mapfile -d '' skip <"$tmp/skip"
+        pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
+      }
+
+      # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
+      contents() {
+        entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
+        definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
+        script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
+      }
+      same_contents() { [ "$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
+
+      # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
+      foreign_is_equal() {
+        list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
+          FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
+        same_contents '' && return
+        # Each major version prints queries and describes extensions in its own way.
+        [ "$(dumped from)" != "$(dumped from "$tmp/target")" ] &&
+          same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
+        warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
+      }
+      name_foreign() {
+        cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
+      }
+
+      # Without the privileges to assign the owners, a merge gives the objects to PGUSER, unless that locks an owner out.
+      adopt() {
+        local owners
+        owners=$(sql "$home" -v owners="$(sort -u "$tmp/owners")" <<'SQL'
+      SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
+      WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user AND NOT rolsuper AND rolname !~ '^pg_'
+        AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n')))) AND NOT pg_has_role(r.oid, current_user, 'USAGE')
+      SQL
+        )
+        [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. $USE_OWNER."
+        warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $(name_foreign)."
+        options+=(--no-owner)
+        except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
+      }
+
+      # DROP TABLE silently takes these objects of other roles with it.
+      ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
+        SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
+        UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+        UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
+      ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
+
+      in_place() {
+        mine 1 <"$tmp/all" >"$tmp/mine"
+        if [ "$mode" = exact ]; then
+          dump_target
+          properties "$tmp/target" >"$tmp/target.properties"
+          cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
+            fail "The backup needs a database with $(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
+          foreign_is_equal ||
+            fail "Objects that PGUSER does not own differ from the backup: $(name_foreign). $USE_OWNER, or $USE_MERGE."
+          list "$tmp/target" | mine 1 >"$tmp/target.mine"
+        elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
+          adopt
+        fi
+        forget_errors
+        UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
+        {
+          echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
+          if [ "$mode" = exact ]; then
+            drops "$tmp/target" "$tmp/target.mine"
+            echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
+            cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
+          else
+            drops dump "$tmp/mine"
+          fi
+          echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
+            FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
+          reset_default_privileges
+          foundation "$tmp/mine"
+          render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
+          [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
+          printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
+        } | load "$home"
+        stop_watching
+        [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
+        sql "$home" <<<'ANALYZE' 2>/dev/null || true
+      }
+
+      # Lists the roles that can log in and read a table. The owner of an empty database counts as one.
+      readers() {
+        sql "$PGDATABASE" <<'SQL'
+      SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
+        AND (EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+          OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database()) AND NOT EXISTS (TABLE pg_stat_user_tables)))
+      SQL
+      }
+
+      read_dump() {
+        list dump >"$tmp/all"
+        properties dump >"$tmp/properties"
+        encoding=$(script dump /dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
+        if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
+      }
+
+      # Prints a member of the record, given its path.
+      recorded() {
+        sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
+      \set record `cat :'tmp'/record`
+      SELECT :'record'::jsonb #>> :'path'
+      SQL
+      }
+
+      restore() {
+        local name found reason='' owns=t
+        [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
+        connect
+        [ "$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
+        lock
+        if $exists; then
+          found=$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
+          [ -z "$found" ] || fail "A restore would break the subscriptions $found. Drop them first."
+          found=$(sql "$home" <<<"SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
+          [[ -z $found || $mode = merge ]] || fail "A restore would break the replication slots $found. Stop their consumers and drop them first."
+          [ -z "$found" ] || warn "Resynchronize the consumers of the replication slots $found."
+          owns=$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
+          readers
+        fi >"$tmp/readers"
+        [ -z "$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
+        check_exclusions
+        found=$(unlogged)
+        [[ -z $found || -s $tmp/emptied ]] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
+        [ "$(recorded standby,current)" != false ] ||
+          warn "The backup was taken from a standby that was behind. Its data is from $(recorded standby,dataTime)."
+        if [ -n "$admin" ]; then
+          for name in $(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
+          forget_errors
+        fi
+        check_space
+        forget_errors
+        create_roles
+        find_foreign
+
+        if [ "$mode" = merge ]; then
+          in_place
+        elif [ -z "$admin" ]; then
+          reason='PGUSER cannot connect to postgres or template1'
+        elif $exists && [[ $owns = f || -s $tmp/foreign ]]; then
+          [[ $owns = t || -z $(foreign_table) ]] || fail "PGUSER owns neither the database nor $(foreign_table). $USE_OWNER."
+          reason='PGUSER does not own everything'
+        elif prepare_swap; then
+          swap
+        else
+          # A passing error, such as a full disk or a lost connection, must not cost the undo copy.
+          $exists && grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors" || exit 1
+          reason=$(cause)
+          drop_database "$scratch" 2>/dev/null || true
+          forget_errors
+          scratch=''
+        fi
+        if [ -n "$reason" ]; then
+          in_place
+          warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
+        fi
+        if readers >"$tmp/readers.now" && found=$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
+          warn "These roles can no longer read any table, because the backup grants them none: $found."
+        fi
+      }
+    postgres-replicas.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      # Every role can see these columns. A slot stands for a replica that is disconnected at the moment.
+      replicas() {
+        sql "$admin" <<'SQL' | enumerate
+      SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
+      FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
+      WHERE datid IS NULL AND r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_)'
+      UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL
+      SQL
+      }
+
+      # A replica ends the sessions of a database only when that is dropped. So this replaces the database $1 with a copy.
+      renew() {
+        local size original=minutehand_new_${key}_0
+        size=$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
+          FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") &&
+          room "$size" false && [ "$fits" = t ] &&
+          pg_dump -w -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" -d "$(sibling "$1")" &&
+          properties "$tmp/undo" >"$tmp/undo.properties" || return
+        name_scratch
+        # FILE_COPY, the only strategy before version 15, writes no log.
+        sed "s/ TEMPLATE = template0/ TEMPLATE = $1$([ "$(dumped from "$tmp/undo")" -lt 15 ] || echo ' STRATEGY = FILE_COPY')/;q" "$tmp/undo.properties" |
+          execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
+          { definitions "$tmp/undo" /dev/null && sed 1d "$tmp/undo.properties"; } | execute | load "$(sibling "$scratch")" &&
+          sql "$admin" <<<"BEGIN; ALTER DATABASE $1 RENAME TO $original; ALTER DATABASE $scratch RENAME TO $1; COMMIT" &&
+          scratch=$original && drop_database "$scratch" && scratch=''
+      }
+
+      leave_replicas() {
+        local found
+        found=$(replicas)
+        if [ -z "$found" ]; then
+          [ "$(sql "$admin" <<<'SHOW archive_mode')" = off ] || warn "If a replica replays the archive, restart its clients: they still read $1."
+        elif ! renew "$1"; then
+          warn "Open sessions on replicas still read the previous data. Restart their clients, or end them with DROP DATABASE $1. The replicas: $found."
+          [ -z "$scratch" ] || drop_database "$scratch" || true
+          scratch=''
+        fi
+      }
+    postgres-restore.sh: |
+      #!/usr/bin/env bash
+      # Restores ./dump into PGDATABASE, completely or not at all. See docs/backups/postgresql.md.
+      # shellcheck source-path=SCRIPTDIR
+      . "${0%/*}/postgres-common.sh"
+      . "${0%/*}/postgres-archive.sh"
+      . "${0%/*}/postgres-roles.sh"
+      . "${0%/*}/postgres-exclusions.sh"
+      . "${0%/*}/postgres-space.sh"
+      . "${0%/*}/postgres-room.sh"
+      . "${0%/*}/postgres-replicas.sh"
+      . "${0%/*}/postgres-load.sh"
+
+      leftovers() {
+        local commands=${scratch:+DROP DATABASE IF EXISTS $scratch;}
+        if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then
+          commands+=" DROP ROLE IF EXISTS $(sed 's/, /\n/g' "$tmp/created" | enumerate);"
+        fi
+        [ -z "$commands" ] || echo " To remove what may be left, run: ${commands# }"
+      }
+      # If the pod is killed, the new roles may be in use already.
+      progress() { echo "The restore was interrupted. $UNKNOWN$(outcome='' leftovers)" >"$log"; }
+
+      # Removes what the restore has created. A server that has crashed gets a moment to recover.
+      clean_up() {
+        stop_watching
+        [ -n "$(leftovers)" ] || return 0
+        for _ in {1..10}; do
+          if pg_isready -q -t 3 -d "$home"; then break; fi
+          sleep 1
+        done
+        [ -z "$scratch" ] || { drop_database "$scratch" && scratch=''; }
+        if [[ $(leftovers) = *'DROP ROLE'* ]]; then sql "$home" <<<"DROP ROLE IF EXISTS $(<"$tmp/created")" && rm "$tmp/created"; fi
+      }
+
+      progress
+      outcome=$UNCHANGED
+      trap 'on_exit clean_up' EXIT
+      read_dump
+      restore
+      outcome='The database was restored.'
+      succeed
+    postgres-roles.sh: |
+      # shellcheck shell=bash disable=SC2154
+      # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
+      create_roles() {
+        # Roles are also read from the dump itself, because older Backups have no ./roles.
+        definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
+          sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
+        entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
+        definitions dump "$tmp/list" >"$tmp/grants"
+        if [ "$mode" = exact ]; then
+          cat "$tmp/properties" >>"$tmp/grants"
+          sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
+        fi
+        sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
+          s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
+          /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
+          { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
+
+        sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
+      \set owners `sort -u :'tmp'/owners`
+      \set grantees `sort -u :'tmp'/grantees`
+      \set record `cat :'tmp'/record`
+      BEGIN;
+      \encoding :encoding
+      SELECT set_config('minutehand.owners', :'owners', true), set_config('minutehand.grantees', :'grantees', true) \g /dev/null
+      \encoding UTF8
+      WITH named AS (
+        SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners') AS owns
+        FROM unnest(ARRAY['owners', 'grantees']) kind, unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n
+        WHERE kind = 'grantees' OR :'super' OR :'mode' = 'exact' GROUP BY 1
+      ), recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r),
+      me AS (SELECT rolsuper OR rolcreaterole AS can FROM pg_roles WHERE rolname = current_user)
+      SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns)), '{}') AS missing,
+        coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names, bool_or(NOT can) IS TRUE AS stuck
+      FROM named FULL JOIN recorded USING (name), me
+      WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND (owns IS NOT NULL
+        OR :'super' OR (can AND :'mode' = 'exact' AND r @> '{"superuser":false,"replication":false,"bypassrls":false}')) \gset
+      \if :stuck
+        SELECT format('The server lacks the roles %s. Create them, or restore as a role with CREATEROLE.', :'names') \g :tmp/failure
+        \quit
+      \endif
+      SELECT concat_ws(' ', format('CREATE ROLE %I', name), 'CONNECTION LIMIT ' || (r->>'limit')::int, 'VALID UNTIL ' || quote_literal(r->>'until'),
+        (SELECT string_agg(CASE r->>a WHEN 'true' THEN a WHEN 'false' THEN 'no' || a END, ' ')
+          FROM unnest('{superuser,inherit,createrole,createdb,login,replication,bypassrls}'::text[]) a))
+      FROM jsonb_each(:'missing') m(name, r) \gexec
+      SELECT format('GRANT %I TO %I', role, member) || CASE
+        WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL
+          THEN format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
+        WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
+      FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
+      WHERE :'missing'::jsonb ?| ARRAY[role, member] AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles) \gexec
+      SELECT format('GRANT %I TO CURRENT_USER', name) || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
+      FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
+      SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
+        CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
+          FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item) ELSE quote_literal(s[2]) END)
+      FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
+      SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
+      WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
+      \echo -n :names
+      COMMIT;
+      SQL
+        [ ! -s "$tmp/failure" ]
+        [ ! -s "$tmp/created" ] || echo "Created the roles $(<"$tmp/created")."
+        [ -z "$(<"$tmp/memberships")" ] ||
+          warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $(<"$tmp/memberships")."
+        [ ! -s "$tmp/created" ] ||
+          warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $(<"$tmp/created")."
+      }
+    postgres-room.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs='' watcher=''
+
+      # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, and shortage.
+      room() {
+        local answer
+        answer=$({
+          needs
+          cat <<'SQL'
+      BEGIN;
+      SET LOCAL minutehand.volumes = '[]';
+      SELECT set_config('minutehand.paths', string_agg(' pg_tblspc/' || oid, ''), true) FROM pg_tablespace WHERE oid >= 16384 \g /dev/null
+      DO $do$ BEGIN
+        CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
+        EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')', 'for p in base pg_wal' || current_setting('minutehand.paths')
+          || '; do echo $p $(stat -c %d $p/) $(stat -fc "%a %S" $p/); done');
+        PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
+      EXCEPTION WHEN OTHERS THEN NULL; END $do$;
+      WITH wanted(path, bytes) AS (
+        SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
+        FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
+        UNION ALL VALUES ('base', :sort), ('pg_wal', :log)
+      ), used(bytes) AS (SELECT :wal + sum(pg_database_size(oid)) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')),
+      places(place, need, free) AS (
+        SELECT 'of the stated capacity', :need, m[1]::numeric * (CASE WHEN m[4] IS NULL THEN 1000 ELSE 1024 END)::numeric
+          ^ coalesce(strpos('KMGTP', upper(m[3])), 0) - bytes
+        FROM used, regexp_matches(:'capacity', '^([0-9]+(\.[0-9]+)?)([kKMGTP])?(i)?') m
+        UNION ALL SELECT 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
+        FROM wanted JOIN jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric) USING (path)
+        WHERE :'capacity' = '' GROUP BY device)
+      SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
+        pg_size_pretty(greatest(0, floor(free))), place,
+        (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((bytes + :need) / 1048576)), :'needs'
+      FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
+      ROLLBACK;
+      SQL
+        } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity") || return
+        IFS='|' read -r fits shortage needs <<<"$answer"
+      }
+
+      # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
+      guess_size() {
+        local rows bytes most tables indexes
+        script dump <(entries 'ROWS|BLOBS' <"$tmp/all") | wc -lc >"$tmp/counts"
+        read -r rows bytes <"$tmp/counts"
+        most=$((rows * 2000 + 3 * $(wc -c <dump)))
+        tables=$(entries ROWS <"$tmp/all" | wc -l) indexes=$(entries 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
+        bytes=$((8000000 + (bytes < most ? bytes : most) + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
+        echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
+      }
+
+      # The estimate can be too low, for example if the archiver falls behind. This ends the load while a reserve is left.
+      watch_space() {
+        local reserve pause
+        IFS='|' read -r reserve pause < <(sql "$home" -v size="$1" <<'SQL'
+      SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))),
+        CASE WHEN sum(value::numeric) < 5e9 THEN 0.2 ELSE 1 END FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
+      SQL
+        )
+        while sleep "$pause"; do
+          if ! room "$reserve" true || [ "$fits" != f ]; then continue; fi
+          echo "The restore was stopped, because the server was about to run out of space. ${shortage%%. *}. Free some space, or enlarge the volume." >"$tmp/stopped"
+          sql "$home" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'minutehand load $key'" || true
+        done
+      }
+      stop_watching() {
+        [ -z "$watcher" ] || kill "$watcher" || true
+        watcher=''
+      }
+
+      check_space() {
+        local size
+        [[ $capacity =~ ^([0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?)?$ ]] ||
+          fail "The capacity \"$capacity\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        size=$(recorded size)
+        [ -n "$size" ] || size=$(guess_size)
+        if ! room "$size" true; then
+          warn "The free space was not checked: $(cause)"
+          return
+        fi
+        [ "$fits" != f ] || fail "The restore needs $needs. $shortage"
+        echo "The restore needs $needs."
+        if [ "$fits" = t ]; then
+          watch_space "$size" >/dev/null 2>&1 3>&- &
+          watcher=$!
+        else
+          echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+        fi
+      }
+    postgres-space.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
+
+      # Prints the SQL that sets :need and :needs (as text) for :size. With :logged false, only files are copied.
+      needs() {
+        cat <<'SQL'
+      SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
+        pg_size_bytes(current_setting('wal_keep_size')) AS keep, pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
+        CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
+        (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data, (:'size'::jsonb->>'sort')::numeric AS sort,
+        has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
+
+      -- A logical slot keeps the log of a whole transaction, even if its consumer is connected.
+      SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
+      SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
+          SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck, backlog
+      FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
+          last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
+        regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
+        coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
+        LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
+
+      -- The size of the log, and its recycled files, which take new records without growing.
+      \if :listable
+        SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
+        FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
+      \else
+        SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
+        FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
+          (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
+      \endif
+
+      SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
+        pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint), pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
+        pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
+      FROM (SELECT CASE WHEN :'stuck' THEN 'a failing or slow archiver' WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
+        -- After a checkpoint, checksums make the first read of a new page write it to the log again.
+        :segment + :logged::int * :data * CASE WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2 ELSE 1.05 END,
+        -- max_wal_size is a soft limit.
+        :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)) w(keeper, written, most),
+        LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
+      SQL
+      }
+    postgres-verify.sh: |
+      #!/usr/bin/env bash
+      # Restores ./dump into a throwaway server, and runs the query in CHECK.
+      # shellcheck source-path=SCRIPTDIR
+      . "${0%/*}/postgres-common.sh"
+      . "${0%/*}/postgres-archive.sh"
+      . "${0%/*}/postgres-roles.sh"
+      . "${0%/*}/postgres-exclusions.sh"
+      . "${0%/*}/postgres-load.sh"
+
+      # Nothing outlives the pod, and its server has no other users.
+      progress() { :; }
+      check_space() { :; }
+      stop_watching() { :; }
+      leave_replicas() { :; }
+
+      unset "${!PG@}"
+      # The path of a socket is limited to about 100 bytes.
+      PGHOST=$tmp
+      [ ${#tmp} -lt 80 ] || PGHOST=$(mktemp -d)
+      export PGHOST PGDATA=$tmp/data PGUSER=minutehand_verify
+      stop() {
+        pg_ctl -s -m immediate stop
+        [ "$PGHOST" = "$tmp" ] || rm -rf "$PGHOST"
+      }
+      trap 'on_exit stop' EXIT
+
+      options+=(--no-tablespaces)
+      read_dump
+      sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
+      server=$(dumped from) client=$(dumped by) image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+      [ "$server" = "$client" ] ||
+        fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server and take a new backup."
+      [ "$server" -le "$image" ] || fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(use_image "$server")."
+
+      # initdb needs a name for its user. The pod's /etc/passwd has one for 999, and nss_wrapper can add one for any other.
+      as_named=()
+      if ! id -un >/dev/null 2>&1; then
+        for wrapper in {/usr,}/lib{/*,}/libnss_wrapper.so ''; do [ ! -s "$wrapper" ] || break; done
+        [ -n "$wrapper" ] || fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper. Apply the current strategy, and run the pod as user 999."
+        echo "postgres:x:$UID:$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
+        as_named=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
+      fi
+      env "${as_named[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
+
+      # A Debian image has few compiled locales, but the sources of all. LOCPATH hides the compiled ones. Alpine needs none.
+      mapfile -t locales < <(definitions dump "$tmp/all" --create | grep -aE '^CREATE (DATABASE|COLLATION) ' | grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u)
+      for locale in "${locales[@]}"; do
+        ! command -v localedef >/dev/null || [ -z "$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ] || export LOCPATH=$tmp
+      done
+      for locale in ${LOCPATH:+"${locales[@]}" en_US.utf8}; do
+        charset=${locale#*.}
+        localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
+      done
+
+      # The lock table is about as large as the real server's, so a restore that would overflow it there fails here.
+      locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
+      cat >>"$PGDATA/postgresql.conf" <<CONF
+      listen_addresses = ''
+      unix_socket_directories = '$PGHOST'
+      max_connections = 100
+      max_locks_per_transaction = $((${locks:-6400} < 1000 ? 10 : ${locks:-6400} / 100))
+      dynamic_shared_memory_type = mmap # /dev/shm has 64 MB in a pod.
+      huge_pages = off
+      fsync = off
+      full_page_writes = off
+      autovacuum = off
+      max_wal_size = 256MB
+      cron.database_name = restored
+      cron.launch_active_jobs = off
+      CONF
+      start() {
+        echo "shared_preload_libraries = '${1#,}'" >"$PGDATA/postgresql.auto.conf"
+        rm -f "$tmp/server.log"
+        pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
+      }
+      # The server's libraries are optional, because a hosted service or an operator adds some that no dump needs.
+      libraries=$({
+        echo "${PRELOAD_LIBRARIES:-$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record")}"
+        sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron) $/\1/p' "$tmp/all"
+      } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,)
+      loaded='' skipped=''
+      if ! start "$libraries"; then
+        [ -z "${PRELOAD_LIBRARIES:-}" ] ||
+          fail "The test server did not start: $(grep -am1 -o 'FATAL.*' "$tmp/server.log"). Check the parameters preloadLibraries and image."
+        for library in ${libraries//,/ }; do
+          if start "$loaded,$library"; then
+            loaded+=,$library
+            pg_ctl -s -m fast stop
+          else
+            skipped+=", $library"
+          fi
+        done
+        start "$loaded" || fail "The test server did not start: $(grep -am1 FATAL "$tmp/server.log")"
+        skipped="The server preloads ${skipped#, }, which this image cannot load. Set the parameter image to the server's image."
+        echo "$skipped"
+      fi
+      outcome=$skipped
+
+      home=postgres
+      user=$(recorded user) real_mode=$(recorded mode)
+      user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
+      export PGDATABASE=restored
+
+      # The first restore rebuilds the live database. The second replaces it, with the role and mode of a real restore.
+      mode=exact SECONDS=0
+      # pg_cron can be created only in a database with its final name, which makes this a restore in place.
+      if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
+        sed 1q "$tmp/properties" | execute | sql postgres -v db="$PGDATABASE" -c "\\encoding $encoding"
+      fi
+      (restore)
+      PGUSER=$user mode=$real_mode
+      if [[ $mode != exact || $(sql "$PGDATABASE" <<<'SHOW is_superuser') != on ]]; then
+        outcome="The dump loads, but role $user cannot restore it in mode $mode." SECONDS=0
+        (
+          # The real role may be unable to change these rows, which are equal here only because no application has run.
+          connect
+          find_foreign
+          [ -z "$(foreign_table)" ] || fail "PGUSER does not own $(foreign_table). $USE_OWNER, and take a new backup."
+          restore
+        )
+      fi
+      seconds=$SECONDS outcome=$skipped
+
+      if [ -n "${CHECK:-}" ]; then
+        forget_errors
+        result=$(PGCLIENTENCODING=UTF8 psql -XAtqw -P null=NULL -c "$CHECK") || fail "The check failed: $(cause)"
+        [ "$result" != f ] || fail 'The check returned false. Inspect the data of this Backup.'
+        [ "$result" = t ] || fail 'The check did not return true. It must return one row with one boolean.'
+      fi
+      echo "{\"restoreSeconds\":$seconds}" >"$log"
+    storage.sh: |
+      #!/bin/sh
+      # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
+      export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+      # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+      export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+
+      fail() {
+        printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+        exit 1
+      }
+
+      # Sets URI, and the rclone paths of that artifact.
+      locate() { # URI
+        URI=$1
+        object=
+        # shellcheck disable=SC2254
+        case $URI in
+          */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+          s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+          pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+        esac
+        [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+        # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+        case $object in
+          *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
+        esac
+        directory=${object%/*}/
+        name=${object##*/}
+      }
+      on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
+
+      explain() { # ACTION
+        cat rclone.log >&2
+        cause=$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
+        case $cause in
+          *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+        esac
+        ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $(id -u) can use the volume."
+        case $cause in
+          *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+          *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+            fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+          *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+        esac
+      }
+
+      storage() { # ACTION RCLONE_ARGUMENT...
+        action=$1
+        shift
+        rclone "$@" 2>rclone.log || explain "$action"
+      }
+
+      # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+      list() {
+        : >listing
+        if on_volume && [ ! -e "$directory" ]; then return; fi
+        storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+      }
+      # Prints the modification time (1) or size (2) of the file with this suffix.
+      listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+      exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
+      checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+    upload.sh: |
+      #!/bin/sh
+      # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
+      set -eu
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
+
+      warning=
+      data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
+      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      read_back() { # SUFFIX CHECKSUM
+        [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+          fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
+      }
+      put() { # FILE SUFFIX
+        # In the background, because a trap waits for a foreground command.
+        # Some servers deny a request for a missing key to credentials that are limited to a prefix.
+        rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
+        wait $! || explain write
+        ! on_volume || sync "$object$2" "$directory"
+        read_back "$2" "$(checksum <"$1")"
+      }
+
+      # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
+      check_passphrase() (
+        stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
+        previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
+        [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
+        secret=$(recorded passphraseSecret)
+        [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
+        first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
+        find_passphrase head || printf '\nwarning: %s' "$(undecryptable "${URI%/*}/${previous%.json}")"
+      )
+
+      locate "$URI"
+      [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
+      taken=$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
+      ! on_volume || storage write mkdir "$directory"
+      list
+      mkdir -p stored
+      warning=$(check_passphrase)
+      if exists .json; then
+        storage read cat "$object.json" >record
+        [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
+        # An earlier pod of this Job has finished the upload.
+        sum=$(recorded checksum)
+        size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
+        read_back "" "$sum"
+        report
+        exit
+      fi
+
+      # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
+      encrypted=false secret=
+      if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
+        use_passphrase ENCRYPTION_PASSPHRASE ||
+          fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
+        encrypted=true secret=$KEY_SECRET
+      fi
+      for file in dump roles; do
+        [ -f $file ] || continue
+        if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
+      done
+      sum=$(checksum <stored/dump)
+      size=$(wc -c <stored/dump)
+      echo "${sum#sha256:}" >stored/sha256
+      roles=
+      [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
+      printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
+        "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+
+      # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
+      discard() {
+        rclone lsf --files-only "$directory" >listing || return 0
+        grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+      }
+      trap discard EXIT
+      # An evicted pod must stop at once, because its replacement writes the same key.
+      trap 'trap - EXIT; kill $! || true; exit 143' TERM
+      put stored/dump ""
+      [ -z "$roles" ] || put stored/roles .roles
+      put stored/sha256 .sha256
+      put record .json
+      trap - EXIT
+      report

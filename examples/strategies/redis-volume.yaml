@@ -1,16 +1,18 @@
 # Generated from scripts/ by "npm run gen".
-# Backs up all databases of one Redis server to a volume. See docs/backups/backups.md for the Secrets.
-# Set the BackupClass parameter "image" to the server's version.
+# Backs up all databases of one Redis server to a volume. See docs/backups/backups.md.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
-metadata: { name: redis-volume }
+metadata:
+  name: redis-volume
+  annotations: { kustomize.toolkit.fluxcd.io/substitute: disabled }
 spec:
   activeDeadlineSeconds: 14400
+  planParameters: [ secret, passwordKey, user, service, port ]
   overridableParameters: [ encryptionSecret, restoreMode ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
-  template:
-    spec:
+  defaults:
+    pod:
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
@@ -23,266 +25,58 @@ spec:
         - { name: work, emptyDir: {} }
         - { name: tmp, emptyDir: {} }
         - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
+    container:
+      securityContext:
+        allowPrivilegeEscalation: false
+        readOnlyRootFilesystem: true
+        capabilities: { drop: [ ALL ] }
+      resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { cpu: "1", memory: 1Gi } }
+      terminationMessagePolicy: FallbackToLogsOnError
+      workingDir: /work
+      volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
+  template:
+    spec:
+      volumes:
+        - name: secret
+          secret: { secretName: "{{ Parameters.secret | default: Release.Name }}", optional: true }
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
-          envFrom: [ { secretRef: { name: "{{ Release.Name }}-backup" } } ]
-          env: [ { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' } ]
-          command: [ sh, -c ]
-          args:
-            - |
-              # Writes the server's snapshot to ./dump, and warns if the same server could not take it back.
-              # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
-              set -eu
-              export LC_ALL=C
-              [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
-              unset VALKEYCLI_AUTH
-              [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
-              log=${TERMINATION_LOG:-/dev/termination-log}
-              outcome=
-              probe=minutehand-probe-$$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
-
-              one_line() { printf %s "$1" | tr '\n' ' '; }
-              fail() {
-                printf '%.500s%s\n' "$$(one_line "$1")" "$outcome" | tee "$log" >&2
-                exit 1
-              }
-              warn() { printf 'warning: %s\n' "$$(one_line "$1")" | tee -a "$log" >&2; }
-              cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
-
-              if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
-              server=$$(command -v $program-server) ||
-                fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
-              version=$$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
-
-              remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
-              in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
-              temporary() { in_pod temporary.sock "$@"; }
-              field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
-              number() { field "$@" | grep . || echo 0; }
-              databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
-              libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
-              # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
-              modules_only_in() { # FILE OTHER_FILE
-                for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
-              }
-              bulk() { printf '$%d\r\n%s\r\n' "$$(printf %s "$1" | wc -c)" "$1"; }
-
-              launch() { # NAME RDB_FILE [OPTION...]
-                local name="$1" file="$2"
-                shift 2
-                "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
-                echo $! >"$name.pid"
-                until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
-                  if ! kill -0 $! 2>/dev/null; then
-                    rm "$name.pid"
-                    cat "$name.log" >&2
-                    sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
-                    return 1
-                  fi
-                  sleep 0.02
-                done
-              }
-              stop() {
-                local pid
-                read -r pid <"$1.pid" || return 0
-                rm "$1.pid"
-                kill -9 "$pid" || true
-                wait "$pid" || true
-              } 2>/dev/null
-              stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
-              trap stop_all EXIT
-              trap 'exit 143' TERM
-
-              # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
-              bundled=
-              for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
-                if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
-                stop trial
-              done
-              try_start() { launch "$@" $bundled; }
-              start() {
-                try_start "$@" ||
-                  fail "$product $version cannot load the dump: $$(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $$(use_image "an image that has it")"
-              }
-              use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
-
-              # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
-              connect() {
-                ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
-                exec nc "$@"
-              }
-              ask() {
-                { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
-                # The server sends empty lines while it prepares a snapshot.
-                reply=
-                while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
-                reply=${reply%?}
-                case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
-              }
-              receive() ( # FILE
-                trap '' PIPE
-                [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
-                ask REPLCONF rdb-only 1 capa eof
-                ask REPLCONF version "$version"
-                ask SYNC
-                case $reply in
-                  ?EOF:*) cat >"$1" && [ "$$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $$(($$(wc -c <"$1") - 40)) "$1" ;;
-                  *) head -c "${reply#?}" >"$1" && [ "$$(wc -c <"$1")" = "${reply#?}" ] ;;
-                esac || { echo "The transfer ended early" >&2 && exit 1; }
-              )
-              # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
-              # "valkey-cli --rdb" does not announce it.
-              snapshot() { # FILE
-                local status=0
-                if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
-                  remote --rdb "$1" || status=$?
-                else
-                  mkfifo requests replies
-                  connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
-                  echo $! >relay.pid
-                  receive "$1" 3>requests <replies || status=$?
-                  stop relay
-                  rm requests replies
-                fi 2>transfer
-                cat transfer >&2
-                sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
-                return $status
-              }
-
-              records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
-              bytes() { tail -c +$$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
-              # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
-              # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
-              # It needs the output of redis-check-rdb in ./report.
-              outside_keys() {
-                local offset name from same to
-                [ -n "$$(records report)" ] || return 0
-                start empty empty.rdb
-                in_pod empty.sock save >/dev/null
-                stop empty
-                $program-check-rdb empty.rdb >empty.report
-                # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
-                records empty.report | awk -v size="$$(wc -c <empty.rdb)" '
-                  NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
-                records report | while read -r offset name; do
-                  while read -r from same to; do
-                    [ "$same $$(bytes empty.rdb "$from" $$((to - from)))" != "$name $$(bytes dump "$offset" $$((to - from)))" ] || continue 2
-                  done <empty.records
-                  echo "$name"
-                done | sort -u | xargs
-              }
-
-              # Prints a command that creates the key $probe, in the format of the image's version.
-              create_probe() { # TTL [ABSTTL]
-                temporary set "$probe" 1 >/dev/null
-                printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$$(temporary --no-raw dump "$probe")" "${2:-}"
-                temporary del "$probe" >/dev/null
-              }
-
-              minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
-              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
-              # It needs the server's INFO in ./info, and a temporary server.
-              obstacle() { # BYTES_OF_DATA
-                local limit needed theirs comparable
-                limit=$$(number maxmemory)
-                # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
-                theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
-                comparable=$$(field ${program}_version | grep .) || comparable=7.2
-                # The margin is for client buffers and for hash tables while they grow.
-                needed=$$(($1 * 11 / 10 + $$(number used_memory_startup) + 1048576))
-                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(number repl_backlog_size)))
-                if [ "$$(field cluster_enabled)" = 1 ]; then
-                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
-                elif [ "$$(field role)" != master ]; then
-                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
-                elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
-                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
-                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
-                  printf '%s\n' "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-                # A key that expired in 1970 is checked but not stored.
-                elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
-                  # A full server has room once it is erased, but does not look at the payload.
-                  if grep -q ^OOM errors && [ "$$(minor "$version")" -le "$$(minor "$comparable")" ]; then return; fi
-                  case $$(cause) in
-                    OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $$(use_image "the server's image")" ;;
-                    *) printf '%s\n' "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
-                  esac
-                fi
-              }
-
-              accepts_functions() {
-                libraries remote >/dev/null 2>errors || return
-                remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
-              }
-
-              [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
-              if ! snapshot dump; then
-                case $$(cause) in
-                  *"Error reading"* | *"closed the connection"* | *"ended early"*)
-                    advice="See the server's log. Valkey 9 with hash field expiry needs REPLCONF, and its own image in the BackupClass parameter image."
-                    ;;
-                  *NOMASTERLINK*) advice="The server is a replica that has lost its primary. Repair the replication, or back up the primary." ;;
-                  *) advice="Check the application's backup Secret, and that SYNC is allowed." ;;
-                esac
-                fail "Cannot get a snapshot from $REDIS_HOST: $$(cause). $advice"
-              fi
-              if ! $program-check-rdb dump >report 2>&1; then
-                cat report >&2
-                sed '1,/RDB ERROR/d' report >errors
-                fail "$product $version cannot read the snapshot: $$(cause). $$(use_image "the server's image")"
-              fi
-
-              if ! remote INFO >info 2>errors || [ -z "$$(field role)" ]; then
-                warn "A restore into this server would fail. It rejects INFO."
-                exit 0
-              fi
-              start temporary none
-              size=$$(($$(number used_memory) - $$(number used_memory_startup) - $$(number mem_replication_backlog)))
-              reason=$$(obstacle $size)
-              [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
-              if [ "$$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
-                warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
-              fi
-
-              # Prints the bytes of memory that this container can get.
-              memory() {
-                { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } | grep '^[0-9]' || true
-                awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
-              }
-              # Only loading the dump shows whether it holds data of a module that the image lacks.
-              temporary info modules >own
-              missing=$$(modules_only_in info own)
-              if [ -n "$missing" ] && [ $$((size * 3 / 2)) -gt "$$(memory | sort -n | head -n 1)" ]; then
-                warn "The image lacks the server's modules $missing, and the pod has too little memory to check whether the Backup needs them. $$(use_image "the server's image")"
-              elif [ -n "$missing" ] && ! try_start loaded dump; then
-                warn "A restore would fail. The image lacks the server's modules $missing: $$(cause). $$(use_image "the server's image")"
-              else
-                stop loaded
-                state=$$(outside_keys)
-                [ -z "$state" ] ||
-                  warn "A restore would not copy the module data outside keys ($state), such as search indexes. The application must be able to create it again."
-              fi
+          command: [ sh, /scripts/redis-dump.sh ]
+          resources:
+            requests:
+              ephemeral-storage: "{% assign stored = Previous.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 256 }}Mi"
+          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
+          envFrom:
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
+          env:
+            - { name: SECRET_DIRECTORY, value: /secret }
+            - { name: SECRET, value: "{{ Parameters.secret | default: Release.Name }}" }
+            - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
+            - { name: SERVICE, value: "{{ Release.Name }}" }
+            - name: PLAN_SECRET
+              value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PASSWORD_KEY
+              value: '{{ Parameters.passwordKey | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_USER
+              value: '{{ Parameters.user | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_SERVICE
+              value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PORT
+              value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
       containers:
         - name: upload
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: false }
+          command: [ sh, /scripts/upload.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -297,204 +91,16 @@ spec:
             - name: KEY_SECRET
               value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
-              set -eu
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-
-              warning=
-              report() { printf '{"sizeBytes":%d,"checksum":"%s"}%s' "$size" "$sum" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-              read_back() { # SUFFIX CHECKSUM
-                [ "$$(rclone cat "$object$1" | checksum)" = "$2" ] ||
-                  fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
-              }
-              put() { # FILE SUFFIX
-                # In the background, because a trap waits for a foreground command.
-                # Some servers deny a request for a missing key to credentials that are limited to a prefix.
-                rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
-                wait $! || explain write
-                ! on_volume || sync "$object$2" "$directory"
-                read_back "$2" "$$(checksum <"$1")"
-              }
-
-              # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
-              check_passphrase() (
-                stem=$$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
-                previous=$$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
-                [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
-                secret=$$(recorded passphraseSecret)
-                [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
-                first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
-                find_passphrase head || printf '\nwarning: %s' "$$(undecryptable "${URI%/*}/${previous%.json}")"
-              )
-
-              locate "$URI"
-              [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
-              taken=$$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
-              ! on_volume || storage write mkdir "$directory"
-              list
-              mkdir -p stored
-              warning=$$(check_passphrase)
-              if exists .json; then
-                storage read cat "$object.json" >record
-                [ "$$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-                # An earlier pod of this Job has finished the upload.
-                sum=$$(recorded checksum)
-                size=$$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-                read_back "" "$sum"
-                report
-                exit
-              fi
-
-              # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
-              encrypted=false secret=
-              if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
-                use_passphrase ENCRYPTION_PASSPHRASE ||
-                  fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
-                encrypted=true secret=$KEY_SECRET
-              fi
-              for file in dump roles; do
-                [ -f $file ] || continue
-                if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
-              done
-              sum=$$(checksum <stored/dump)
-              size=$$(wc -c <stored/dump)
-              echo "${sum#sha256:}" >stored/sha256
-              roles=
-              [ ! -f stored/roles ] || roles=$$(checksum <stored/roles)
-              printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-                "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
-
-              # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
-              discard() {
-                rclone lsf --files-only "$directory" >listing || return 0
-                grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
-              }
-              trap discard EXIT
-              # An evicted pod must stop at once, because its replacement writes the same key.
-              trap 'trap - EXIT; kill $! || true; exit 143' TERM
-              put stored/dump ""
-              [ -z "$roles" ] || put stored/roles .roles
-              put stored/sha256 .sha256
-              put record .json
-              trap - EXIT
-              report
   restoreTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
       volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
+        - name: secret
+          secret: { secretName: "{{ Parameters.secret | default: Release.Name }}", optional: true }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: true }
+          command: [ sh, /scripts/download.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -513,712 +119,51 @@ spec:
             - name: KEY_SECRET
               value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
-              set -eu
-              outcome=" The target was not changed."
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-
-              # Without a recorded URI, the artifact has the name of the Backup.
-              locate "${URI:-$STEM.$EXTENSION}"
-              list
-              exists "" || fail "The artifact $URI does not exist. Use another Backup."
-              : >record
-              if exists .json; then storage read cat "$object.json" >record; fi
-
-              # A Backup has no checksum if its pod was deleted before a tick saw it.
-              expected=${CHECKSUM:-$$(recorded checksum)}
-              if [ -z "$expected" ]; then
-                exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
-                storage read cat "$object.sha256" >sha256
-                expected=sha256:$$(cat sha256)
-              fi
-
-              storage read copyto "$object" stored/dump
-              if [ "$$(checksum <stored/dump)" != "$expected" ]; then
-                size=$$(wc -c <stored/dump)
-                whole=${SIZE:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
-                [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
-                fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
-              fi
-
-              roles=$$(recorded rolesChecksum)
-              if exists .roles; then
-                storage read copyto "$object.roles" stored/roles
-                [ -z "$roles" ] || [ "$$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
-              elif [ -n "$roles" ]; then
-                fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
-              fi
-
-              if is_encrypted stored/dump; then
-                env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-                  fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-                find_passphrase dump || fail "$$(undecryptable "$URI")"
-                for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
-              else
-                mv stored/* .
-              fi
-              rm -rf stored listing record sha256 rclone.log
       containers:
         - name: restore
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
+          command: [ sh, /scripts/redis-restore.sh ]
+          resources:
+            requests:
+              ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 64 }}Mi"
+            limits:
+              memory: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 4 %}{{ Backup.Artifact.DataBytes | default: stored | times: 4 | plus: stored | divided_by: 1048576 | ceil | plus: 1024 }}Mi"
+          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
           envFrom:
-            - { secretRef: { name: "{{ Release.Name }}-backup" } }
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
+            - $json: |-
+                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
+                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
+                {% endunless %}
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
           env:
+            - { name: SECRET_DIRECTORY, value: /secret }
+            - { name: SECRET, value: "{{ Parameters.secret | default: Release.Name }}" }
+            - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
+            - { name: SERVICE, value: "{{ Release.Name }}" }
+            - name: PLAN_SECRET
+              value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PASSWORD_KEY
+              value: '{{ Parameters.passwordKey | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_USER
+              value: '{{ Parameters.user | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_SERVICE
+              value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_PORT
+              value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - name: REQUESTED_RESTORE_MODE
               value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
-          command: [ sh, -c ]
-          args:
-            - |
-              # Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
-              # Defines "restore", which replaces the data of the remote server with ./dump.
-              # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-              # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
-              set -eu
-              export LC_ALL=C
-              [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
-              unset VALKEYCLI_AUTH
-              [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
-              log=${TERMINATION_LOG:-/dev/termination-log}
-              outcome=
-              probe=minutehand-probe-$$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
-
-              one_line() { printf %s "$1" | tr '\n' ' '; }
-              fail() {
-                printf '%.500s%s\n' "$$(one_line "$1")" "$outcome" | tee "$log" >&2
-                exit 1
-              }
-              warn() { printf 'warning: %s\n' "$$(one_line "$1")" | tee -a "$log" >&2; }
-              cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
-
-              if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
-              server=$$(command -v $program-server) ||
-                fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
-              version=$$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
-
-              remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
-              in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
-              temporary() { in_pod temporary.sock "$@"; }
-              field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
-              number() { field "$@" | grep . || echo 0; }
-              databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
-              libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
-              # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
-              modules_only_in() { # FILE OTHER_FILE
-                for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
-              }
-              bulk() { printf '$%d\r\n%s\r\n' "$$(printf %s "$1" | wc -c)" "$1"; }
-
-              launch() { # NAME RDB_FILE [OPTION...]
-                local name="$1" file="$2"
-                shift 2
-                "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
-                echo $! >"$name.pid"
-                until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
-                  if ! kill -0 $! 2>/dev/null; then
-                    rm "$name.pid"
-                    cat "$name.log" >&2
-                    sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
-                    return 1
-                  fi
-                  sleep 0.02
-                done
-              }
-              stop() {
-                local pid
-                read -r pid <"$1.pid" || return 0
-                rm "$1.pid"
-                kill -9 "$pid" || true
-                wait "$pid" || true
-              } 2>/dev/null
-              stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
-              trap stop_all EXIT
-              trap 'exit 143' TERM
-
-              # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
-              bundled=
-              for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
-                if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
-                stop trial
-              done
-              try_start() { launch "$@" $bundled; }
-              start() {
-                try_start "$@" ||
-                  fail "$product $version cannot load the dump: $$(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $$(use_image "an image that has it")"
-              }
-              use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
-
-              # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
-              connect() {
-                ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
-                exec nc "$@"
-              }
-              ask() {
-                { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
-                # The server sends empty lines while it prepares a snapshot.
-                reply=
-                while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
-                reply=${reply%?}
-                case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
-              }
-              receive() ( # FILE
-                trap '' PIPE
-                [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
-                ask REPLCONF rdb-only 1 capa eof
-                ask REPLCONF version "$version"
-                ask SYNC
-                case $reply in
-                  ?EOF:*) cat >"$1" && [ "$$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $$(($$(wc -c <"$1") - 40)) "$1" ;;
-                  *) head -c "${reply#?}" >"$1" && [ "$$(wc -c <"$1")" = "${reply#?}" ] ;;
-                esac || { echo "The transfer ended early" >&2 && exit 1; }
-              )
-              # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
-              # "valkey-cli --rdb" does not announce it.
-              snapshot() { # FILE
-                local status=0
-                if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
-                  remote --rdb "$1" || status=$?
-                else
-                  mkfifo requests replies
-                  connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
-                  echo $! >relay.pid
-                  receive "$1" 3>requests <replies || status=$?
-                  stop relay
-                  rm requests replies
-                fi 2>transfer
-                cat transfer >&2
-                sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
-                return $status
-              }
-
-              records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
-              bytes() { tail -c +$$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
-              # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
-              # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
-              # It needs the output of redis-check-rdb in ./report.
-              outside_keys() {
-                local offset name from same to
-                [ -n "$$(records report)" ] || return 0
-                start empty empty.rdb
-                in_pod empty.sock save >/dev/null
-                stop empty
-                $program-check-rdb empty.rdb >empty.report
-                # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
-                records empty.report | awk -v size="$$(wc -c <empty.rdb)" '
-                  NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
-                records report | while read -r offset name; do
-                  while read -r from same to; do
-                    [ "$same $$(bytes empty.rdb "$from" $$((to - from)))" != "$name $$(bytes dump "$offset" $$((to - from)))" ] || continue 2
-                  done <empty.records
-                  echo "$name"
-                done | sort -u | xargs
-              }
-
-              # Prints a command that creates the key $probe, in the format of the image's version.
-              create_probe() { # TTL [ABSTTL]
-                temporary set "$probe" 1 >/dev/null
-                printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$$(temporary --no-raw dump "$probe")" "${2:-}"
-                temporary del "$probe" >/dev/null
-              }
-
-              minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
-              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
-              # It needs the server's INFO in ./info, and a temporary server.
-              obstacle() { # BYTES_OF_DATA
-                local limit needed theirs comparable
-                limit=$$(number maxmemory)
-                # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
-                theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
-                comparable=$$(field ${program}_version | grep .) || comparable=7.2
-                # The margin is for client buffers and for hash tables while they grow.
-                needed=$$(($1 * 11 / 10 + $$(number used_memory_startup) + 1048576))
-                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(number repl_backlog_size)))
-                if [ "$$(field cluster_enabled)" = 1 ]; then
-                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
-                elif [ "$$(field role)" != master ]; then
-                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
-                elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
-                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
-                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
-                  printf '%s\n' "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-                # A key that expired in 1970 is checked but not stored.
-                elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
-                  # A full server has room once it is erased, but does not look at the payload.
-                  if grep -q ^OOM errors && [ "$$(minor "$version")" -le "$$(minor "$comparable")" ]; then return; fi
-                  case $$(cause) in
-                    OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $$(use_image "the server's image")" ;;
-                    *) printf '%s\n' "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
-                  esac
-                fi
-              }
-
-              accepts_functions() {
-                libraries remote >/dev/null 2>errors || return
-                remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
-              }
-              image_flag=", and run again with --parameter image=IMAGE"
-
-              # Lua that encodes a command for "redis-cli --pipe".
-              encode='local function encode(...)
-                local out = { "*" .. select("#", ...) }
-                for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
-                return table.concat(out, "\r\n") .. "\r\n"
-              end'
-
-              # Runs Lua for each key, a page at a time, and prints the lines that it emits.
-              each_key() { # SERVER LUA
-                local all database cursor
-                all=$$(databases "$1") || return
-                for database in $all; do
-                  cursor=0
-                  while :; do
-                    "$1" eval "$encode"'
-                      local call, database, out = redis.call, ARGV[1], {}
-                      local function emit(line) out[#out + 1] = line end
-                      local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
-                      local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
-                      local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
-                      local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
-                      -- In milliseconds since 1970, or 0 for none.
-                      local function expiry(key)
-                        if absolute then return math.max(call("PEXPIRETIME", key), 0) end
-                        while true do
-                          local before, left = now(), call("PTTL", key)
-                          if left < 0 then return 0 elseif now() == before then return before + left end
-                        end
-                      end
-                      local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
-                      call("SELECT", database)
-                      local page = call("SCAN", ARGV[2], "COUNT", 1000)
-                      emit(page[1])
-                      for _, key in ipairs(page[2]) do '"$2"' end
-                      return out' 0 "$database" "$cursor" "$probe" >page || return
-                    read -r cursor <page && tail -n +2 page || return
-                    [ "$cursor" != 0 ] || break
-                  done
-                done
-              }
-
-              as_command='local payload = call("DUMP", key)
-                if payload then
-                  if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
-                  if #out == 1 then emit(encode("SELECT", database)) end
-                  emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
-                end'
-
-              # One value of each module type in a page, which expired in 1970.
-              as_sample='local kind = call("TYPE", key).ok
-                if not seen[kind] then
-                  seen[kind] = true
-                  local payload = call("DUMP", key)
-                  if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
-                end'
-
-              # DUMP leaves out the compaction rules of a time series.
-              as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
-                  local info = call("TS.INFO", key)
-                  for at = 1, #info, 2 do
-                    for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
-                      emit(encode("SELECT", database))
-                      emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
-                    end
-                  end
-                end'
-
-              # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
-              as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
-                local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
-                local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
-                local function line(at, ...) emit(string.format("%.0f ", at) .. hash(database, key, kind, ends, ...)) end
-                local function named(list) local map = {} for i = 1, #list, 2 do map[list[i]] = list[i + 1] end return map end
-                if kind == "string" then add(call("GET", key))
-                elseif kind == "list" then
-                  for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
-                elseif kind == "zset" then
-                  for at = 0, call("ZCARD", key) - 1, 1000 do
-                    for member, score in pairs(named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))) do add(member, tonumber(score)) end
-                  end
-                elseif kind == "set" then
-                  local part = { "0" }
-                  repeat
-                    part = call("SSCAN", key, part[1], "COUNT", 1000)
-                    for _, member in ipairs(part[2]) do add(member) end
-                  until part[1] == "0"
-                elseif kind == "hash" then
-                  local part = { "0" }
-                  repeat
-                    part = call("HSCAN", key, part[1], "COUNT", 1000)
-                    for name, value in pairs(named(part[2])) do
-                      -- A field with its own expiry gets its own line.
-                      local at = field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
-                      if at == -1 then add(name, value)
-                      elseif at > 0 then line(ends > 0 and math.min(at, ends) or at, at, name, value) end
-                    end
-                  until part[1] == "0"
-                elseif kind == "stream" then
-                  add(named(call("XINFO", "STREAM", key))["last-generated-id"])
-                  for _, list in ipairs(call("XINFO", "GROUPS", key)) do
-                    local group = named(list)
-                    add(group.name, group.consumers, group.pending, group["last-delivered-id"])
-                  end
-                  local from = "-"
-                  repeat
-                    local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
-                    add(entries)
-                    from = entries[1000] and "(" .. entries[1000][1]
-                  until not from
-                elseif kind ~= "none" then add(kind) end
-                if count > 0 then line(ends, count, sum) end'
-
-              runs_digest() {
-                remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
-                    local words = {}
-                    for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
-                    local reply = redis.pcall(unpack(words))
-                    if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
-                  end' 1 "$probe" \
-                  'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
-              }
-
-              throwaway=false
-              # The message stays in the termination log if the container is killed.
-              stage() {
-                $throwaway || outcome=" $1"
-                echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
-              }
-              setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
-
-              # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
-              prepare_modules() {
-                local missing
-                [ -n "$$(modules_only_in loaded /dev/null)" ] || return 0
-                { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
-                  fail "The keys cannot be prepared: $$(cause). Check the pod's memory and disk."
-                if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
-                  missing=$$(modules_only_in loaded info)
-                  # A full server does not look at the payload.
-                  if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
-                  fail "The target rejects the Backup's module data: $$(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
-                fi
-              }
-
-              # Checks the target, and writes the files "commands", "expected" and "functions".
-              prepare() {
-                local options reason last limit
-                case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
-                [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
-                remote INFO >info 2>errors || true
-                if [ -z "$$(field role)" ]; then
-                  cat info >>errors
-                  fail "Cannot read INFO from the target: $$(cause). Check the application's Secret, and that INFO is allowed."
-                fi
-                # With the target's encodings, the temporary server needs as much memory as the target will.
-                options=$$(remote config get '*' 2>/dev/null |
-                  sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
-                start temporary dump $options
-                temporary info >loaded
-                reason=$$(obstacle $$(($$(number used_memory loaded) - $$(number used_memory_startup loaded))))
-                [ -z "$reason" ] || fail "$reason"
-                last=$$(databases temporary | tail -n 1)
-                remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $$(cause). Raise the setting databases."
-
-                if [ -n "$$(field number_of_libraries loaded)" ]; then
-                  libraries temporary >libraries.expected
-                  if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$$(number number_of_libraries)" -gt 0 ]; }; then
-                    accepts_functions || fail "The functions cannot be restored: $$(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-                    temporary -D '' function dump >functions
-                  fi
-                fi
-
-                reader=remote
-                if ! runs_digest >/dev/null 2>errors; then
-                  reader=temporary
-                  reason=$$(cause)
-                  { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
-                    fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
-                  rm snapshot
-                fi
-                limit=$$(setting proto-max-bulk-len) || limit=
-                { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
-                  fail "The keys cannot be prepared: $$(cause). Check that limit, and the pod's memory and disk."
-                prepare_modules
-                create_probe 60000 >marker
-                stop temporary
-                if [ -n "$bundled" ]; then
-                  $program-check-rdb dump >report
-                  state=$$(outside_keys)
-                fi
-              }
-
-              # Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
-              delete_keys() {
-                local all database
-                all=$$(databases remote) || return
-                for database in $all; do
-                  remote -n "$database" --no-raw --scan >names || return
-                  awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
-                  awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
-                done
-              }
-
-              # Also sets "snapshots" to on, off or unknown.
-              erase() {
-                local rules
-                if rules=$$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
-                : "${snapshots:=off}"
-                remote info modules >before && remote info persistence >>before || return
-                # FLUSHALL also drops search indexes, which a restore cannot create again.
-                if [ -n "$state" ] || [ "$$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
-                  delete_keys || return
-                elif [ "$snapshots" = unknown ]; then
-                  # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
-                  remote info persistence >after || return
-                  [ "$$(field rdb_last_save_time after)" = "$$(field rdb_last_save_time before)" ] || snapshots=on
-                fi
-                # Memory that is still being freed counts towards maxmemory.
-                while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
-              }
-
-              compare() {
-                local now file missing extra
-                if [ "$reader" = temporary ]; then
-                  snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
-                  start temporary snapshot
-                fi
-                { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
-                  fail "The result cannot be read: $$(cause). Restore again."
-                stop temporary
-                # Keys that have expired by now may be missing on either side.
-                now=$$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
-                for file in expected arrived; do
-                  awk -v now="$now" '$1 == 0 || $1 > now' $file >live
-                  sort -u -T . live >$file
-                done
-                sort -u -T . expected arrived >both
-                missing=$$(($$(wc -l <both) - $$(wc -l <arrived)))
-                extra=$$(($$(wc -l <both) - $$(wc -l <expected)))
-                [ $missing = 0 ] ||
-                  fail "$missing of $$(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
-                [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
-                if [ -f functions ]; then
-                  libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $$(cause). Restore again."
-                  [ -z "$$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
-                fi
-              }
-
-              # Sets "state" to the names of the module data that it did not copy.
-              restore() {
-                local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
-                [ "$mode" != exact ] || policy=flush
-                state=
-                stage "The target was not changed."
-                prepare
-                stage "The target was changed: its previous data is gone."
-                erase 2>errors || fail "Erasing the target failed: $$(cause). Fix that and restore again."
-                remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $$(cause). Fix that and restore again."
-                if [ -f functions ]; then
-                  {
-                    printf '*4\r\n' && bulk function && bulk restore
-                    printf '$%d\r\n' "$$(wc -c <functions)" && cat functions && printf '\r\n'
-                    bulk $policy
-                  } | remote --pipe 2>errors || fail "Copying the functions failed: $$(cause). Fix that and restore again."
-                fi
-                compare
-              }
-
-              # Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
-              refresh() {
-                remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $$(cause). Check its memory limit and restore again."
-                [ "$$(field run_id now)" = "$$(field run_id)" ] ||
-                  fail "The target restarted before it had saved the keys. Check its memory limit and restore again."
-              }
-              wait_while() { # FIELD_PATTERN
-                while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
-              }
-              # Runs a command that writes all data in a child process, and waits for it. A child that is already running may have
-              # started before the last key arrived, and the server allows only one.
-              in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
-                while :; do
-                  wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
-                  if remote "$1" >reply 2>errors; then break; fi
-                  grep -qE 'already in progress|child process is active' errors || return
-                done
-                # Another child was faster, and the command starts after it.
-                if grep -q scheduled reply; then
-                  while refresh && [ "$$(field aof_rewrite_scheduled now)$$(field "$3" now)" = 1ok ]; do sleep 0.1; done
-                fi
-                wait_while "$2"
-                echo "$1 failed; see the server's log" >errors
-                [ "$$(field "$3" now)" = ok ]
-              }
-
-              save_snapshot() {
-                [ "$$(field rdb_changes_since_last_save now)" = 0 ] || in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
-              }
-
-              # WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
-              # if the server does not call fsync. A rewrite always ends with fsync.
-              sync_append_only_file() {
-                { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | remote >reply 2>/dev/null || true
-                [ "$$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
-              }
-
-              persist() {
-                local unsaved="The keys were restored, but are not on disk"
-                refresh
-                if [ "$snapshots" = on ] && ! save_snapshot; then
-                  if [ "$$(field aof_enabled now)" = 0 ]; then
-                    problem="$unsaved: $$(cause). A restart loses them until a snapshot succeeds. Run BGSAVE as an administrator."
-                  elif [ "$$(field rdb_last_bgsave_status now)" != ok ]; then
-                    problem="The keys were restored, but the target cannot write its snapshot and may reject writes. See the server's log."
-                  fi
-                fi
-                if [ "$$(field aof_enabled now)" = 1 ]; then
-                  sync_append_only_file ||
-                    problem="The keys were restored, but may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: $$(cause). Run BGREWRITEAOF as an administrator."
-                elif [ "$snapshots" = off ]; then
-                  problem="$unsaved, because the target has persistence turned off. A restart loses them."
-                elif [ "$snapshots" = unknown ]; then
-                  problem="$unsaved. The target rejects CONFIG GET, so the restore cannot tell whether it should have snapshots. If it should, run BGSAVE."
-                fi
-              }
-
-              [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
-              restore
-              stage "The target was changed, and the restored keys may not be on disk."
-              problem=
-              persist
-              : >"$log"
-              [ -z "$problem" ] || warn "$problem"
-              [ -z "$state" ] ||
-                warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
-              expired=$$(number rdb_last_load_keys_expired loaded)
-              [ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
   verifyTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
-      volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: true }
+          command: [ sh, /scripts/download.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -1237,657 +182,25 @@ spec:
             - name: KEY_SECRET
               value: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
-              set -eu
-              outcome=" The target was not changed."
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-
-              # Without a recorded URI, the artifact has the name of the Backup.
-              locate "${URI:-$STEM.$EXTENSION}"
-              list
-              exists "" || fail "The artifact $URI does not exist. Use another Backup."
-              : >record
-              if exists .json; then storage read cat "$object.json" >record; fi
-
-              # A Backup has no checksum if its pod was deleted before a tick saw it.
-              expected=${CHECKSUM:-$$(recorded checksum)}
-              if [ -z "$expected" ]; then
-                exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
-                storage read cat "$object.sha256" >sha256
-                expected=sha256:$$(cat sha256)
-              fi
-
-              storage read copyto "$object" stored/dump
-              if [ "$$(checksum <stored/dump)" != "$expected" ]; then
-                size=$$(wc -c <stored/dump)
-                whole=${SIZE:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
-                [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
-                fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
-              fi
-
-              roles=$$(recorded rolesChecksum)
-              if exists .roles; then
-                storage read copyto "$object.roles" stored/roles
-                [ -z "$roles" ] || [ "$$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
-              elif [ -n "$roles" ]; then
-                fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
-              fi
-
-              if is_encrypted stored/dump; then
-                env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-                  fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-                find_passphrase dump || fail "$$(undecryptable "$URI")"
-                for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
-              else
-                mv stored/* .
-              fi
-              rm -rf stored listing record sha256 rclone.log
       containers:
         - name: verify
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts: [ { name: work, mountPath: /work }, { name: tmp, mountPath: /tmp } ]
+          command: [ sh, /scripts/redis-verify.sh ]
+          resources:
+            requests:
+              ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 64 }}Mi"
+            limits:
+              memory: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 4 %}{{ Backup.Artifact.DataBytes | default: stored | times: 4 | plus: stored | divided_by: 1048576 | ceil | plus: 1024 }}Mi"
           env:
-            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Restores ./dump into a throwaway server in this pod, then runs the Redis commands in CHECK, one per line.
-              # Defines "restore", which replaces the data of the remote server with ./dump.
-              # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-              # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
-              set -eu
-              export LC_ALL=C
-              [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
-              unset VALKEYCLI_AUTH
-              [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
-              log=${TERMINATION_LOG:-/dev/termination-log}
-              outcome=
-              probe=minutehand-probe-$$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
-
-              one_line() { printf %s "$1" | tr '\n' ' '; }
-              fail() {
-                printf '%.500s%s\n' "$$(one_line "$1")" "$outcome" | tee "$log" >&2
-                exit 1
-              }
-              warn() { printf 'warning: %s\n' "$$(one_line "$1")" | tee -a "$log" >&2; }
-              cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
-
-              if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
-              server=$$(command -v $program-server) ||
-                fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
-              version=$$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
-
-              remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
-              in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
-              temporary() { in_pod temporary.sock "$@"; }
-              field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
-              number() { field "$@" | grep . || echo 0; }
-              databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
-              libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
-              # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
-              modules_only_in() { # FILE OTHER_FILE
-                for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
-              }
-              bulk() { printf '$%d\r\n%s\r\n' "$$(printf %s "$1" | wc -c)" "$1"; }
-
-              launch() { # NAME RDB_FILE [OPTION...]
-                local name="$1" file="$2"
-                shift 2
-                "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
-                echo $! >"$name.pid"
-                until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
-                  if ! kill -0 $! 2>/dev/null; then
-                    rm "$name.pid"
-                    cat "$name.log" >&2
-                    sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
-                    return 1
-                  fi
-                  sleep 0.02
-                done
-              }
-              stop() {
-                local pid
-                read -r pid <"$1.pid" || return 0
-                rm "$1.pid"
-                kill -9 "$pid" || true
-                wait "$pid" || true
-              } 2>/dev/null
-              stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
-              trap stop_all EXIT
-              trap 'exit 143' TERM
-
-              # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
-              bundled=
-              for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
-                if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
-                stop trial
-              done
-              try_start() { launch "$@" $bundled; }
-              start() {
-                try_start "$@" ||
-                  fail "$product $version cannot load the dump: $$(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $$(use_image "an image that has it")"
-              }
-              use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
-
-              # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
-              connect() {
-                ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
-                exec nc "$@"
-              }
-              ask() {
-                { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
-                # The server sends empty lines while it prepares a snapshot.
-                reply=
-                while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
-                reply=${reply%?}
-                case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
-              }
-              receive() ( # FILE
-                trap '' PIPE
-                [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
-                ask REPLCONF rdb-only 1 capa eof
-                ask REPLCONF version "$version"
-                ask SYNC
-                case $reply in
-                  ?EOF:*) cat >"$1" && [ "$$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $$(($$(wc -c <"$1") - 40)) "$1" ;;
-                  *) head -c "${reply#?}" >"$1" && [ "$$(wc -c <"$1")" = "${reply#?}" ] ;;
-                esac || { echo "The transfer ended early" >&2 && exit 1; }
-              )
-              # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
-              # "valkey-cli --rdb" does not announce it.
-              snapshot() { # FILE
-                local status=0
-                if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
-                  remote --rdb "$1" || status=$?
-                else
-                  mkfifo requests replies
-                  connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
-                  echo $! >relay.pid
-                  receive "$1" 3>requests <replies || status=$?
-                  stop relay
-                  rm requests replies
-                fi 2>transfer
-                cat transfer >&2
-                sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
-                return $status
-              }
-
-              records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
-              bytes() { tail -c +$$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
-              # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
-              # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
-              # It needs the output of redis-check-rdb in ./report.
-              outside_keys() {
-                local offset name from same to
-                [ -n "$$(records report)" ] || return 0
-                start empty empty.rdb
-                in_pod empty.sock save >/dev/null
-                stop empty
-                $program-check-rdb empty.rdb >empty.report
-                # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
-                records empty.report | awk -v size="$$(wc -c <empty.rdb)" '
-                  NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
-                records report | while read -r offset name; do
-                  while read -r from same to; do
-                    [ "$same $$(bytes empty.rdb "$from" $$((to - from)))" != "$name $$(bytes dump "$offset" $$((to - from)))" ] || continue 2
-                  done <empty.records
-                  echo "$name"
-                done | sort -u | xargs
-              }
-
-              # Prints a command that creates the key $probe, in the format of the image's version.
-              create_probe() { # TTL [ABSTTL]
-                temporary set "$probe" 1 >/dev/null
-                printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$$(temporary --no-raw dump "$probe")" "${2:-}"
-                temporary del "$probe" >/dev/null
-              }
-
-              minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
-              # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
-              # It needs the server's INFO in ./info, and a temporary server.
-              obstacle() { # BYTES_OF_DATA
-                local limit needed theirs comparable
-                limit=$$(number maxmemory)
-                # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
-                theirs=$$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $$(field redis_version)"
-                comparable=$$(field ${program}_version | grep .) || comparable=7.2
-                # The margin is for client buffers and for hash tables while they grow.
-                needed=$$(($1 * 11 / 10 + $$(number used_memory_startup) + 1048576))
-                [ "$$(field repl_backlog_active)" != 1 ] || needed=$$((needed + $$(number repl_backlog_size)))
-                if [ "$$(field cluster_enabled)" = 1 ]; then
-                  echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
-                elif [ "$$(field role)" != master ]; then
-                  echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
-                elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
-                  echo "The data needs about $$((needed / 1048576 + 1)) MiB, but maxmemory is $$((limit / 1048576)) MiB, so the policy $$(field maxmemory_policy) would lose keys. Raise maxmemory."
-                elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
-                  printf '%s\n' "The server rejects a command: $$(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-                # A key that expired in 1970 is checked but not stored.
-                elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
-                  # A full server has room once it is erased, but does not look at the payload.
-                  if grep -q ^OOM errors && [ "$$(minor "$version")" -le "$$(minor "$comparable")" ]; then return; fi
-                  case $$(cause) in
-                    OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $$(use_image "the server's image")" ;;
-                    *) printf '%s\n' "The server rejects RESTORE: $$(cause). Allow it for all keys." ;;
-                  esac
-                fi
-              }
-
-              accepts_functions() {
-                libraries remote >/dev/null 2>errors || return
-                remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
-              }
-              image_flag=", and run again with --parameter image=IMAGE"
-
-              # Lua that encodes a command for "redis-cli --pipe".
-              encode='local function encode(...)
-                local out = { "*" .. select("#", ...) }
-                for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
-                return table.concat(out, "\r\n") .. "\r\n"
-              end'
-
-              # Runs Lua for each key, a page at a time, and prints the lines that it emits.
-              each_key() { # SERVER LUA
-                local all database cursor
-                all=$$(databases "$1") || return
-                for database in $all; do
-                  cursor=0
-                  while :; do
-                    "$1" eval "$encode"'
-                      local call, database, out = redis.call, ARGV[1], {}
-                      local function emit(line) out[#out + 1] = line end
-                      local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
-                      local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
-                      local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
-                      local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
-                      -- In milliseconds since 1970, or 0 for none.
-                      local function expiry(key)
-                        if absolute then return math.max(call("PEXPIRETIME", key), 0) end
-                        while true do
-                          local before, left = now(), call("PTTL", key)
-                          if left < 0 then return 0 elseif now() == before then return before + left end
-                        end
-                      end
-                      local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
-                      call("SELECT", database)
-                      local page = call("SCAN", ARGV[2], "COUNT", 1000)
-                      emit(page[1])
-                      for _, key in ipairs(page[2]) do '"$2"' end
-                      return out' 0 "$database" "$cursor" "$probe" >page || return
-                    read -r cursor <page && tail -n +2 page || return
-                    [ "$cursor" != 0 ] || break
-                  done
-                done
-              }
-
-              as_command='local payload = call("DUMP", key)
-                if payload then
-                  if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
-                  if #out == 1 then emit(encode("SELECT", database)) end
-                  emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
-                end'
-
-              # One value of each module type in a page, which expired in 1970.
-              as_sample='local kind = call("TYPE", key).ok
-                if not seen[kind] then
-                  seen[kind] = true
-                  local payload = call("DUMP", key)
-                  if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
-                end'
-
-              # DUMP leaves out the compaction rules of a time series.
-              as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
-                  local info = call("TS.INFO", key)
-                  for at = 1, #info, 2 do
-                    for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
-                      emit(encode("SELECT", database))
-                      emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
-                    end
-                  end
-                end'
-
-              # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
-              as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
-                local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
-                local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
-                local function line(at, ...) emit(string.format("%.0f ", at) .. hash(database, key, kind, ends, ...)) end
-                local function named(list) local map = {} for i = 1, #list, 2 do map[list[i]] = list[i + 1] end return map end
-                if kind == "string" then add(call("GET", key))
-                elseif kind == "list" then
-                  for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
-                elseif kind == "zset" then
-                  for at = 0, call("ZCARD", key) - 1, 1000 do
-                    for member, score in pairs(named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))) do add(member, tonumber(score)) end
-                  end
-                elseif kind == "set" then
-                  local part = { "0" }
-                  repeat
-                    part = call("SSCAN", key, part[1], "COUNT", 1000)
-                    for _, member in ipairs(part[2]) do add(member) end
-                  until part[1] == "0"
-                elseif kind == "hash" then
-                  local part = { "0" }
-                  repeat
-                    part = call("HSCAN", key, part[1], "COUNT", 1000)
-                    for name, value in pairs(named(part[2])) do
-                      -- A field with its own expiry gets its own line.
-                      local at = field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
-                      if at == -1 then add(name, value)
-                      elseif at > 0 then line(ends > 0 and math.min(at, ends) or at, at, name, value) end
-                    end
-                  until part[1] == "0"
-                elseif kind == "stream" then
-                  add(named(call("XINFO", "STREAM", key))["last-generated-id"])
-                  for _, list in ipairs(call("XINFO", "GROUPS", key)) do
-                    local group = named(list)
-                    add(group.name, group.consumers, group.pending, group["last-delivered-id"])
-                  end
-                  local from = "-"
-                  repeat
-                    local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
-                    add(entries)
-                    from = entries[1000] and "(" .. entries[1000][1]
-                  until not from
-                elseif kind ~= "none" then add(kind) end
-                if count > 0 then line(ends, count, sum) end'
-
-              runs_digest() {
-                remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
-                    local words = {}
-                    for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
-                    local reply = redis.pcall(unpack(words))
-                    if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
-                  end' 1 "$probe" \
-                  'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
-              }
-
-              throwaway=false
-              # The message stays in the termination log if the container is killed.
-              stage() {
-                $throwaway || outcome=" $1"
-                echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
-              }
-              setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
-
-              # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
-              prepare_modules() {
-                local missing
-                [ -n "$$(modules_only_in loaded /dev/null)" ] || return 0
-                { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
-                  fail "The keys cannot be prepared: $$(cause). Check the pod's memory and disk."
-                if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
-                  missing=$$(modules_only_in loaded info)
-                  # A full server does not look at the payload.
-                  if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
-                  fail "The target rejects the Backup's module data: $$(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
-                fi
-              }
-
-              # Checks the target, and writes the files "commands", "expected" and "functions".
-              prepare() {
-                local options reason last limit
-                case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
-                [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
-                remote INFO >info 2>errors || true
-                if [ -z "$$(field role)" ]; then
-                  cat info >>errors
-                  fail "Cannot read INFO from the target: $$(cause). Check the application's Secret, and that INFO is allowed."
-                fi
-                # With the target's encodings, the temporary server needs as much memory as the target will.
-                options=$$(remote config get '*' 2>/dev/null |
-                  sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
-                start temporary dump $options
-                temporary info >loaded
-                reason=$$(obstacle $$(($$(number used_memory loaded) - $$(number used_memory_startup loaded))))
-                [ -z "$reason" ] || fail "$reason"
-                last=$$(databases temporary | tail -n 1)
-                remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $$(cause). Raise the setting databases."
-
-                if [ -n "$$(field number_of_libraries loaded)" ]; then
-                  libraries temporary >libraries.expected
-                  if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$$(number number_of_libraries)" -gt 0 ]; }; then
-                    accepts_functions || fail "The functions cannot be restored: $$(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-                    temporary -D '' function dump >functions
-                  fi
-                fi
-
-                reader=remote
-                if ! runs_digest >/dev/null 2>errors; then
-                  reader=temporary
-                  reason=$$(cause)
-                  { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
-                    fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
-                  rm snapshot
-                fi
-                limit=$$(setting proto-max-bulk-len) || limit=
-                { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
-                  fail "The keys cannot be prepared: $$(cause). Check that limit, and the pod's memory and disk."
-                prepare_modules
-                create_probe 60000 >marker
-                stop temporary
-                if [ -n "$bundled" ]; then
-                  $program-check-rdb dump >report
-                  state=$$(outside_keys)
-                fi
-              }
-
-              # Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
-              delete_keys() {
-                local all database
-                all=$$(databases remote) || return
-                for database in $all; do
-                  remote -n "$database" --no-raw --scan >names || return
-                  awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
-                  awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
-                done
-              }
-
-              # Also sets "snapshots" to on, off or unknown.
-              erase() {
-                local rules
-                if rules=$$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
-                : "${snapshots:=off}"
-                remote info modules >before && remote info persistence >>before || return
-                # FLUSHALL also drops search indexes, which a restore cannot create again.
-                if [ -n "$state" ] || [ "$$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
-                  delete_keys || return
-                elif [ "$snapshots" = unknown ]; then
-                  # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
-                  remote info persistence >after || return
-                  [ "$$(field rdb_last_save_time after)" = "$$(field rdb_last_save_time before)" ] || snapshots=on
-                fi
-                # Memory that is still being freed counts towards maxmemory.
-                while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
-              }
-
-              compare() {
-                local now file missing extra
-                if [ "$reader" = temporary ]; then
-                  snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
-                  start temporary snapshot
-                fi
-                { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
-                  fail "The result cannot be read: $$(cause). Restore again."
-                stop temporary
-                # Keys that have expired by now may be missing on either side.
-                now=$$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
-                for file in expected arrived; do
-                  awk -v now="$now" '$1 == 0 || $1 > now' $file >live
-                  sort -u -T . live >$file
-                done
-                sort -u -T . expected arrived >both
-                missing=$$(($$(wc -l <both) - $$(wc -l <arrived)))
-                extra=$$(($$(wc -l <both) - $$(wc -l <expected)))
-                [ $missing = 0 ] ||
-                  fail "$missing of $$(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $$(field maxmemory_policy)) and restore again."
-                [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
-                if [ -f functions ]; then
-                  libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $$(cause). Restore again."
-                  [ -z "$$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
-                fi
-              }
-
-              # Sets "state" to the names of the module data that it did not copy.
-              restore() {
-                local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
-                [ "$mode" != exact ] || policy=flush
-                state=
-                stage "The target was not changed."
-                prepare
-                stage "The target was changed: its previous data is gone."
-                erase 2>errors || fail "Erasing the target failed: $$(cause). Fix that and restore again."
-                remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $$(cause). Fix that and restore again."
-                if [ -f functions ]; then
-                  {
-                    printf '*4\r\n' && bulk function && bulk restore
-                    printf '$%d\r\n' "$$(wc -c <functions)" && cat functions && printf '\r\n'
-                    bulk $policy
-                  } | remote --pipe 2>errors || fail "Copying the functions failed: $$(cause). Fix that and restore again."
-                fi
-                compare
-              }
-
-              unset REDISCLI_AUTH
-              throwaway=true
-              remote() { in_pod throwaway.sock "$@"; }
-              start throwaway none
-              began=$$(date +%s)
-              restore
-              seconds=$$(($$(date +%s) - began))
-
-              if [ -n "${CHECK:-}" ]; then
-                # redis-cli splits and unquotes the commands on its input, but its exit code ignores their replies.
-                printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1 || echo "(error) redis-cli failed" >>replies
-                [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
-                if grep -E '^([ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect)' replies >errors; then
-                  fail "The Backup was restored, but the check returned $$(cause). Look at the data, or correct the check."
-                fi
-              fi
-              printf '{"restoreSeconds":%d}' "$seconds" >"$log"
+            - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
   checkTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
-      volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       containers:
         - name: check
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: true }
+          command: [ sh, /scripts/check.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
             - prefix: ENCRYPTION_
               secretRef:
@@ -1897,191 +210,13 @@ spec:
           env:
             - { name: ARTIFACTS, value: '{{ Check.Artifacts | replace: "$", "$$" }}' }
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
-              set -eu
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
-
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
-
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
-
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
-
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
-
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
-
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-              # Compares artifacts with what their Backups record, and downloads as little as possible.
-
-              # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
-              read_failed() {
-                [ -n "$states" ] || explain read
-                return 1
-              }
-
-              # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
-              was_rewritten() { # SUFFIX
-                written=$$(listed "$1" 1)
-                [ "${written:-0}" -gt "$$(($$(listed .sha256 1) + 0))" ] && [ "$$((written / 1000000000))" -gt "$$(($$(date +%s) - 259200))" ]
-              }
-
-              differs() { # SUFFIX CHECKSUM
-                [ -n "$2" ] || return
-                rm -f unread
-                actual=$$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-                if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
-              }
-
-              # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
-              inspect() { # SIZE CHECKSUM DEPTH
-                state=M
-                exists "" || return 0
-                : >record
-                if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-                roles=$$(recorded rolesChecksum)
-                [ -z "$roles" ] || exists .roles || return 0
-                state=C
-                whole=${1#-} sum=${2#-}
-                whole=${whole:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$$(recorded checksum)}
-                [ -z "$whole" ] || [ "$$(listed "" 2)" = "$whole" ] || return 0
-                if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-                  if differs "" "$sum" || differs .roles "$roles"; then return; fi
-                fi
-                state=P
-                mkdir -p stored
-                if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  # A damaged first block does not decrypt either.
-                  if ! find_passphrase head; then
-                    state=U
-                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-                  fi
-                fi
-              }
-
-              # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
-              inspect_all() { # COMMAND
-                states='' inspected=''
-                printf '%s\n' "$ARTIFACTS" >artifacts
-                while read -r size expected depth uri <&3; do
-                  [ -n "$uri" ] || continue
-                  locate "$uri"
-                  [ "$directory" = "$inspected" ] || list
-                  inspected=$directory
-                  inspect "$size" "$expected" "$depth"
-                  states=$states$state
-                  "$1"
-                done 3<artifacts
-              }
-
-              print_state() { echo "$state $URI"; }
-              inspect_all print_state
-              printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
   deleteTemplate:
     spec:
-      automountServiceAccountToken: false
-      enableServiceLinks: false
-      securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile: { type: RuntimeDefault }
-      volumes:
-        - { name: work, emptyDir: {} }
-        - { name: tmp, emptyDir: {} }
-        - { name: backups, persistentVolumeClaim: { claimName: "{{ Parameters.claim }}" } }
       containers:
         - name: delete
           image: docker.io/rclone/rclone:1.73
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ ALL ] }
-          terminationMessagePolicy: FallbackToLogsOnError
-          workingDir: /work
-          volumeMounts:
-            - { name: work, mountPath: /work }
-            - { name: tmp, mountPath: /tmp }
-            - { name: backups, mountPath: /backups, readOnly: false }
+          command: [ sh, /scripts/delete.sh ]
+          volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
             - { secretRef: { name: backup-s3, optional: true } }
             - prefix: ENCRYPTION_
@@ -2103,199 +238,1016 @@ spec:
               value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
             - { name: CLAIM, value: "{{ Parameters.claim }}" }
             - { name: VOLUME, value: /backups }
-          command: [ sh, -c ]
-          args:
-            - |
-              # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
-              # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
-              set -eu
-              # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-              export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
-              # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
-              export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+  scripts:
+    artifact.sh: |
+      #!/bin/sh
+      # The record and the encryption of an artifact.
 
-              fail() {
-                printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
-                exit 1
-              }
+      # Prints a top-level string of the record. These follow the nested Backup.
+      recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
+      is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
+      # Prints the encryption header and the first block, which is authenticated by itself.
+      first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-              # Sets URI, and the rclone paths of that artifact.
-              locate() { # URI
-                URI=$1
-                object=
-                case $URI in
-                  */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-                  s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
-                  pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-                esac
-                [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-                # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
-                case $object in
-                  *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$$(printf %s "$object" | tr -s /) ;;
-                esac
-                directory=${object%/*}/
-                name=${object##*/}
-              }
-              on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
+      # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
+      use_passphrase() { # VARIABLE
+        passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
+        # rclone would use the first line only.
+        [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+        RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
+        export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+        unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+      }
 
-              explain() { # ACTION
-                cat rclone.log >&2
-                cause=$$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
-                case $cause in
-                  *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
-                esac
-                ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $$(id -u) can use the volume."
-                case $cause in
-                  *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-                  *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-                    fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-                  *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
-                esac
-              }
+      # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
+      find_passphrase() { # FILE
+        for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+          if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+        done
+        return 1
+      }
+      undecryptable() { # URI
+        echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+      }
+    check.sh: |
+      #!/bin/sh
+      # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
+      set -eu
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
+      . "${0%/*}/inspect.sh"
 
-              storage() { # ACTION RCLONE_ARGUMENT...
-                action=$1
-                shift
-                rclone "$@" 2>rclone.log || explain "$action"
-              }
+      print_state() { echo "$state $URI"; }
+      inspect_all print_state
+      printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
+    connection.sh: |
+      #!/bin/sh
+      # Finds the server in an existing Secret, which is mounted at SECRET_DIRECTORY. PLAN_* are the Plan's parameters.
 
-              # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
-              list() {
-                : >listing
-                if on_volume && [ ! -e "$directory" ]; then return; fi
-                storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
-              }
-              # Prints the modification time (1) or size (2) of the file with this suffix.
-              listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-              exists() { [ -n "$$(listed "$1" 2)" ]; } # SUFFIX
-              checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
-              # The record and the encryption of an artifact.
+      ANNOTATION=minutehand.dev/parameter
 
-              # Prints a top-level string of the record. These follow the nested Backup.
-              recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-              is_encrypted() { [ "$$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-              # Prints the encryption header and the first block, which is authenticated by itself.
-              first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
+      # Whether the Secret <application>-backup exists. It then has the whole connection.
+      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
-              # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-              use_passphrase() { # VARIABLE
-                passphrase=$$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-                # rclone would use the first line only.
-                [ -n "$passphrase" ] && [ "$$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-                RCLONE_CRYPT_PASSWORD=$$(printf '%s\n' "$passphrase" | rclone obscure -)
-                export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-                unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
-              }
+      # Prints the value of the first key that the Secret has.
+      secret_value() ( # KEY[,KEY...]
+        IFS=,
+        for key in $1; do
+          if [ -f "$SECRET_DIRECTORY/$key" ]; then exec cat "$SECRET_DIRECTORY/$key"; fi
+        done
+      )
 
-              # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-              find_passphrase() { # FILE
-                for variable in $$(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-                  if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-                done
-                return 1
-              }
-              undecryptable() { # URI
-                echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
-              }
-              # Compares artifacts with what their Backups record, and downloads as little as possible.
+      # Sets DB_HOST, DB_PORT, DB_USER and DB_NAME, unless the restore Secret has. A Plan can name only a Service of its own namespace.
+      read_server() { # DEFAULT_USER
+        case ${PLAN_SERVICE:-} in *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;; esac
+        case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
+        case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
+        keys=$(cd "$SECRET_DIRECTORY" && echo *)
+        [ "$keys" != '*' ] || [ -z "${PLAN_SECRET:-}" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_HOST:=$SERVICE.$NAMESPACE.svc}"
+        : "${DB_PORT:=${PLAN_PORT:-$(secret_value port,PGPORT)}}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
+        : "${DB_USER:=${PLAN_USER:-$(secret_value username,user,POSTGRES_USER,PGUSER)}}" "${DB_USER:=$1}"
+      }
 
-              # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
-              read_failed() {
-                [ -n "$states" ] || explain read
-                return 1
-              }
+      # Sets DB_PASSWORD. It must exist if the Plan names its key, or if a second argument is given.
+      read_password() { # DEFAULT_KEYS [required]
+        : "${DB_PASSWORD:=$(secret_value "${PLAN_PASSWORD_KEY:-$1}")}"
+        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}${2:-}" ] || return 0
+        [ "$keys" != '*' ] || fail "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret, or create the Secret <application>-backup."
+        fail "Secret $SECRET has no key ${PLAN_PASSWORD_KEY:-$1}. Set the Plan's annotation $ANNOTATION.passwordKey to one of: $keys."
+      }
+    delete.sh: |
+      #!/bin/sh
+      # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
+      # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
+      set -eu
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
+      . "${0%/*}/inspect.sh"
 
-              # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
-              was_rewritten() { # SUFFIX
-                written=$$(listed "$1" 1)
-                [ "${written:-0}" -gt "$$(($$(listed .sha256 1) + 0))" ] && [ "$$((written / 1000000000))" -gt "$$(($$(date +%s) - 259200))" ]
-              }
+      own=$URI
+      locate "$own"
+      keep="To remove only the record, delete the Backup with kubectl."
+      # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
+      case $URI in
+        "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
+        *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
+      esac
+      ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
 
-              differs() { # SUFFIX CHECKSUM
-                [ -n "$2" ] || return
-                rm -f unread
-                actual=$$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-                if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
-              }
+      list
+      # Two clusters can have written the same key if it has no uid.
+      if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
+        storage read cat "$object.sha256" >sha256
+        [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
+      fi
 
-              # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
-              inspect() { # SIZE CHECKSUM DEPTH
-                state=M
-                exists "" || return 0
-                : >record
-                if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-                roles=$$(recorded rolesChecksum)
-                [ -z "$roles" ] || exists .roles || return 0
-                state=C
-                whole=${1#-} sum=${2#-}
-                whole=${whole:-$$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$$(recorded checksum)}
-                [ -z "$whole" ] || [ "$$(listed "" 2)" = "$whole" ] || return 0
-                if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-                  if differs "" "$sum" || differs .roles "$roles"; then return; fi
-                fi
-                state=P
-                mkdir -p stored
-                if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-                  # A damaged first block does not decrypt either.
-                  if ! find_passphrase head; then
-                    state=U
-                    if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-                  fi
-                fi
-              }
+      # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
+      if exists ""; then outcome=" Nothing was deleted."; fi
+      unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
+      require_intact() {
+        case $state in
+          M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
+          C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
+          U) fail "$(undecryptable "$URI")" ;;
+        esac
+      }
+      inspect_all require_intact
+      [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
 
-              # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
-              inspect_all() { # COMMAND
-                states='' inspected=''
-                printf '%s\n' "$ARTIFACTS" >artifacts
-                while read -r size expected depth uri <&3; do
-                  [ -n "$uri" ] || continue
-                  locate "$uri"
-                  [ "$directory" = "$inspected" ] || list
-                  inspected=$directory
-                  inspect "$size" "$expected" "$depth"
-                  states=$states$state
-                  "$1"
-                done 3<artifacts
-              }
+      outcome=
+      locate "$own"
+      list
+      for suffix in "" .roles .sha256 .json; do
+        if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
+      done
+      list
+      for suffix in "" .roles .sha256 .json; do
+        if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
+      done
+    download.sh: |
+      #!/bin/sh
+      # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
+      set -eu
+      outcome=" The target was not changed."
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
 
-              own=$URI
-              locate "$own"
-              keep="To remove only the record, delete the Backup with kubectl."
-              # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
-              case $URI in
-                "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
-                *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
-              esac
-              ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
+      # Without a recorded URI, the artifact has the name of the Backup.
+      locate "${URI:-$STEM.$EXTENSION}"
+      list
+      exists "" || fail "The artifact $URI does not exist. Use another Backup."
+      : >record
+      if exists .json; then storage read cat "$object.json" >record; fi
 
-              list
-              # Two clusters can have written the same key if it has no uid.
-              if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
-                storage read cat "$object.sha256" >sha256
-                [ "sha256:$$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
-              fi
+      # A Backup has no checksum if its pod was deleted before a tick saw it.
+      expected=${CHECKSUM:-$(recorded checksum)}
+      if [ -z "$expected" ]; then
+        exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
+        storage read cat "$object.sha256" >sha256
+        expected=sha256:$(cat sha256)
+      fi
 
-              # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
-              if exists ""; then outcome=" Nothing was deleted."; fi
-              unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
-              require_intact() {
-                case $state in
-                  M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
-                  C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
-                  U) fail "$$(undecryptable "$URI")" ;;
-                esac
-              }
-              inspect_all require_intact
-              [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
+      storage read copyto "$object" stored/dump
+      if [ "$(checksum <stored/dump)" != "$expected" ]; then
+        size=$(wc -c <stored/dump)
+        whole=${SIZE:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
+        [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
+        fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
+      fi
 
-              outcome=
-              locate "$own"
-              list
-              for suffix in "" .roles .sha256 .json; do
-                if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
-              done
-              list
-              for suffix in "" .roles .sha256 .json; do
-                if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
-              done
+      roles=$(recorded rolesChecksum)
+      if exists .roles; then
+        storage read copyto "$object.roles" stored/roles
+        [ -z "$roles" ] || [ "$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
+      elif [ -n "$roles" ]; then
+        fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
+      fi
+
+      if is_encrypted stored/dump; then
+        env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+          fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+        find_passphrase dump || fail "$(undecryptable "$URI")"
+        for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
+      else
+        mv stored/* .
+      fi
+      rm -rf stored listing record sha256 rclone.log
+    inspect.sh: |
+      #!/bin/sh
+      # Compares artifacts with what their Backups record, and downloads as little as possible.
+      # shellcheck disable=SC2154
+
+      # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
+      read_failed() {
+        [ -n "$states" ] || explain read
+        return 1
+      }
+
+      # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
+      was_rewritten() { # SUFFIX
+        written=$(listed "$1" 1)
+        [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
+      }
+
+      differs() { # SUFFIX CHECKSUM
+        [ -n "$2" ] || return
+        rm -f unread
+        actual=$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
+        if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+      }
+
+      # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
+      inspect() { # SIZE CHECKSUM DEPTH
+        state=M
+        exists "" || return 0
+        : >record
+        if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
+        roles=$(recorded rolesChecksum)
+        [ -z "$roles" ] || exists .roles || return 0
+        state=C
+        whole=${1#-} sum=${2#-}
+        whole=${whole:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$(recorded checksum)}
+        [ -z "$whole" ] || [ "$(listed "" 2)" = "$whole" ] || return 0
+        if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
+          if differs "" "$sum" || differs .roles "$roles"; then return; fi
+        fi
+        state=P
+        mkdir -p stored
+        if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
+          # A damaged first block does not decrypt either.
+          if ! find_passphrase head; then
+            state=U
+            if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
+          fi
+        fi
+      }
+
+      # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
+      inspect_all() { # COMMAND
+        states='' inspected=''
+        printf '%s\n' "$ARTIFACTS" >artifacts
+        while read -r size expected depth uri <&3; do
+          [ -n "$uri" ] || continue
+          locate "$uri"
+          [ "$directory" = "$inspected" ] || list
+          inspected=$directory
+          inspect "$size" "$expected" "$depth"
+          states=$states$state
+          "$1"
+        done 3<artifacts
+      }
+    redis-common.sh: |
+      #!/bin/sh
+      # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
+      # shellcheck shell=dash
+      set -eu
+      . "${0%/*}/connection.sh"
+      export LC_ALL=C
+      [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
+      unset VALKEYCLI_AUTH
+      [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
+      log=${TERMINATION_LOG:-/dev/termination-log}
+      outcome=
+      probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
+
+      one_line() { printf %s "$1" | tr '\n' ' '; }
+      fail() {
+        printf '%.500s%s\n' "$(one_line "$1")" "$outcome" | tee "$log" >&2
+        exit 1
+      }
+      warn() { printf 'warning: %s\n' "$(one_line "$1")" | tee -a "$log" >&2; }
+      cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
+
+      if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
+      server=$(command -v $program-server) ||
+        fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
+      version=$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+
+      # Variables from the restore Secret win.
+      find_server() {
+        ! has_own_secret || return 0
+        read_server ''
+        read_password redis-password,valkey-password,password,REDIS_PASSWORD
+        REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
+        [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+      }
+      remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
+      in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
+      temporary() { in_pod temporary.sock "$@"; }
+      field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
+      number() { field "$@" | grep . || echo 0; }
+      databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
+      libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
+      # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
+      modules_only_in() { # FILE OTHER_FILE
+        for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
+      }
+      bulk() { printf '$%d\r\n%s\r\n' "$(printf %s "$1" | wc -c)" "$1"; }
+
+      launch() { # NAME RDB_FILE [OPTION...]
+        local name="$1" file="$2"
+        shift 2
+        "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
+        echo $! >"$name.pid"
+        until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
+          if ! kill -0 $! 2>/dev/null; then
+            rm "$name.pid"
+            cat "$name.log" >&2
+            sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
+            return 1
+          fi
+          sleep 0.02
+        done
+      }
+      stop() {
+        local pid
+        read -r pid <"$1.pid" || return 0
+        rm "$1.pid"
+        kill -9 "$pid" || true
+        wait "$pid" || true
+      } 2>/dev/null
+      stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
+      trap stop_all EXIT
+      trap 'exit 143' TERM
+
+      # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
+      bundled=
+      for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+        if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
+        stop trial
+      done
+      # shellcheck disable=SC2086
+      try_start() { launch "$@" $bundled; }
+      start() {
+        try_start "$@" ||
+          fail "$product $version cannot load the dump: $(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $(use_image "an image that has it")"
+      }
+      use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
+
+      # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
+      connect() {
+        # shellcheck disable=SC2016
+        ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
+        exec nc "$@"
+      }
+      ask() {
+        { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
+        # The server sends empty lines while it prepares a snapshot.
+        reply=
+        while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
+        reply=${reply%?}
+        case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
+      }
+      receive() ( # FILE
+        trap '' PIPE
+        [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
+        ask REPLCONF rdb-only 1 capa eof
+        ask REPLCONF version "$version"
+        ask SYNC
+        case $reply in
+          ?EOF:*) cat >"$1" && [ "$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $(($(wc -c <"$1") - 40)) "$1" ;;
+          *) head -c "${reply#?}" >"$1" && [ "$(wc -c <"$1")" = "${reply#?}" ] ;;
+        esac || { echo "The transfer ended early" >&2 && exit 1; }
+      )
+      # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
+      # "valkey-cli --rdb" does not announce it.
+      snapshot() { # FILE
+        local status=0
+        if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
+          remote --rdb "$1" || status=$?
+        else
+          mkfifo requests replies
+          connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
+          echo $! >relay.pid
+          receive "$1" 3>requests <replies || status=$?
+          stop relay
+          rm requests replies
+        fi 2>transfer
+        cat transfer >&2
+        sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
+        return $status
+      }
+
+      records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
+      bytes() { tail -c +$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
+      # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
+      # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
+      # It needs the output of redis-check-rdb in ./report.
+      outside_keys() {
+        local offset name from same to
+        [ -n "$(records report)" ] || return 0
+        start empty empty.rdb
+        in_pod empty.sock save >/dev/null
+        stop empty
+        $program-check-rdb empty.rdb >empty.report
+        # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
+        records empty.report | awk -v size="$(wc -c <empty.rdb)" '
+          NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
+        records report | while read -r offset name; do
+          while read -r from same to; do
+            [ "$same $(bytes empty.rdb "$from" $((to - from)))" != "$name $(bytes dump "$offset" $((to - from)))" ] || continue 2
+          done <empty.records
+          echo "$name"
+        done | sort -u | xargs
+      }
+
+      # Prints a command that creates the key $probe, in the format of the image's version.
+      create_probe() { # TTL [ABSTTL]
+        temporary set "$probe" 1 >/dev/null
+        printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$(temporary --no-raw dump "$probe")" "${2:-}"
+        temporary del "$probe" >/dev/null
+      }
+
+      minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
+      # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
+      # It needs the server's INFO in ./info, and a temporary server.
+      obstacle() { # BYTES_OF_DATA
+        local limit needed theirs comparable
+        limit=$(number maxmemory)
+        # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
+        theirs=$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $(field redis_version)"
+        comparable=$(field ${program}_version | grep .) || comparable=7.2
+        # The margin is for client buffers and for hash tables while they grow.
+        needed=$(($1 * 11 / 10 + $(number used_memory_startup) + 1048576))
+        [ "$(field repl_backlog_active)" != 1 ] || needed=$((needed + $(number repl_backlog_size)))
+        if [ "$(field cluster_enabled)" = 1 ]; then
+          echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+        elif [ "$(field role)" != master ]; then
+          echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+        elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
+          echo "The data needs about $((needed / 1048576 + 1)) MiB, but maxmemory is $((limit / 1048576)) MiB, so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
+        elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+          printf '%s\n' "The server rejects a command: $(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
+        # A key that expired in 1970 is checked but not stored.
+        elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
+          # A full server has room once it is erased, but does not look at the payload.
+          if grep -q ^OOM errors && [ "$(minor "$version")" -le "$(minor "$comparable")" ]; then return; fi
+          case $(cause) in
+            OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $(use_image "the server's image")" ;;
+            *) printf '%s\n' "The server rejects RESTORE: $(cause). Allow it for all keys." ;;
+          esac
+        fi
+      }
+
+      accepts_functions() {
+        libraries remote >/dev/null 2>errors || return
+        remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
+      }
+    redis-dump.sh: |
+      #!/bin/sh
+      # Writes the server's snapshot to ./dump, and warns if the same server could not take it back.
+      # shellcheck shell=dash
+      . "${0%/*}/redis-common.sh"
+
+      find_server
+      [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
+      if ! snapshot dump; then
+        case $(cause) in
+          *"Error reading"* | *"closed the connection"* | *"ended early"*)
+            advice="See the server's log. Valkey 9 with hash field expiry needs REPLCONF, and its own image in the BackupClass parameter image."
+            ;;
+          *NOMASTERLINK*) advice="The server is a replica that has lost its primary. Repair the replication, or back up the primary." ;;
+          *) advice="Check the application's backup Secret, and that SYNC is allowed." ;;
+        esac
+        fail "Cannot get a snapshot from $REDIS_HOST: $(cause). $advice"
+      fi
+      if ! $program-check-rdb dump >report 2>&1; then
+        cat report >&2
+        sed '1,/RDB ERROR/d' report >errors
+        fail "$product $version cannot read the snapshot: $(cause). $(use_image "the server's image")"
+      fi
+
+      if ! remote INFO >info 2>errors || [ -z "$(field role)" ]; then
+        warn "A restore into this server would fail. It rejects INFO."
+        exit 0
+      fi
+      start temporary none
+      size=$(($(number used_memory) - $(number used_memory_startup) - $(number mem_replication_backlog)))
+      [ $size -le 0 ] || echo $size >data-bytes
+      reason=$(obstacle $size)
+      [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
+      if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
+        warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
+      fi
+
+      # Prints the bytes of memory that this container can get.
+      memory() {
+        { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } | grep '^[0-9]' || true
+        awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
+      }
+      # Only loading the dump shows whether it holds data of a module that the image lacks.
+      temporary info modules >own
+      missing=$(modules_only_in info own)
+      if [ -n "$missing" ] && [ $((size * 3 / 2)) -gt "$(memory | sort -n | head -n 1)" ]; then
+        warn "The image lacks the server's modules $missing, and the pod has too little memory to check whether the Backup needs them. $(use_image "the server's image")"
+      elif [ -n "$missing" ] && ! try_start loaded dump; then
+        warn "A restore would fail. The image lacks the server's modules $missing: $(cause). $(use_image "the server's image")"
+      else
+        stop loaded
+        state=$(outside_keys)
+        [ -z "$state" ] ||
+          warn "A restore would not copy the module data outside keys ($state), such as search indexes. The application must be able to create it again."
+      fi
+    redis-load.sh: |
+      #!/bin/sh
+      # Defines "restore", which replaces the data of the remote server with ./dump.
+      # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
+      # shellcheck shell=dash
+      . "${0%/*}/redis-common.sh"
+      image_flag=", and run again with --parameter image=IMAGE"
+
+      # Lua that encodes a command for "redis-cli --pipe".
+      encode='local function encode(...)
+        local out = { "*" .. select("#", ...) }
+        for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
+        return table.concat(out, "\r\n") .. "\r\n"
+      end'
+
+      # Runs Lua for each key, a page at a time, and prints the lines that it emits.
+      each_key() { # SERVER LUA
+        local all database cursor
+        all=$(databases "$1") || return
+        for database in $all; do
+          cursor=0
+          while :; do
+            "$1" eval "$encode"'
+              local call, database, out = redis.call, ARGV[1], {}
+              local function emit(line) out[#out + 1] = line end
+              local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
+              local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
+              local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
+              local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
+              -- In milliseconds since 1970, or 0 for none.
+              local function expiry(key)
+                if absolute then return math.max(call("PEXPIRETIME", key), 0) end
+                while true do
+                  local before, left = now(), call("PTTL", key)
+                  if left < 0 then return 0 elseif now() == before then return before + left end
+                end
+              end
+              local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
+              call("SELECT", database)
+              local page = call("SCAN", ARGV[2], "COUNT", 1000)
+              emit(page[1])
+              for _, key in ipairs(page[2]) do '"$2"' end
+              return out' 0 "$database" "$cursor" "$probe" >page || return
+            read -r cursor <page && tail -n +2 page || return
+            [ "$cursor" != 0 ] || break
+          done
+        done
+      }
+
+      as_command='local payload = call("DUMP", key)
+        if payload then
+          if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
+          if #out == 1 then emit(encode("SELECT", database)) end
+          emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
+        end'
+
+      # One value of each module type in a page, which expired in 1970.
+      as_sample='local kind = call("TYPE", key).ok
+        if not seen[kind] then
+          seen[kind] = true
+          local payload = call("DUMP", key)
+          if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
+        end'
+
+      # DUMP leaves out the compaction rules of a time series.
+      as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
+          local info = call("TS.INFO", key)
+          for at = 1, #info, 2 do
+            for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
+              emit(encode("SELECT", database))
+              emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
+            end
+          end
+        end'
+
+      # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
+      as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
+        local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
+        local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
+        local function line(at, ...) emit(string.format("%.0f ", at) .. hash(database, key, kind, ends, ...)) end
+        local function named(list) local map = {} for i = 1, #list, 2 do map[list[i]] = list[i + 1] end return map end
+        if kind == "string" then add(call("GET", key))
+        elseif kind == "list" then
+          for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
+        elseif kind == "zset" then
+          for at = 0, call("ZCARD", key) - 1, 1000 do
+            for member, score in pairs(named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))) do add(member, tonumber(score)) end
+          end
+        elseif kind == "set" then
+          local part = { "0" }
+          repeat
+            part = call("SSCAN", key, part[1], "COUNT", 1000)
+            for _, member in ipairs(part[2]) do add(member) end
+          until part[1] == "0"
+        elseif kind == "hash" then
+          local part = { "0" }
+          repeat
+            part = call("HSCAN", key, part[1], "COUNT", 1000)
+            for name, value in pairs(named(part[2])) do
+              -- A field with its own expiry gets its own line.
+              local at = field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
+              if at == -1 then add(name, value)
+              elseif at > 0 then line(ends > 0 and math.min(at, ends) or at, at, name, value) end
+            end
+          until part[1] == "0"
+        elseif kind == "stream" then
+          add(named(call("XINFO", "STREAM", key))["last-generated-id"])
+          for _, list in ipairs(call("XINFO", "GROUPS", key)) do
+            local group = named(list)
+            add(group.name, group.consumers, group.pending, group["last-delivered-id"])
+          end
+          local from = "-"
+          repeat
+            local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
+            add(entries)
+            from = entries[1000] and "(" .. entries[1000][1]
+          until not from
+        elseif kind ~= "none" then add(kind) end
+        if count > 0 then line(ends, count, sum) end'
+
+      runs_digest() {
+        remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
+            local words = {}
+            for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
+            local reply = redis.pcall(unpack(words))
+            if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
+          end' 1 "$probe" \
+          'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
+      }
+
+      throwaway=false
+      # The message stays in the termination log if the container is killed.
+      stage() {
+        $throwaway || outcome=" $1"
+        echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
+      }
+      setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+
+      # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
+      prepare_modules() {
+        local missing
+        [ -n "$(modules_only_in loaded /dev/null)" ] || return 0
+        { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
+          fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
+        if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
+          missing=$(modules_only_in loaded info)
+          # A full server does not look at the payload.
+          if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
+          fail "The target rejects the Backup's module data: $(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
+        fi
+      }
+
+      # Checks the target, and writes the files "commands", "expected" and "functions".
+      prepare() {
+        local options reason last limit
+        case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
+        [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
+        remote INFO >info 2>errors || true
+        if [ -z "$(field role)" ]; then
+          cat info >>errors
+          fail "Cannot read INFO from the target: $(cause). Check the application's Secret, and that INFO is allowed."
+        fi
+        # With the target's encodings, the temporary server needs as much memory as the target will.
+        options=$(remote config get '*' 2>/dev/null |
+          sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
+        # shellcheck disable=SC2086
+        start temporary dump $options
+        temporary info >loaded
+        reason=$(obstacle $(($(number used_memory loaded) - $(number used_memory_startup loaded))))
+        [ -z "$reason" ] || fail "$reason"
+        last=$(databases temporary | tail -n 1)
+        remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $(cause). Raise the setting databases."
+
+        if [ -n "$(field number_of_libraries loaded)" ]; then
+          libraries temporary >libraries.expected
+          if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$(number number_of_libraries)" -gt 0 ]; }; then
+            accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
+            temporary -D '' function dump >functions
+          fi
+        fi
+
+        reader=remote
+        if ! runs_digest >/dev/null 2>errors; then
+          reader=temporary
+          reason=$(cause)
+          { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
+            fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
+          rm snapshot
+        fi
+        limit=$(setting proto-max-bulk-len) || limit=
+        { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
+          fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
+        prepare_modules
+        create_probe 60000 >marker
+        stop temporary
+        if [ -n "$bundled" ]; then
+          $program-check-rdb dump >report
+          state=$(outside_keys)
+        fi
+      }
+
+      # Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
+      delete_keys() {
+        local all database
+        all=$(databases remote) || return
+        for database in $all; do
+          remote -n "$database" --no-raw --scan >names || return
+          awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
+          awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+        done
+      }
+
+      # Also sets "snapshots" to on, off or unknown.
+      erase() {
+        local rules
+        if rules=$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
+        : "${snapshots:=off}"
+        remote info modules >before && remote info persistence >>before || return
+        # FLUSHALL also drops search indexes, which a restore cannot create again.
+        if [ -n "$state" ] || [ "$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
+          delete_keys || return
+        elif [ "$snapshots" = unknown ]; then
+          # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
+          remote info persistence >after || return
+          [ "$(field rdb_last_save_time after)" = "$(field rdb_last_save_time before)" ] || snapshots=on
+        fi
+        # Memory that is still being freed counts towards maxmemory.
+        while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
+      }
+
+      compare() {
+        local now file missing extra
+        if [ "$reader" = temporary ]; then
+          snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
+          start temporary snapshot
+        fi
+        { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
+          fail "The result cannot be read: $(cause). Restore again."
+        stop temporary
+        # Keys that have expired by now may be missing on either side.
+        now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
+        for file in expected arrived; do
+          awk -v now="$now" '$1 == 0 || $1 > now' $file >live
+          sort -u -T . live >$file
+        done
+        sort -u -T . expected arrived >both
+        missing=$(($(wc -l <both) - $(wc -l <arrived)))
+        extra=$(($(wc -l <both) - $(wc -l <expected)))
+        [ $missing = 0 ] ||
+          fail "$missing of $(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
+        [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+        if [ -f functions ]; then
+          libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $(cause). Restore again."
+          [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
+        fi
+      }
+
+      # Sets "state" to the names of the module data that it did not copy.
+      restore() {
+        local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
+        [ "$mode" != exact ] || policy=flush
+        state=
+        stage "The target was not changed."
+        prepare
+        stage "The target was changed: its previous data is gone."
+        erase 2>errors || fail "Erasing the target failed: $(cause). Fix that and restore again."
+        remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $(cause). Fix that and restore again."
+        if [ -f functions ]; then
+          {
+            printf '*4\r\n' && bulk function && bulk restore
+            printf '$%d\r\n' "$(wc -c <functions)" && cat functions && printf '\r\n'
+            bulk $policy
+          } | remote --pipe 2>errors || fail "Copying the functions failed: $(cause). Fix that and restore again."
+        fi
+        compare
+      }
+    redis-restore.sh: |
+      #!/bin/sh
+      # Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
+      # shellcheck shell=dash
+      . "${0%/*}/redis-load.sh"
+
+      # Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
+      refresh() {
+        remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). Check its memory limit and restore again."
+        [ "$(field run_id now)" = "$(field run_id)" ] ||
+          fail "The target restarted before it had saved the keys. Check its memory limit and restore again."
+      }
+      wait_while() { # FIELD_PATTERN
+        while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
+      }
+      # Runs a command that writes all data in a child process, and waits for it. A child that is already running may have
+      # started before the last key arrived, and the server allows only one.
+      in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
+        while :; do
+          wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
+          if remote "$1" >reply 2>errors; then break; fi
+          grep -qE 'already in progress|child process is active' errors || return
+        done
+        # Another child was faster, and the command starts after it.
+        if grep -q scheduled reply; then
+          while refresh && [ "$(field aof_rewrite_scheduled now)$(field "$3" now)" = 1ok ]; do sleep 0.1; done
+        fi
+        wait_while "$2"
+        echo "$1 failed; see the server's log" >errors
+        [ "$(field "$3" now)" = ok ]
+      }
+
+      save_snapshot() {
+        [ "$(field rdb_changes_since_last_save now)" = 0 ] || in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
+      }
+
+      # WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
+      # if the server does not call fsync. A rewrite always ends with fsync.
+      sync_append_only_file() {
+        { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | remote >reply 2>/dev/null || true
+        [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
+      }
+
+      persist() {
+        local unsaved="The keys were restored, but are not on disk"
+        refresh
+        if [ "$snapshots" = on ] && ! save_snapshot; then
+          if [ "$(field aof_enabled now)" = 0 ]; then
+            problem="$unsaved: $(cause). A restart loses them until a snapshot succeeds. Run BGSAVE as an administrator."
+          elif [ "$(field rdb_last_bgsave_status now)" != ok ]; then
+            problem="The keys were restored, but the target cannot write its snapshot and may reject writes. See the server's log."
+          fi
+        fi
+        if [ "$(field aof_enabled now)" = 1 ]; then
+          sync_append_only_file ||
+            problem="The keys were restored, but may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: $(cause). Run BGREWRITEAOF as an administrator."
+        elif [ "$snapshots" = off ]; then
+          problem="$unsaved, because the target has persistence turned off. A restart loses them."
+        elif [ "$snapshots" = unknown ]; then
+          problem="$unsaved. The target rejects CONFIG GET, so the restore cannot tell whether it should have snapshots. If it should, run BGSAVE."
+        fi
+      }
+
+      find_server
+      [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
+      restore
+      stage "The target was changed, and the restored keys may not be on disk."
+      problem=
+      persist
+      : >"$log"
+      [ -z "$problem" ] || warn "$problem"
+      [ -z "$state" ] ||
+        warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
+      expired=$(number rdb_last_load_keys_expired loaded)
+      [ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
+    redis-verify.sh: |
+      #!/bin/sh
+      # Restores ./dump into a throwaway server in this pod, then runs the Redis commands in CHECK, one per line.
+      # shellcheck shell=dash
+      . "${0%/*}/redis-load.sh"
+
+      unset REDISCLI_AUTH
+      throwaway=true
+      remote() { in_pod throwaway.sock "$@"; }
+      start throwaway none
+      began=$(date +%s)
+      restore
+      seconds=$(($(date +%s) - began))
+
+      if [ -n "${CHECK:-}" ]; then
+        # redis-cli splits and unquotes the commands on its input, but its exit code ignores their replies.
+        printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1 || echo "(error) redis-cli failed" >>replies
+        [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
+        if grep -E '^([ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect)' replies >errors; then
+          fail "The Backup was restored, but the check returned $(cause). Look at the data, or correct the check."
+        fi
+      fi
+      printf '{"restoreSeconds":%d}' "$seconds" >"$log"
+    storage.sh: |
+      #!/bin/sh
+      # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
+      export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+      # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
+      export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+
+      fail() {
+        printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+        exit 1
+      }
+
+      # Sets URI, and the rclone paths of that artifact.
+      locate() { # URI
+        URI=$1
+        object=
+        # shellcheck disable=SC2254
+        case $URI in
+          */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
+          s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
+          pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+        esac
+        [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+        # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
+        case $object in
+          *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
+        esac
+        directory=${object%/*}/
+        name=${object##*/}
+      }
+      on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
+
+      explain() { # ACTION
+        cat rclone.log >&2
+        cause=$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
+        case $cause in
+          *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+        esac
+        ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $(id -u) can use the volume."
+        case $cause in
+          *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
+          *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
+            fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
+          *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+        esac
+      }
+
+      storage() { # ACTION RCLONE_ARGUMENT...
+        action=$1
+        shift
+        rclone "$@" 2>rclone.log || explain "$action"
+      }
+
+      # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+      list() {
+        : >listing
+        if on_volume && [ ! -e "$directory" ]; then return; fi
+        storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+      }
+      # Prints the modification time (1) or size (2) of the file with this suffix.
+      listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
+      exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
+      checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+    upload.sh: |
+      #!/bin/sh
+      # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
+      set -eu
+      . "${0%/*}/storage.sh"
+      . "${0%/*}/artifact.sh"
+
+      warning=
+      data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
+      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      read_back() { # SUFFIX CHECKSUM
+        [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+          fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
+      }
+      put() { # FILE SUFFIX
+        # In the background, because a trap waits for a foreground command.
+        # Some servers deny a request for a missing key to credentials that are limited to a prefix.
+        rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
+        wait $! || explain write
+        ! on_volume || sync "$object$2" "$directory"
+        read_back "$2" "$(checksum <"$1")"
+      }
+
+      # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
+      check_passphrase() (
+        stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
+        previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
+        [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
+        secret=$(recorded passphraseSecret)
+        [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
+        first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
+        find_passphrase head || printf '\nwarning: %s' "$(undecryptable "${URI%/*}/${previous%.json}")"
+      )
+
+      locate "$URI"
+      [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
+      taken=$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
+      ! on_volume || storage write mkdir "$directory"
+      list
+      mkdir -p stored
+      warning=$(check_passphrase)
+      if exists .json; then
+        storage read cat "$object.json" >record
+        [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
+        # An earlier pod of this Job has finished the upload.
+        sum=$(recorded checksum)
+        size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
+        read_back "" "$sum"
+        report
+        exit
+      fi
+
+      # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
+      encrypted=false secret=
+      if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
+        use_passphrase ENCRYPTION_PASSPHRASE ||
+          fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
+        encrypted=true secret=$KEY_SECRET
+      fi
+      for file in dump roles; do
+        [ -f $file ] || continue
+        if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
+      done
+      sum=$(checksum <stored/dump)
+      size=$(wc -c <stored/dump)
+      echo "${sum#sha256:}" >stored/sha256
+      roles=
+      [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
+      printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
+        "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+
+      # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
+      discard() {
+        rclone lsf --files-only "$directory" >listing || return 0
+        grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+      }
+      trap discard EXIT
+      # An evicted pod must stop at once, because its replacement writes the same key.
+      trap 'trap - EXIT; kill $! || true; exit 143' TERM
+      put stored/dump ""
+      [ -z "$roles" ] || put stored/roles .roles
+      put stored/sha256 .sha256
+      put record .json
+      trap - EXIT
+      report

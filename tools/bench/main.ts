@@ -8,6 +8,7 @@ import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
 import { inClusterSection } from './in-cluster.section.ts';
 import { jobsSection } from './jobs.section.ts';
+import { postgresSection } from './postgres.section.ts';
 import { reconcileSection } from './reconcile.section.ts';
 import { repositorySection } from './repository.section.ts';
 import { HELM_RELEASES, KUSTOMIZE_APPS } from './repository-worlds.ts';
@@ -21,7 +22,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, health and the history sections. --rounds applies to the last two, and --namespaces
+ * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to the last three, and --namespaces
  * to the history sections.
  */
 
@@ -55,6 +56,7 @@ const SECTIONS: readonly Section[] = [
   repositorySection('repository', KUSTOMIZE_APPS, 200, 3),
   repositorySection('repository-large', KUSTOMIZE_APPS, 2000, 1),
   repositorySection('repository-helm', HELM_RELEASES, 500, 1),
+  postgresSection(size, rounds),
   scaleSection,
   healthSection(Math.ceil(10_000 * size), rounds),
 ];

@@ -1,122 +1,186 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Document, isCollection, visit } from 'yaml';
+import { scriptsNamedIn } from '#drivers/job/scripts.ts';
 import type { Generated } from './generated.ts';
+import {
+  CONNECTION_PARAMETERS,
+  connection,
+  DATA_CLAIM,
+  joined,
+  literal,
+  type PodPart,
+  parameter,
+  sized,
+} from './strategy-parts.ts';
 
 export const SCRIPTS = join(import.meta.dirname, '../../examples/strategies/scripts');
 
-const DATABASES = [
+type Step = 'dump' | 'restore' | 'verify';
+
+interface Database {
+  readonly name: string;
+  readonly subject: string;
+  readonly image: string;
+  readonly extension: string;
+  readonly command: (step: Step) => readonly string[];
+  readonly overridable: readonly string[];
+  readonly planParameters: readonly string[];
+  readonly steps: Readonly<Record<Step, PodPart>>;
+}
+
+/** A parameter that one RestoreJob sets. It overrides the application's Secrets. */
+const requested = (name: string): string => literal(`RestoreJob.Parameters.${name} | default: ""`);
+const RESTORE_SECRET = { secretRef: { name: '{{ Release.Name }}-restore', optional: true } };
+const MODE = { env: { DEFAULT_RESTORE_MODE: '{{ Parameters.restoreMode | default: "" }}' } };
+const RESTORING = { envFrom: [RESTORE_SECRET], env: { REQUESTED_RESTORE_MODE: requested('restoreMode') } };
+
+/** initdb needs a name for its user, and CloudNativePG's images have neither user 999 nor nss_wrapper. */
+export const PASSWD = 'root:x:0:0::/root:/bin/false\npostgres:x:999:999::/tmp:/bin/false\n';
+const PASSWD_FILE: PodPart = {
+  metadata: { annotations: { 'minutehand.dev/passwd': PASSWD } },
+  volumes: [
+    {
+      name: 'passwd',
+      downwardAPI: {
+        items: [{ path: 'passwd', fieldRef: { fieldPath: "metadata.annotations['minutehand.dev/passwd']" } }],
+      },
+    },
+  ],
+  mounts: [{ name: 'passwd', mountPath: '/etc/passwd', subPath: 'passwd', readOnly: true }],
+};
+
+/** Encryption, and a Backup of several databases, briefly need a second copy of the dump. */
+const disk = (backup: 'Backup' | 'Previous', base: number, loaded = 0): object => ({
+  requests: { 'ephemeral-storage': sized(backup, base, 2, loaded) },
+});
+/** A restore loads the keys in its pod, and a test loads them twice. */
+const REDIS_MEMORY = {
+  resources: { ...disk('Backup', 64), limits: { memory: sized('Backup', 1024, 4, 4) } },
+};
+
+const DATABASES: readonly Database[] = [
   {
     name: 'postgres',
-    subject: 'one PostgreSQL database',
-    image: 'docker.io/library/postgres:17',
+    subject: 'databases of one PostgreSQL server',
+    image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}',
     extension: 'pgdump',
+    command: (step) => ['bash', '/scripts/postgres-databases.sh', `/scripts/postgres-${step}.sh`],
+    overridable: ['restoreMode', 'capacity', 'preloadLibraries', 'database', 'into', 'discardExcluded'],
+    planParameters: ['databases', 'excludeDatabases', 'excludeTables', 'excludeRows'],
+    steps: {
+      dump: joined(connection(true), MODE, {
+        env: {
+          DATABASES: parameter('databases'),
+          EXCLUDE_DATABASES: parameter('excludeDatabases'),
+          EXCLUDE_TABLES: parameter('excludeTables'),
+          EXCLUDE_ROWS: parameter('excludeRows'),
+          // A backup checks and records how it would be restored, without the password for that.
+          RESTORE_USER: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'PGUSER' } },
+          RESTORE_MODE: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'RESTORE_MODE' } },
+        },
+      }),
+      restore: joined(connection(true), MODE, RESTORING, {
+        env: {
+          REQUESTED_CAPACITY: requested('capacity'),
+          DATABASE: parameter('database'),
+          INTO: parameter('into'),
+          DISCARD_EXCLUDED: parameter('discardExcluded'),
+        },
+      }),
+      verify: joined(MODE, PASSWD_FILE, {
+        env: { DATABASE: parameter('database'), PRELOAD_LIBRARIES: parameter('preloadLibraries') },
+        resources: disk('Backup', 384, 2),
+      }),
+    },
   },
   {
     name: 'redis',
     subject: 'all databases of one Redis server',
-    image: 'docker.io/library/redis:7.4',
+    image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}',
     extension: 'rdb',
+    command: (step) => ['sh', `/scripts/redis-${step}.sh`],
+    overridable: ['restoreMode'],
+    planParameters: [],
+    steps: {
+      dump: joined(connection(false), MODE),
+      restore: joined(connection(false), MODE, RESTORING, REDIS_MEMORY),
+      verify: joined(MODE, REDIS_MEMORY),
+    },
+  },
+  {
+    name: 'command',
+    subject: "the output of the BackupClass's dump command",
+    image: '{{ Parameters.image }}',
+    extension: 'dump',
+    command: (step) => ['sh', '/scripts/command.sh', step === 'verify' ? 'test' : step],
+    overridable: [],
+    planParameters: ['databases', 'dataClaim', 'path'],
+    steps: {
+      dump: joined(connection(false), DATA_CLAIM, {
+        env: { COMMAND: parameter('dump'), ATOMIC: parameter('atomic'), DATABASES: parameter('databases') },
+      }),
+      restore: joined(connection(false), DATA_CLAIM, {
+        envFrom: [RESTORE_SECRET],
+        env: { COMMAND: parameter('restore'), ATOMIC: parameter('atomic') },
+      }),
+      verify: joined(PASSWD_FILE, { env: { COMMAND: parameter('test') }, resources: disk('Backup', 384, 2) }),
+    },
   },
 ];
 const DESTINATIONS = [
   { name: 's3', subject: 'S3', root: 's3://{{ Parameters.bucket }}' },
   { name: 'volume', subject: 'a volume', root: 'pvc://{{ Parameters.claim }}' },
 ];
-type Database = (typeof DATABASES)[number];
 type Destination = (typeof DESTINATIONS)[number];
 
+export const STORAGE_IMAGE = 'docker.io/rclone/rclone:1.73';
 const DEFAULT_KEY_SECRET = 'backup-encryption';
-const keySecret = (parameters: string) =>
+const keySecret = (parameters: string): string =>
   `{{ ${parameters}.encryptionSecret | default: "${DEFAULT_KEY_SECRET}" }}`;
 const KEY_SECRET = keySecret('Parameters');
-const passphrase = (name: string, prefix = 'ENCRYPTION_') => ({
+const passphrase = (name: string, prefix = 'ENCRYPTION_'): object => ({
   prefix,
   secretRef: { name, optional: true },
 });
 /** A Backup that records no Secret gets its class's Secret, but was encrypted with the default one. */
-const passphrases = (name: string) => [
+const passphrases = (name: string): object[] => [
   passphrase(name),
   passphrase(DEFAULT_KEY_SECRET, 'DEFAULT_ENCRYPTION_'),
 ];
-const BACKUP_SECRET = { secretRef: { name: '{{ Release.Name }}-backup' } };
-const RESTORE_SECRET = { secretRef: { name: '{{ Release.Name }}-restore', optional: true } };
-/** A backup checks and records how it would be restored, without the password for that. */
-const RESTORE_SETTINGS = {
-  RESTORE_USER: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'PGUSER' } },
-  RESTORE_MODE: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'RESTORE_MODE' } },
-};
 
-/** initdb needs a name for its user, and CloudNativePG's images have neither user 999 nor nss_wrapper. */
-export const PASSWD = 'root:x:0:0::/root:/bin/false\npostgres:x:999:999::/tmp:/bin/false\n';
-const PASSWD_MOUNT = { name: 'passwd', mountPath: '/etc/passwd', subPath: 'passwd', readOnly: true };
-function withPasswd({ spec }: { spec: { volumes: object[] } }) {
-  const key = 'minutehand.dev/passwd';
-  const items = [{ path: 'passwd', fieldRef: { fieldPath: `metadata.annotations['${key}']` } }];
-  const volumes = [...spec.volumes, { name: 'passwd', downwardAPI: { items } }];
-  return { metadata: { annotations: { [key]: PASSWD } }, spec: { ...spec, volumes } };
-}
-
-/** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
-const literal = (value: string) => `{{ ${value} | replace: "$", "$$" }}`;
-/** A parameter that one RestoreJob sets. It overrides the application's Secrets. */
-const requested = (name: string) => literal(`RestoreJob.Parameters.${name} | default: ""`);
-const read = (file: string) => readFileSync(join(SCRIPTS, file), 'utf8');
-
-function inline(file: string): string {
-  return read(file)
-    .replace(/^(#!| *# shellcheck ).*\n/gm, '')
-    .replace(/^ *\. "\$\{0%\/\*\}\/([\w-]+\.sh)"\n/gm, (_, name) => inline(name));
-}
-
-function commandOf(file: string) {
-  const script = inline(file);
-  const forbidden = /\{\{|\{%|\$\{0%/.exec(script);
-  if (forbidden) throw new Error(`${file} contains ${forbidden[0]}, which does not work in a pod template`);
-  return {
-    command: [/^#!.*bash/.test(read(file)) ? 'bash' : 'sh', '-c'],
-    args: [script.replace(/\$(?=[$(])/g, () => '$$')],
-  };
-}
-
-interface Inputs {
-  readonly envFrom?: readonly object[];
-  readonly env?: object;
-  readonly mounts?: readonly object[];
-}
-
-function container(
-  name: string,
-  image: string,
-  file: string,
-  { envFrom = [], env = {}, mounts = [] }: Inputs,
-) {
-  const variables = Object.entries(env).map(([key, value]) => ({
-    name: key,
-    ...(typeof value === 'string' ? { value } : { valueFrom: value }),
-  }));
+function container(name: string, image: string, command: readonly string[], part: PodPart): object {
+  const { envFrom = [], env = {}, mounts = [], resources } = part;
   return {
     name,
     image,
-    securityContext: {
-      allowPrivilegeEscalation: false,
-      readOnlyRootFilesystem: true,
-      capabilities: { drop: ['ALL'] },
-    },
-    terminationMessagePolicy: 'FallbackToLogsOnError',
-    workingDir: '/work',
-    volumeMounts: [{ name: 'work', mountPath: '/work' }, { name: 'tmp', mountPath: '/tmp' }, ...mounts],
+    command,
+    ...(resources && { resources }),
+    ...(mounts.length > 0 && { volumeMounts: mounts }),
     ...(envFrom.length > 0 && { envFrom }),
-    ...(variables.length > 0 && { env: variables }),
-    ...commandOf(file),
+    env: Object.entries(env).map(([key, value]) => ({
+      name: key,
+      ...(typeof value === 'string' ? { value } : { valueFrom: value }),
+    })),
   };
 }
 
-function specOf(database: Database, destination: Destination) {
-  const onVolume = destination.name === 'volume';
-  const isPostgres = database.name === 'postgres';
-  const pod = (...steps: object[]) => ({
+/** Runs the containers one after the other. */
+function pod(containers: readonly object[], { metadata, spec, volumes = [] }: PodPart = {}): object {
+  return {
+    ...(metadata && { metadata }),
     spec: {
+      ...spec,
+      ...(volumes.length > 0 && { volumes }),
+      ...(containers.length > 1 && { initContainers: containers.slice(0, -1) }),
+      containers: containers.slice(-1),
+    },
+  };
+}
+
+function defaults(onVolume: boolean): object {
+  return {
+    pod: {
       automountServiceAccountToken: false,
       enableServiceLinks: false,
       securityContext: {
@@ -133,18 +197,31 @@ function specOf(database: Database, destination: Destination) {
           ? [{ name: 'backups', persistentVolumeClaim: { claimName: '{{ Parameters.claim }}' } }]
           : []),
       ],
-      ...(steps.length > 1 && { initContainers: steps.slice(0, -1) }),
-      containers: steps.slice(-1),
     },
-  });
-  const client = (name: string, { envFrom = [], env, mounts = [] }: Inputs) =>
-    container(name, `{{ Parameters.image | default: "${database.image}" }}`, `${database.name}-${name}.sh`, {
-      envFrom,
-      mounts,
-      env: { DEFAULT_RESTORE_MODE: '{{ Parameters.restoreMode | default: "" }}', ...env },
-    });
-  const storage = (name: string, { envFrom = [], env }: Inputs) =>
-    container(name, 'docker.io/rclone/rclone:1.73', `${name}.sh`, {
+    container: {
+      securityContext: {
+        allowPrivilegeEscalation: false,
+        readOnlyRootFilesystem: true,
+        capabilities: { drop: ['ALL'] },
+      },
+      resources: { requests: { cpu: '100m', memory: '128Mi' }, limits: { cpu: '1', memory: '1Gi' } },
+      terminationMessagePolicy: 'FallbackToLogsOnError',
+      workingDir: '/work',
+      volumeMounts: [
+        { name: 'work', mountPath: '/work' },
+        { name: 'tmp', mountPath: '/tmp' },
+      ],
+    },
+  };
+}
+
+function specOf(database: Database, destination: Destination): object {
+  const onVolume = destination.name === 'volume';
+  const { steps } = database;
+  const client = (step: Step, more: PodPart): object =>
+    container(step, database.image, database.command(step), joined(more, steps[step]));
+  const storage = (name: string, { envFrom = [], env }: PodPart): object =>
+    container(name, STORAGE_IMAGE, ['sh', `/scripts/${name}.sh`], {
       envFrom: onVolume ? envFrom : [{ secretRef: { name: 'backup-s3' } }, ...envFrom],
       env: { ...env, ...(onVolume && { VOLUME: '/backups' }) },
       mounts: onVolume
@@ -193,65 +270,60 @@ function specOf(database: Database, destination: Destination) {
   });
   return {
     activeDeadlineSeconds: 14400,
-    overridableParameters: [
-      'encryptionSecret',
-      'restoreMode',
-      ...(isPostgres ? ['capacity', 'preloadLibraries'] : []),
-    ],
+    planParameters: [...CONNECTION_PARAMETERS, ...database.planParameters],
+    overridableParameters: ['encryptionSecret', ...database.overridable],
     artifact: { uri },
-    template: pod(
-      client('dump', { envFrom: [BACKUP_SECRET], env: isPostgres ? RESTORE_SETTINGS : {} }),
-      upload,
+    defaults: defaults(onVolume),
+    template: pod([client('dump', { resources: disk('Previous', 256) }), upload], steps.dump),
+    restoreTemplate: pod([download, client('restore', { resources: disk('Backup', 64) })], steps.restore),
+    verifyTemplate: pod(
+      [download, client('verify', { env: { CHECK: literal('Verify.Check') } })],
+      steps.verify,
     ),
-    restoreTemplate: pod(
-      download,
-      client('restore', {
-        envFrom: [BACKUP_SECRET, RESTORE_SECRET],
-        env: {
-          REQUESTED_RESTORE_MODE: requested('restoreMode'),
-          ...(isPostgres && { REQUESTED_CAPACITY: requested('capacity') }),
-        },
-      }),
-    ),
-    verifyTemplate: (isPostgres ? withPasswd : (template: object) => template)(
-      pod(
-        download,
-        client('verify', {
-          env: {
-            CHECK: literal('Verify.Check'),
-            ...(isPostgres && { PRELOAD_LIBRARIES: literal('Parameters.preloadLibraries | default: ""') }),
-          },
-          mounts: isPostgres ? [PASSWD_MOUNT] : [],
-        }),
-      ),
-    ),
-    checkTemplate: pod(check),
-    deleteTemplate: pod(remove),
+    checkTemplate: pod([check]),
+    deleteTemplate: pod([remove]),
   };
 }
 
-function manifest(database: Database, destination: Destination): string {
-  const document = new Document(
-    {
-      apiVersion: 'jobdriver.backups.cozystack.io/v1alpha1',
-      kind: 'JobBackupStrategy',
-      metadata: { name: `${database.name}-${destination.name}` },
-      spec: specOf(database, destination),
+export function allScripts(): Record<string, string> {
+  const names = readdirSync(SCRIPTS).sort();
+  return Object.fromEntries(names.map((name) => [name, readFileSync(join(SCRIPTS, name), 'utf8')]));
+}
+
+interface Strategy {
+  readonly metadata: { readonly name: string };
+  readonly spec: { readonly scripts: Readonly<Record<string, string>> };
+}
+
+function strategyOf(database: Database, destination: Destination): Strategy {
+  const spec = specOf(database, destination);
+  const strategy = {
+    apiVersion: 'jobdriver.backups.cozystack.io/v1alpha1',
+    kind: 'JobBackupStrategy',
+    metadata: {
+      name: `${database.name}-${destination.name}`,
+      // Flux would read the scripts' variables as its own.
+      annotations: { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' },
     },
-    { aliasDuplicateObjects: false },
-  );
+    spec: { ...spec, scripts: scriptsNamedIn(JSON.stringify(spec), allScripts()) },
+  };
+  return strategy;
+}
+
+const PAIRS = DATABASES.flatMap((database) => DESTINATIONS.map((one) => [database, one] as const));
+export const shippedStrategies = (): readonly Strategy[] => PAIRS.map((pair) => strategyOf(...pair));
+
+function manifest(database: Database, destination: Destination): string {
+  const document = new Document(strategyOf(database, destination), { aliasDuplicateObjects: false });
   visit(document, (_, node) => {
     if (isCollection(node) && JSON.stringify(node).length < 90) node.flow = true;
   });
   return `# Generated from scripts/ by "npm run gen".
-# Backs up ${database.subject} to ${destination.subject}. See docs/backups/backups.md for the Secrets.
-# Set the BackupClass parameter "image" to the server's version.
+# Backs up ${database.subject} to ${destination.subject}. See docs/backups/backups.md.
 ${document.toString({ lineWidth: 0, blockQuote: 'literal' })}`;
 }
 
-export const STRATEGIES: readonly Generated[] = DATABASES.flatMap((database) =>
-  DESTINATIONS.map((destination) => ({
-    path: `examples/strategies/${database.name}-${destination.name}.yaml`,
-    make: async () => manifest(database, destination),
-  })),
-);
+export const STRATEGIES: readonly Generated[] = PAIRS.map(([database, destination]) => ({
+  path: `examples/strategies/${database.name}-${destination.name}.yaml`,
+  make: async () => manifest(database, destination),
+}));

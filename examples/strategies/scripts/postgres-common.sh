@@ -77,7 +77,8 @@ on_exit() {
   local status=$?
   set +e
   if [ "$status" != 0 ]; then
-    if [ -s "$tmp/stopped" ] && grep -aq 'administrator command' "$tmp/errors"; then
+    # pg_restore, which loads a new database, reports an ended session as a lost connection.
+    if [ -s "$tmp/stopped" ] && { [ -n "${scratch:-}" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
       cp "$tmp/stopped" "$tmp/failure"
     elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
       touch "$tmp/lost"

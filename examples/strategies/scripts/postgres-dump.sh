@@ -5,6 +5,7 @@
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/postgres-archive.sh"
 . "${0%/*}/postgres-space.sh"
+. "${0%/*}/postgres-exclusions.sh"
 trap on_exit EXIT
 use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
 
@@ -87,7 +88,9 @@ SQL
 standby=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
 [ -n "$standby" ] || inspect_standby
 
-pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" --dbname="$PGDATABASE"
+prepare_exclusions
+pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${exclusions[@]}" --dbname="$PGDATABASE"
+report_exclusions
 
 server=$(dumped from) client=$(dumped by)
 [ "$server" = "$client" ] ||
@@ -102,12 +105,13 @@ fi
 # Without a size, a restore estimates it from the dump.
 size=$(measure) || size=null
 if [ "$size" != null ]; then
+  grep -oE ': [0-9]+' <<<"$size" | awk '{ sum += $2 } END { printf "%.0f\n", sum }' >data-bytes
   { needs && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
     sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
 fi
 forget_errors
 
-sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
+sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v excluded="$excluded" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
 SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
   current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
 FROM pg_database WHERE datname = current_database() \gset
@@ -120,7 +124,7 @@ WITH RECURSIVE users(id) AS (
   UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
 ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
 SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
-  'size', :'size'::jsonb, 'standby', :'taken'::jsonb,
+  'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
   -- A role that cannot read the setting still sees the settings that the libraries have added.
   'preload', coalesce((SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
     (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
@@ -169,5 +173,7 @@ UNION ALL SELECT format('warning: Extension %s needs its own restore procedure, 
   FROM pg_extension WHERE extname IN ('timescaledb', 'citus');
 SQL
   warn "Roles and privileges could not be checked: $(cause)"
+# Without this file, a restore would not know what is left out.
+[[ -s roles || $excluded = null ]] || exit 1
 [ -s roles ] || rm -f roles
 succeed

@@ -99,13 +99,44 @@ prepare_swap() {
     { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$(sibling "$scratch")"
 }
 
-swap() {
-  local prefix attempt undo oids renaming name status=0
+# Prints the number of connections for the rows of a large dump. It leaves some to the application.
+count_jobs() {
+  sql "$home" -v most="${RESTORE_JOBS:-4}" -v bytes="$(wc -c <dump)" <<'SQL'
+SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
+  current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
+  nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
+FROM pg_roles WHERE rolname = session_user
+SQL
+}
+
+# Loads the new database. pg_restore copies the rows itself, several tables at a time, unless it is newer than the server.
+# Indexes are built one by one, because the space was checked for that.
+fill() { # DATABASE
+  local jobs
+  without "$FOUNDATION" <"$tmp/all" >"$tmp/after"
+  if [ "$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')" -le "$(($(sql "$1" <<<'SHOW server_version_num') / 10000))" ]; then
+    entries ROWS <"$tmp/after" >"$tmp/rows"
+    awk 'NR == FNR { if ($4 == "ROWS") last = FNR; next } FNR < last' "$tmp/after" "$tmp/after" | without 'ROWS|ACL|DEFAULT ACL' >"$tmp/before"
+    {
+      echo 'SET synchronous_commit = off;'
+      render dump "$tmp/before"
+    } | load "$1"
+    jobs=$(count_jobs)
+    [ ! -s "$tmp/rows" ] ||
+      PGAPPNAME="minutehand load $key" PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
+        pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$1" dump
+    without "$FOUNDATION|ROWS" <"$tmp/all" | except "$tmp/before" >"$tmp/after"
+  fi
   {
     echo 'SET synchronous_commit = off;'
-    render dump <(without "$FOUNDATION" <"$tmp/all")
+    render dump "$tmp/after"
     set_properties /dev/null
-  } | load "$(sibling "$scratch")"
+  } | load "$1"
+}
+
+swap() {
+  local prefix attempt undo oids renaming name status=0
+  fill "$(sibling "$scratch")"
   stop_watching
   sql "$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
@@ -290,8 +321,9 @@ restore() {
     readers
   fi >"$tmp/readers"
   [ -z "$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
+  check_exclusions
   found=$(unlogged)
-  [ -z "$found" ] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
+  [[ -z $found || -s $tmp/emptied ]] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
   [ "$(recorded standby,current)" != false ] ||
     warn "The backup was taken from a standby that was behind. Its data is from $(recorded standby,dataTime)."
   if [ -n "$admin" ]; then

@@ -4,6 +4,7 @@
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/postgres-archive.sh"
 . "${0%/*}/postgres-roles.sh"
+. "${0%/*}/postgres-exclusions.sh"
 . "${0%/*}/postgres-space.sh"
 . "${0%/*}/postgres-room.sh"
 . "${0%/*}/postgres-replicas.sh"

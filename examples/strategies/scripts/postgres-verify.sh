@@ -4,6 +4,7 @@
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/postgres-archive.sh"
 . "${0%/*}/postgres-roles.sh"
+. "${0%/*}/postgres-exclusions.sh"
 . "${0%/*}/postgres-load.sh"
 
 # Nothing outlives the pod, and its server has no other users.
@@ -63,6 +64,7 @@ huge_pages = off
 fsync = off
 full_page_writes = off
 autovacuum = off
+max_wal_size = 256MB
 cron.database_name = restored
 cron.launch_active_jobs = off
 CONF

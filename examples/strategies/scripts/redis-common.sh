@@ -2,6 +2,7 @@
 # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
 # shellcheck shell=dash
 set -eu
+. "${0%/*}/connection.sh"
 export LC_ALL=C
 [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
 unset VALKEYCLI_AUTH
@@ -23,6 +24,14 @@ server=$(command -v $program-server) ||
   fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
 version=$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
 
+# Variables from the restore Secret win.
+find_server() {
+  ! has_own_secret || return 0
+  read_server ''
+  read_password redis-password,valkey-password,password,REDIS_PASSWORD
+  REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
+  [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+}
 remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
 in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
 temporary() { in_pod temporary.sock "$@"; }

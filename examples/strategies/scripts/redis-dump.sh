@@ -3,6 +3,7 @@
 # shellcheck shell=dash
 . "${0%/*}/redis-common.sh"
 
+find_server
 [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
 if ! snapshot dump; then
   case $(cause) in
@@ -26,6 +27,7 @@ if ! remote INFO >info 2>errors || [ -z "$(field role)" ]; then
 fi
 start temporary none
 size=$(($(number used_memory) - $(number used_memory_startup) - $(number mem_replication_backlog)))
+[ $size -le 0 ] || echo $size >data-bytes
 reason=$(obstacle $size)
 [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
 if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then

@@ -60,6 +60,7 @@ persist() {
   fi
 }
 
+find_server
 [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
 restore
 stage "The target was changed, and the restored keys may not be on disk."

@@ -5,7 +5,8 @@ set -eu
 . "${0%/*}/artifact.sh"
 
 warning=
-report() { printf '{"sizeBytes":%d,"checksum":"%s"}%s' "$size" "$sum" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
+report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
 read_back() { # SUFFIX CHECKSUM
   [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
     fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."

@@ -15,10 +15,18 @@ interface Container {
   securityContext?: { readOnlyRootFilesystem?: boolean };
   terminationMessagePolicy?: string;
 }
+interface Volume {
+  name: string;
+  persistentVolumeClaim?: { claimName: string };
+  secret?: { secretName: string };
+  downwardAPI?: { items: { path: string; fieldRef: { fieldPath: string } }[] };
+}
 export type PodSpec = {
   initContainers?: Container[];
   containers: Container[];
-  volumes?: { name: string; persistentVolumeClaim?: { claimName: string } }[];
+  volumes?: Volume[];
+  /** The pod's annotations, for the downward API. */
+  annotations?: Record<string, string>;
 };
 export type Secrets = Record<string, Record<string, string>>;
 /** The directory of each PersistentVolumeClaim. Any user must be able to write to it. */
@@ -70,15 +78,37 @@ async function rcloneImage(root: string): Promise<string> {
   return bin;
 }
 
-/** Returns the directories of the claims that a container mounts. */
-function mountsOf({ volumeMounts = [] }: Container, { volumes = [] }: PodSpec, claims: Claims) {
-  return volumeMounts.flatMap(({ name, mountPath, readOnly = false }) => {
-    const claim = volumes.find((one) => one.name === name)?.persistentVolumeClaim?.claimName;
-    if (claim === undefined) return [];
-    const directory = claims[claim];
-    if (directory === undefined) throw new Error(`PersistentVolumeClaim ${claim} does not exist`);
-    return [{ mountPath, directory, readOnly }];
-  });
+/** Returns the files of a Secret or downward API volume. Treats every Secret as optional. */
+function filesOf({ secret, downwardAPI }: Volume, { annotations = {} }: PodSpec, secrets: Secrets) {
+  if (secret) return Object.entries(secrets[secret.secretName] ?? {});
+  return downwardAPI?.items.map(({ path, fieldRef }) => [
+    path,
+    annotations[fieldRef.fieldPath.split("'")[1]],
+  ]);
+}
+
+/** Returns the directory of each volume, except for an emptyDir. */
+async function makeVolumes(spec: PodSpec, root: string, secrets: Secrets, claims: Claims) {
+  const directories: Record<string, string> = {};
+  for (const volume of spec.volumes ?? []) {
+    const claim = volume.persistentVolumeClaim?.claimName;
+    if (claim !== undefined) {
+      if (!(claim in claims)) throw new Error(`PersistentVolumeClaim ${claim} does not exist`);
+      directories[volume.name] = claims[claim];
+    }
+    const files = filesOf(volume, spec, secrets);
+    if (files === undefined) continue;
+    directories[volume.name] = join(root, volume.name);
+    await mkdir(directories[volume.name]);
+    for (const [name, text] of files) await writeFile(join(directories[volume.name], name), text);
+  }
+  return directories;
+}
+
+function mountsOf({ volumeMounts = [] }: Container, directories: Record<string, string>) {
+  return volumeMounts
+    .filter(({ name }) => name in directories)
+    .map(({ name, mountPath, readOnly = false }) => ({ mountPath, directory: directories[name], readOnly }));
 }
 type Mounts = ReturnType<typeof mountsOf>;
 
@@ -118,9 +148,11 @@ async function runContainer(
   const log = join(root, 'termination-log');
   await writeFile(log, '');
   await chmod(log, 0o666);
-  const words = [...container.command, ...(container.args ?? [])].map((word) =>
-    expand(word, variables).replaceAll('/dev/termination-log', log),
-  );
+  const words = [...container.command, ...(container.args ?? [])].map((word) => {
+    const mount = mounts.find(({ mountPath }) => word.startsWith(`${mountPath}/`));
+    if (mount) return word.replace(mount.mountPath, mount.directory);
+    return expand(word, variables).replaceAll('/dev/termination-log', log);
+  });
   const { path = PATH, hasPasswdEntry = true }: Image = container.image.includes('rclone')
     ? { path: await rcloneImage(root), hasPasswdEntry: false }
     : image;
@@ -132,7 +164,7 @@ async function runContainer(
     [...mounting, ...UNPRIVILEGED, 'env', `PATH=${path}`, ...words],
     {
       cwd: join(root, 'work'),
-      env: { PATH, HOME: hasPasswdEntry ? root : '/', ...variables },
+      env: { PATH, HOME: hasPasswdEntry ? root : '/', TERMINATION_LOG: log, ...variables },
       extendEnv: false,
       reject: false,
       all: true,
@@ -147,7 +179,7 @@ async function runContainer(
 
 /**
  * Runs a pod's containers in order until one fails, never as root. A temporary directory is the working directory, and
- * the host's /tmp stays writable. A variable whose value is a claim's mount path gets the claim's directory.
+ * the host's /tmp stays writable. Mount paths in variables and commands become the volumes' directories.
  */
 export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Claims = {}, image: Image = {}) {
   const root = await mkdtemp(join(tmpdir(), 'minutehand-pod-'));
@@ -156,9 +188,10 @@ export async function runContainers(spec: PodSpec, secrets: Secrets, claims: Cla
     await mkdir(join(root, 'work'));
     // The mode of an emptyDir with fsGroup.
     await chmod(join(root, 'work'), 0o2777);
+    const directories = await makeVolumes(spec, root, secrets, claims);
     const results = [];
     for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
-      const mounts = mountsOf(container, spec, claims);
+      const mounts = mountsOf(container, directories);
       const result = await runContainer(
         container,
         root,

@@ -21,8 +21,9 @@ async function runJob(
   const { name, namespace = '', uid = '' } = job.metadata;
   // The pod of an earlier Job with this name may still exist.
   const pod = `${name}-${uid.slice(0, 5)}`;
-  const { metadata, spec } = (job.spec as unknown as { template: { metadata: object; spec: PodSpec } })
-    .template;
+  const { metadata, spec } = (
+    job.spec as unknown as { template: { metadata: Pick<PodSpec, 'annotations'>; spec: PodSpec } }
+  ).template;
   const podMetadata = {
     ...metadata,
     name: pod,
@@ -33,7 +34,12 @@ async function runJob(
   const path = [...(spec.initContainers ?? []), ...spec.containers]
     .map(({ image }) => images[image])
     .find(Boolean);
-  const results = await runContainers(spec, secrets, claims, path ? { path } : {});
+  const results = await runContainers(
+    { ...spec, annotations: metadata.annotations },
+    secrets,
+    claims,
+    path ? { path } : {},
+  );
   const failed = results.find(({ exitCode }) => exitCode !== 0);
   const failure = failed && `${failed.name}: ${failed.output}`;
   const statusOf = (container: { name: string }) => {

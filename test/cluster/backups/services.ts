@@ -125,7 +125,7 @@ export async function startServices(start: Start) {
     ),
   ];
   const proxy = await cuttingProxy(cutPort, s3Port);
-  const sql = (text: string) => run('psql', '-Atc', text);
+  const sql = (text: string, database = 'postgres') => run('psql', '-d', database, '-Atc', text);
   const redis = (...words: string[]) => run('redis-cli', '-e', '-h', HOST, '-p', `${redisPort}`, ...words);
   for (const probe of [() => sql('select 1'), () => redis('ping'), () => run('rclone', 'lsd', ':s3:')])
     await until(`${probe} succeeds`, () => probe().catch(() => undefined));

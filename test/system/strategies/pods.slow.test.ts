@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { HAS_MOUNTS, runContainers } from '#test/cluster/backups/container.ts';
-import { describeWith, podOf, suiteResources } from './pods.ts';
+import { podOf } from './pod-of.ts';
+import { describeWith, suiteResources } from './pods.ts';
 
 describeWith(['rclone', 'busybox'], 'the containers of the strategy tests', async () => {
   const { directory } = await suiteResources();

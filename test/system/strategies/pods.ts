@@ -1,37 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { afterAll, describe, test } from 'vitest';
-import { parse } from 'yaml';
-import type { JsonObject } from '#core/object/object.ts';
-import { renderValue } from '#drivers/job/templates/render-template.ts';
-import { renderTemplate } from '#drivers/job/templates/template.ts';
-import type { PodSpec } from '#test/cluster/backups/container.ts';
 import { locate } from '#test/cluster/backups/services.ts';
 import { guardProcesses } from '#test/cluster/support/process-guard.ts';
 import { type StartedProcess, startProcess } from '#test/cluster/support/started-process.ts';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
-
-/** Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands. */
-export function podOf(
-  strategy: string,
-  template: string,
-  variables: JsonObject,
-  standIns: Record<string, string>,
-): PodSpec {
-  const { spec } = parse(readFileSync(join(SCRIPTS, `../${strategy}.yaml`), 'utf8'));
-  const rendered = renderValue(spec[template].spec, [], renderTemplate(variables));
-  if (!rendered.ok) throw new Error(rendered.problem);
-  const { initContainers = [], containers, volumes = [] } = rendered.value as unknown as PodSpec;
-  return {
-    volumes,
-    containers: [...initContainers, ...containers].map((container) => {
-      const script = standIns[container.name];
-      return script ? { name: container.name, image: '', command: ['sh', '-ec', script] } : container;
-    }),
-  };
-}
 
 export function describeWith(programs: string[], name: string, define: () => void | Promise<void>): void {
   const missing = programs.filter((program) => !locate(program));

@@ -6,7 +6,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { podOf, suiteResources } from './pods.ts';
+import { podOf } from './pod-of.ts';
+import { suiteResources } from './pods.ts';
 import { buildImage, type ImageSpec, missingFor } from './redis-images.ts';
 
 export const HOST = '127.0.0.1';

@@ -11,7 +11,8 @@ import { runContainers } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { describeWith, podOf, suiteResources } from './pods.ts';
+import { podOf } from './pod-of.ts';
+import { describeWith, suiteResources } from './pods.ts';
 
 const SLOW = { timeout: 180_000 };
 const HOST = '127.0.0.1';

@@ -8,7 +8,8 @@ import { runContainers, type Secrets } from '#test/cluster/backups/container.ts'
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { describeWith, podOf, suiteResources } from './pods.ts';
+import { podOf } from './pod-of.ts';
+import { describeWith, suiteResources } from './pods.ts';
 
 const sha256 = (bytes: string | Buffer) => createHash('sha256').update(bytes).digest('hex');
 const failure = (message: RegExp) => ({ exitCode: 1, message: expect.stringMatching(message) });

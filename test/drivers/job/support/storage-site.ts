@@ -19,7 +19,7 @@ export interface Artifact {
 type PodResult = { name: string; exitCode: number; message: string }[];
 
 export const { spec: SHIPPED } = parse(readFileSync(join(SCRIPTS, '../postgres-volume.yaml'), 'utf8'));
-const withoutScript = (key: string, value: unknown) => (key === 'args' ? [] : value);
+const withoutScript = (key: string, value: unknown) => (key === 'scripts' ? {} : value);
 export const modeOf = (job) => job.metadata.labels['jobdriver.backups.cozystack.io/mode'];
 export const containersOf = ({ spec }) => [
   ...(spec.template.spec.initContainers ?? []),

@@ -1,0 +1,65 @@
+#!/bin/sh
+# Runs COMMAND, which a BackupClass gives for the step $1: dump, restore or test.
+# A dump prints the data. The other steps get it on standard input, and as the file DUMP.
+set -eu
+. "${0%/*}/connection.sh"
+step=$1 outcome=
+log=${TERMINATION_LOG:-/dev/termination-log}
+PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
+
+fail() {
+  printf '%.500s%s\n' "$1" "${outcome:+ $outcome}" | tee "$log" >&2
+  exit 1
+}
+
+[ "$step" != restore ] || outcome='The target was not changed.'
+[ -n "${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+# Without pipefail, "dump | gzip" would succeed after the dump has failed.
+shell=$(command -v bash || echo sh) options='-eo pipefail'
+if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
+  options=-e
+  ! printf %s "$COMMAND" | sed 's/||//g' | grep -q '|' ||
+    fail "The shell of this image cannot detect a failure inside a pipeline. Use an image with bash, or temporary files in the command $step."
+fi
+
+if ! has_own_secret; then
+  read_server ''
+  read_password password
+  export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
+fi
+if [ -n "${DATA_DIRECTORY:-}" ]; then
+  case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
+  export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
+fi
+
+# Each command has its own directory, so its files cannot be taken for the dump.
+export DUMP="$PWD/dump"
+mkdir -p scratch
+run() {
+  # shellcheck disable=SC2086
+  (cd scratch && HOME=$PWD exec "$shell" $options -c "$COMMAND") 2>errors
+}
+status=0 began=$(date +%s)
+if [ "$step" = dump ]; then
+  run >partial </dev/null || status=$?
+else
+  [ "$step" != restore ] || [ "${ATOMIC:-}" = true ] || outcome=$PARTLY
+  [ "$step" != restore ] || echo "The restore was interrupted. Run it again." >"$log"
+  run <dump || status=$?
+fi
+cat errors >&2
+if [ "$status" != 0 ]; then
+  cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
+  fail "The $step command exited with $status${cause:+: $cause}."
+fi
+rm -rf scratch
+
+case $step in
+  dump)
+    [ -s partial ] || fail 'The dump command printed nothing. It must write the dump to standard output.'
+    mv partial dump
+    [ "${ATOMIC:-}" = true ] || echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
+    ;;
+  test) printf '{"restoreSeconds":%d}\n' $(($(date +%s) - began)) ;;
+esac >"$log"
+sed -nE '/^(warning|note): /p' errors | cut -c -500 | head -n 7 >>"$log"

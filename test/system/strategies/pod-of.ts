@@ -1,0 +1,35 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import type { JsonObject } from '#core/object/object.ts';
+import { renderJobSpec } from '#drivers/job/job.ts';
+import { renderTemplate } from '#drivers/job/templates/template.ts';
+import type { PodSpec } from '#test/cluster/backups/container.ts';
+import { SCRIPTS } from '#tools/gen/strategies.ts';
+
+/** Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands. */
+export function podOf(
+  strategy: string,
+  template: string,
+  variables: JsonObject,
+  standIns: Record<string, string>,
+): PodSpec {
+  const { spec } = parse(readFileSync(join(SCRIPTS, `../${strategy}.yaml`), 'utf8'));
+  const parameters = (variables['Parameters'] ?? {}) as Record<string, string>;
+  const render = renderTemplate({
+    ...variables,
+    Release: { Namespace: 'shop', ...(variables['Release'] as object) },
+  });
+  const rendered = renderJobSpec({ strategy: spec, parameters, render }, template, {});
+  if (!rendered.ok) throw new Error(rendered.problem);
+  const { metadata, spec: pod } = rendered.value.template;
+  const { initContainers = [], containers, ...others } = pod as PodSpec;
+  return {
+    annotations: metadata.annotations,
+    ...others,
+    containers: [...initContainers, ...containers].map((container) => {
+      const script = standIns[container.name];
+      return script ? { name: container.name, image: '', command: ['sh', '-ec', script] } : container;
+    }),
+  };
+}
