@@ -47,6 +47,40 @@ notifications:
   # A Secret in the release's namespace, with the URL in the key url. It is mounted at /notifications.
   existingSecret: ""
 
+# Database backups (docs/backups/backups.md). A bucket or a claim installs the strategies, BackupClasses, roles and
+# missing CRDs, and sets config.jobDriver to manage.
+backups:
+  # An S3 bucket, optionally with a prefix. Each namespace needs the Secret backup-s3.
+  bucket: ""
+  # A PersistentVolumeClaim of this name in each namespace, instead of a bucket.
+  claim: ""
+  # The image with rclone.
+  storageImage: docker.io/rclone/rclone:1.73
+  # Parameters of every class, such as encryptionSecret.
+  parameters: {}
+  # Settings of every class's pods: resources, serviceAccountName, nodeSelector, tolerations, affinity,
+  # priorityClassName, imagePullSecrets, securityContext, labels, annotations, env, caBundle, workVolume and
+  # activeDeadlineSeconds.
+  pods: {}
+  # Each class has a type and an image, and can have its own parameters and pods. null removes a class.
+  # The types are postgres, redis, mariadb, sqlite and command.
+  classes:
+    postgres-14: { type: postgres, image: "docker.io/library/postgres:14" }
+    postgres-15: { type: postgres, image: "docker.io/library/postgres:15" }
+    postgres-16: { type: postgres, image: "docker.io/library/postgres:16" }
+    postgres-17: { type: postgres, image: "docker.io/library/postgres:17" }
+    postgres-18: { type: postgres, image: "docker.io/library/postgres:18" }
+    redis-7: { type: redis, image: "docker.io/library/redis:7.4" }
+    redis-8: { type: redis, image: "docker.io/library/redis:8" }
+    valkey-9: { type: redis, image: "docker.io/valkey/valkey:9" }
+    mariadb: { type: mariadb, image: "docker.io/library/mariadb:11.4" }
+    sqlite: { type: sqlite, image: "docker.io/keinos/sqlite3:3.50.4" }
+  # The kinds that a Plan's applicationRef can name. The account may get them.
+  applications:
+    - { apiGroup: apps, kind: StatefulSet, resource: statefulsets }
+    - { apiGroup: apps, kind: Deployment, resource: deployments }
+    - { apiGroup: postgresql.cnpg.io, kind: Cluster, resource: clusters }
+
 # Number of pods that share each tick.
 shards: 1
 suspend: false

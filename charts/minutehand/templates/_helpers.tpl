@@ -42,11 +42,23 @@ metadata:
 {{- if or (.Values.health).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
 {{- end }}
 
+{{/* The destination of the shipped strategies, or nothing. */}}
+{{- define "minutehand.destination" -}}
+{{- with .Values.backups }}
+{{- if and .bucket .claim }}{{ fail "backups.bucket and backups.claim are both set; keep one" }}{{ end }}
+{{- if .bucket }}s3{{ else if .claim }}volume{{ end }}
+{{- end }}
+{{- end }}
+
 {{- define "minutehand.config" -}}
 {{- $config := deepCopy .Values.config }}
 {{- /* Helm reads an unquoted on or off as a boolean. */}}
 {{- range $key, $value := $config }}
 {{- if kindIs "bool" $value }}{{ $_ := set $config $key (ternary "on" "off" $value) }}{{ end }}
+{{- end }}
+{{- if include "minutehand.destination" . }}
+{{- if eq $config.jobDriver "off" }}{{ fail "backups need the Job driver; remove config.jobDriver" }}{{ end }}
+{{- $_ := set $config "jobDriver" "manage" }}
 {{- end }}
 {{- if not $config.namespaces }}{{ $_ := unset $config "namespaces" }}{{ end }}
 {{- $sinks := ($config.notifications).sinks | default list }}

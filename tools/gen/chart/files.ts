@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
+import { chartBackups } from './backups.ts';
 import { chartRbac } from './rbac.ts';
 import { valuesSchema } from './values-schema.ts';
 
@@ -36,6 +37,9 @@ export const CHART: readonly Generated[] = [
     policyFiles('crd')
       .map(({ documents }) => `- ${JSON.stringify(documents[0])}\n`)
       .join(''),
+  ),
+  file('files/backups.yaml', 'examples/strategies', () =>
+    stringify(chartBackups(), { lineWidth: 0, blockQuote: 'literal', aliasDuplicateObjects: false }),
   ),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),

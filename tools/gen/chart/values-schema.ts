@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { SINK_TYPES } from '#app/config/notifications.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
+import { classTypes } from './backups.ts';
 import { KIND_SETTINGS, MODE_SETTINGS } from './rbac.ts';
 
 const string = { type: 'string' };
@@ -30,6 +31,46 @@ function configSchema(): object {
   return fields({ ...settings, namespaces: { ...settings.namespaces, minItems: 0 } }, MODE_SETTINGS);
 }
 
+const env = list(fields({ name: string, value: string, valueFrom: object }, ['name']));
+const resources = fields({ requests: object, limits: object });
+const placement = {
+  nodeSelector: strings,
+  tolerations: list(object),
+  affinity: object,
+  priorityClassName: string,
+};
+
+function backupsSchema(): object {
+  const pods = fields({
+    ...placement,
+    resources,
+    env,
+    serviceAccountName: name,
+    imagePullSecrets: list(fields({ name }, ['name'])),
+    securityContext: object,
+    labels: strings,
+    annotations: strings,
+    caBundle: fields({ configMap: name, key: string }, ['configMap']),
+    workVolume: object,
+    activeDeadlineSeconds: { type: 'integer', minimum: 1 },
+  });
+  const backupClass = fields(
+    { type: { enum: Object.keys(classTypes()) }, image: string, parameters: strings, pods },
+    ['type', 'image'],
+  );
+  return fields({
+    bucket: { ...string, pattern: '^[^:]*$' },
+    claim: string,
+    storageImage: string,
+    parameters: strings,
+    pods,
+    classes: { ...object, additionalProperties: { ...backupClass, type: ['object', 'null'] } },
+    applications: list(
+      fields({ apiGroup: string, kind: string, resource: string }, ['apiGroup', 'kind', 'resource']),
+    ),
+  });
+}
+
 export function valuesSchema(): object {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
@@ -55,17 +96,15 @@ export function valuesSchema(): object {
           url: string,
           existingSecret: { ...string, pattern: '^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$' },
         }),
+        backups: backupsSchema(),
         shards: { type: 'integer', minimum: 1 },
         suspend: boolean,
         extraArgs: list(string),
-        env: list(fields({ name: string, value: string, valueFrom: object }, ['name'])),
-        resources: fields({ requests: object, limits: object }),
+        env,
+        resources,
         podLabels: strings,
         podAnnotations: strings,
-        nodeSelector: strings,
-        tolerations: list(object),
-        affinity: object,
-        priorityClassName: string,
+        ...placement,
         serviceAccount: fields({ create: boolean, name: accountName, annotations: strings }, ['name']),
         rbac: fields({ create: boolean }),
         admissionPolicies: fields({ account: boolean, objects: boolean }),

@@ -1,0 +1,42 @@
+{{/*
+The metadata of a strategy or BackupClass. Takes root, name and api. Helm cannot create an object in the same step as
+its CRD, so a hook creates it the first time, marked so that the next upgrade adopts it.
+*/}}
+{{- define "minutehand.backupMetadata" -}}
+{{- $annotations := dict "kustomize.toolkit.fluxcd.io/substitute" "disabled" }}
+{{- if not (.root.Capabilities.APIVersions.Has .api) }}
+{{- $_ := set $annotations "helm.sh/hook" "post-install,post-upgrade" }}
+{{- $_ := set $annotations "meta.helm.sh/release-name" .root.Release.Name }}
+{{- $_ := set $annotations "meta.helm.sh/release-namespace" .root.Release.Namespace }}
+{{- end }}
+{{- include "minutehand.metadata" . }}
+  annotations: {{- toYaml $annotations | nindent 4 }}
+{{- end }}
+
+{{/* Turns the value backups.pods into the BackupClass parameter minutehand.dev/job. */}}
+{{- define "minutehand.jobSettings" -}}
+{{- $pod := pick . "serviceAccountName" "nodeSelector" "tolerations" "affinity" "priorityClassName" "imagePullSecrets" "securityContext" }}
+{{- $container := pick . "resources" "env" }}
+{{- $metadata := pick . "labels" "annotations" }}
+{{- $volumes := list }}
+{{- with .workVolume }}
+{{- $volumes = append $volumes (merge (dict "name" "work") .) }}
+{{- if not .emptyDir }}
+{{- $requests := set (dig "resources" "requests" dict $container) "ephemeral-storage" nil }}
+{{- $_ := set $container "resources" (set ($container.resources | default dict) "requests" $requests) }}
+{{- end }}
+{{- end }}
+{{- with .caBundle }}
+{{- $items := list (dict "key" (.key | default "ca.crt") "path" "ca.crt") }}
+{{- $volumes = append $volumes (dict "name" "ca" "configMap" (dict "name" .configMap "items" $items)) }}
+{{- $_ := set $container "volumeMounts" (list (dict "name" "ca" "mountPath" "/ca" "readOnly" true)) }}
+{{- $_ := set $container "env" (append ($container.env | default list) (dict "name" "RCLONE_CA_CERT" "value" "/ca/ca.crt")) }}
+{{- end }}
+{{- if $volumes }}{{ $_ := set $pod "volumes" $volumes }}{{ end }}
+{{- with (.securityContext).runAsUser }}
+{{- /* A restore test's server needs a name for its user. */}}
+{{- $passwd := printf "root:x:0:0::/root:/bin/false\npostgres:x:%d:%d::/tmp:/bin/false\n" (int64 .) (int64 .) }}
+{{- $_ := set $metadata "annotations" (set ($metadata.annotations | default dict) "minutehand.dev/passwd" $passwd) }}
+{{- end }}
+{{- merge (pick . "activeDeadlineSeconds") (dict "metadata" $metadata "pod" $pod) | merge (dict "container" $container) | toJson }}
+{{- end }}

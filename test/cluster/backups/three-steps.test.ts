@@ -1,0 +1,180 @@
+import { readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import { mustKubectl } from '#test/cluster/support/install-policies.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { runInProcess } from '#test/cluster/world/command-line.ts';
+import { HELM, helmChart } from '#test/support/helm.ts';
+import { runJobs, type Secrets } from './kubelet.ts';
+import { MISSING, startServices } from './services.ts';
+import { SERVER_OPTIONS } from './site.ts';
+
+const [VALUES, PLAN] = [
+  ...readFileSync('docs/backups/backups.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs),
+].map(([, text]) => text.replace(/^ {3}/gm, ''));
+const DATABASES = ['billing', 'orders', 'wiki'];
+
+let server: ApiServer;
+let services: Awaited<ReturnType<typeof startServices>>;
+let secrets: Secrets;
+const kubectl = (line: string, input?: object) =>
+  mustKubectl(server, ['-n', 'shop', ...line.split(' ')], input);
+const items = async (type: string) => JSON.parse(await kubectl(`get ${type} -o json`)).items;
+const install = (values: string) =>
+  helmChart(
+    [
+      'upgrade',
+      '--install',
+      '--create-namespace',
+      '--kubeconfig',
+      server.kubeconfig,
+      '-n',
+      'minutehand',
+      'minutehand',
+    ],
+    values,
+  );
+const sqlIn = (name: string, text: string) => services.sql(text, name);
+
+async function minutehand(line: string, kubeconfig = server.kubeconfig) {
+  const { code, stdout, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', kubeconfig]);
+  expect(code, stdout + stderr).toBe(0);
+  return stdout;
+}
+
+/** Runs ticks with the chart's account and configuration, and the pods that they ask for. */
+async function work() {
+  const config = join(server.folder, 'config.yaml');
+  await writeFile(
+    config,
+    JSON.parse(await kubectl('get configmap minutehand -n minutehand -o json')).data['config.yaml'],
+  );
+  const account = await server.kubeconfigFor(await server.tokenFor('minutehand', 'minutehand-reconcile'));
+  for (let round = 0; round < 4; round++) {
+    await minutehand(`reconcile --config ${config}`, account);
+    expect(await runJobs(server, 'shop', secrets, `${new Date().toISOString().slice(0, 19)}Z`)).toEqual([]);
+  }
+}
+
+function define() {
+  beforeAll(async () => {
+    server = await startApiServer(SERVER_OPTIONS);
+    services = await startServices(server.start);
+    const { PGHOST: host, PGPORT: port, PGPASSWORD } = services.secrets['orders-backup'];
+    secrets = {
+      'backup-s3': services.secrets['backup-s3'],
+      'db-postgresql': { host, port, 'postgres-password': PGPASSWORD },
+    };
+    for (const name of DATABASES) {
+      await services.sql(`CREATE DATABASE ${name}`);
+      await sqlIn(name, `CREATE TABLE notes AS SELECT '${name}' AS text`);
+    }
+    await kubectl('create namespace shop');
+    await kubectl('create serviceaccount default');
+    await kubectl('label namespace shop pod-security.kubernetes.io/enforce=restricted');
+    const hard = {
+      'requests.cpu': '2',
+      'requests.memory': '4Gi',
+      'limits.cpu': '8',
+      'limits.memory': '8Gi',
+      'requests.ephemeral-storage': '5Gi',
+    };
+    const used = Object.fromEntries(Object.keys(hard).map((key) => [key, '0']));
+    await kubectl('create -f -', {
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      metadata: { name: 'team' },
+      spec: { hard },
+    });
+    await kubectl(`patch quota team --subresource=status -p ${JSON.stringify({ status: { hard, used } })}`);
+    const labels = { app: 'db' };
+    const template = { metadata: { labels }, spec: { containers: [{ name: 'server', image: 'postgres' }] } };
+    const spec = { serviceName: 'db', selector: { matchLabels: labels }, template };
+    await kubectl('create -f -', {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata: { name: 'db-postgresql' },
+      spec,
+    });
+  });
+  afterAll(async () => {
+    await services?.stop();
+    await server?.stop();
+  });
+
+  test('the values and Plan of the guide give a tested Backup of three databases, under a quota and the restricted level', async () => {
+    expect((VALUES + PLAN).trimEnd().split('\n').length).toBeLessThanOrEqual(25);
+    await install(VALUES.replace('backups/production', 'backups'));
+    await until('Plans are served', () => kubectl('apply -f -', parse(PLAN)).catch(() => undefined));
+    await minutehand('run plan/db -n shop');
+    await work();
+    expect(JSON.parse(await minutehand('get backups -n shop -o json')).backups).toMatchObject([
+      {
+        phase: 'Ready',
+        verification: { result: 'Passed' },
+        notes: expect.stringContaining('billing, orders, wiki'),
+      },
+    ]);
+    expect((await items('quota'))[0].status.used['requests.cpu']).not.toBe('0');
+  });
+
+  test('one command restores one of the databases', async () => {
+    for (const name of DATABASES) await sqlIn(name, 'DELETE FROM notes');
+    await minutehand(
+      `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --parameter database=orders`,
+    );
+    await work();
+    expect(await Promise.all(DATABASES.map((name) => sqlIn(name, 'TABLE notes')))).toEqual([
+      '',
+      'orders',
+      '',
+    ]);
+  });
+
+  test("an upgrade adopts the strategies and classes, removes a class, and applies the administrator's settings", async () => {
+    await kubectl('create serviceaccount backup');
+    await install(`backups:
+  bucket: backups
+  storageImage: registry.example/rclone:1
+  pods:
+    serviceAccountName: backup
+    nodeSelector: { pool: batch }
+    securityContext: { runAsUser: 1000650000 }
+    resources: { requests: { cpu: 200m } }
+    workVolume: { emptyDir: { sizeLimit: 2Gi } }
+  classes:
+    postgres-17: { pods: { activeDeadlineSeconds: 600, caBundle: { configMap: trust } } }`);
+    await kubectl('create -f -', {
+      apiVersion: 'backups.cozystack.io/v1alpha1',
+      kind: 'BackupJob',
+      metadata: { name: 'second' },
+      spec: { ...parse(PLAN).spec, schedule: undefined },
+    });
+    await minutehand(`reconcile --config ${join(server.folder, 'config.yaml')}`);
+    const { spec } = JSON.parse(await kubectl('get job second-backup -o json'));
+    expect(spec.activeDeadlineSeconds).toBe(600);
+    expect(spec.template.spec).toMatchObject({
+      serviceAccountName: 'backup',
+      nodeSelector: { pool: 'batch' },
+      securityContext: { runAsUser: 1000650000, runAsNonRoot: true },
+      containers: [
+        { image: 'registry.example/rclone:1', resources: { requests: { cpu: '200m', memory: '128Mi' } } },
+      ],
+    });
+    expect(spec.template.spec.containers[0].env).toContainEqual({
+      name: 'RCLONE_CA_CERT',
+      value: '/ca/ca.crt',
+    });
+    expect(spec.template.spec.volumes).toContainEqual({ name: 'work', emptyDir: { sizeLimit: '2Gi' } });
+    await install('backups: { bucket: backups, classes: { mariadb: null } }');
+    expect(await kubectl('get backupclasses -o name')).not.toMatch(/mariadb/);
+  });
+}
+
+const missing = [...MISSING, ...(HELM ? [] : ['helm'])];
+if (missing.length > 0) test.skip(`backups from the chart: needs ${missing.join(', ')}`);
+else describeOnServer('backups from the chart', () => describe('in three steps', define));
