@@ -5,5 +5,6 @@ export const IMAGES = {
   busybox: 'docker.io/library/busybox:1.37',
   postgres: 'docker.io/library/postgres:17',
   redis: 'docker.io/library/redis:7.4',
+  sqlite: 'docker.io/keinos/sqlite3:3.50.4',
   rclone: 'docker.io/rclone/rclone:1.73',
 } as const;

@@ -5,7 +5,7 @@ import { defineHandover } from './scenarios/handover.ts';
 import { defineManagedJobs } from './scenarios/managed-jobs.ts';
 import { defineTickPods } from './scenarios/tick-pods.ts';
 import { describeCluster } from './support/cluster.ts';
-import { POSTGRESQL, REDIS } from './support/databases.ts';
+import { POSTGRESQL, REDIS, SQLITE } from './support/databases.ts';
 import { install } from './support/installation.ts';
 
 /* The scenarios share one installation and run in turn, because an emulated node can start few pods at a time. */
@@ -22,6 +22,7 @@ describe('while other schedules are broken', () => {
   beforeAll(createBrokenSchedules);
   describe('managed Jobs', defineManagedJobs);
   describe('PostgreSQL', () => defineBackups(POSTGRESQL));
-  describe('Redis', () => defineBackups(REDIS));
+  describe('Redis to a volume', () => defineBackups(REDIS));
+  describe('SQLite', () => defineBackups(SQLITE));
   describe('notifications', defineFailures);
 });

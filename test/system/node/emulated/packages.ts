@@ -22,7 +22,7 @@ const DEBIAN = [
   'base-files busybox-static containerd containernetworking-plugins iptables kmod liblzma5',
   'linux-image-cloud-amd64 mount crun util-linux',
   // The database images.
-  'bash coreutils dash diffutils findutils grep libc-bin mawk postgresql-17 redis-server sed',
+  'bash coreutils dash diffutils findutils grep libc-bin gzip mawk postgresql-17 redis-server sed sqlite3 tar',
   // The control plane. The etcd of conda-forge is too old.
   'etcd-server',
 ].flatMap((line) => line.split(' '));

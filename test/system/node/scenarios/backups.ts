@@ -3,7 +3,7 @@ import { endOf, eventually, kubectl, list, SHOP } from '#test/system/node/suppor
 import type { Database } from '#test/system/node/support/databases.ts';
 import { minutehand, tickUntil } from '#test/system/node/support/installation.ts';
 import { createPlan } from '#test/system/node/support/plans.ts';
-import { exec, startS3, storedFiles } from '#test/system/node/support/servers.ts';
+import { exec, startS3, storedFiles, storedPath } from '#test/system/node/support/servers.ts';
 
 /** Runs ticks until `ask` returns a result, but not while a Job of the application is running. */
 function work<T>(application: string, what: string, ask: () => Promise<T>): Promise<NonNullable<T>> {
@@ -36,9 +36,7 @@ export function defineBackups(database: Database): void {
       artifact: { checksum: expect.stringMatching(/^sha256:/) },
     });
     const { uri, checksum } = backup.status.artifact;
-    expect(await exec('s3', 'sha256sum', uri.replace('s3://', ''))).toContain(
-      checksum.replace('sha256:', ''),
-    );
+    expect(await exec('s3', 'sha256sum', storedPath(uri))).toContain(checksum.replace('sha256:', ''));
   };
   let original = '';
 
@@ -51,7 +49,7 @@ export function defineBackups(database: Database): void {
   });
 
   test("a Plan's slot stores a Backup", async () => {
-    await createPlan(name, database.strategy);
+    await createPlan(name, database.backupClass, database.annotations);
     await expectBackup(0);
   });
 
@@ -84,7 +82,7 @@ export function defineBackups(database: Database): void {
   test('retention deletes the first Backup with its files, and no others', async () => {
     const [first, second] = await own('backups');
     const before = await storedFiles();
-    const kept = before.filter((file) => !`s3://${file}`.startsWith(first.status.artifact.uri));
+    const kept = before.filter((file) => !file.startsWith(storedPath(first.status.artifact.uri)));
     expect(kept.length).toBeLessThan(before.length);
     await annotate('minutehand.dev/retention=latest=1');
     await work(name, 'a Backup is deleted', async () => (await own('backups')).length < 2);

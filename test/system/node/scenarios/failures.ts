@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { apply, eventually, kubectl, SHOP } from '#test/system/node/support/cluster.ts';
+import { apply, eventually, kubectl, list, SHOP } from '#test/system/node/support/cluster.ts';
 import { minutehand, tickUntil } from '#test/system/node/support/installation.ts';
 import { cronJob, shell, soon } from '#test/system/node/support/manifests.ts';
 import { createPlan } from '#test/system/node/support/plans.ts';
@@ -14,8 +14,8 @@ const FAILURES = [
     problem: 'a missing Secret',
     kind: 'Plan',
     name: 'ledger',
-    reason: 'PodCannotStart',
-    cause: 'secret "ledger-backup" not found',
+    reason: 'RunFailed',
+    cause: 'Secret ledger does not exist',
   },
   {
     problem: 'a missing image',
@@ -34,7 +34,7 @@ const FAILURES = [
 ];
 
 export async function createBrokenSchedules(): Promise<void> {
-  await createPlan('ledger', 'postgres-s3');
+  await createPlan('ledger', 'postgres-17');
   const hungry = { ...shell('sleep 3; exec tail /dev/zero'), resources: { limits: { memory: '32Mi' } } };
   await apply(
     cronJob({ name: 'export' }, { schedule: soon() }, { image: MISSING_IMAGE }),
@@ -51,8 +51,10 @@ export function defineFailures(): void {
       /stuck|failing/.test(
         JSON.parse(await minutehand(`status ${kind}/${name} -n ${SHOP} -o json`)).schedules[0].health,
       );
-    await tickUntil('the Plan has started its Job', async () =>
-      (await kubectl('get jobs -o name')).includes('ledger'),
+    await tickUntil('the backup has failed', async () =>
+      (await list('backupjobs')).some(
+        ({ metadata, status }) => metadata.name.startsWith('ledger') && status?.phase === 'Failed',
+      ),
     );
     for (const failure of FAILURES)
       await eventually(`${failure.name} is unhealthy`, () => isUnhealthy(failure), 8);
@@ -67,6 +69,12 @@ export function defineFailures(): void {
       ]);
     },
   );
+
+  test('explain shows the cause of a failed slot after its Job and pod are gone', async () => {
+    const job = (await list('jobs')).find(({ metadata }) => metadata.name.startsWith('hungry'));
+    await kubectl(`delete job/${job.metadata.name} --cascade=foreground`);
+    expect(await minutehand(`explain cronjob/hungry -n ${SHOP}`)).toMatch(/failed.*OOMKilled/);
+  });
 
   test('working schedules trigger no notification', async () => {
     expect((await events()).map(({ name }) => name).sort()).toEqual(FAILURES.map(({ name }) => name).sort());

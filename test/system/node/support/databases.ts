@@ -1,11 +1,16 @@
 import { IMAGES } from '#test/system/node/images.ts';
-import { shell } from './manifests.ts';
+import { claimVolume, createClaim } from './claims.ts';
+import { apply, eventually, get } from './cluster.ts';
+import { podSpec, shell } from './manifests.ts';
+import { statefulSet } from './plans.ts';
 import { createSecret, exec, startServer } from './servers.ts';
 
 export interface Database {
   /** The name of the application, its Plan and the server's pod. */
   readonly name: string;
-  readonly strategy: string;
+  readonly backupClass: string;
+  /** Those of the Plan. */
+  readonly annotations?: object;
   /** Starts the server and creates the Secret for its backups. */
   start(): Promise<void>;
   /** Runs statements, one per line. */
@@ -25,20 +30,15 @@ const env = (name: string) => [{ name, value: PASSWORD }];
 
 export const POSTGRESQL: Database = {
   name: 'orders',
-  strategy: 'postgres-s3',
+  backupClass: 'postgres-17',
   async start() {
     const script = `printenv PGPASSWORD >password
       initdb --no-sync --encoding=UTF8 --locale=C --auth=scram-sha-256 --pwfile=password data
       echo 'host all all all scram-sha-256' >>data/pg_hba.conf
       exec postgres -F -D data -h 0.0.0.0 -k ''`;
     const container = { image: IMAGES.postgres, env: env('PGPASSWORD'), ...shell(script) };
-    const PGHOST = await startServer(this.name, container, /ready to accept connections/);
-    await createSecret('orders-backup', {
-      PGHOST,
-      PGUSER: 'postgres',
-      PGPASSWORD: PASSWORD,
-      PGDATABASE: 'postgres',
-    });
+    const host = await startServer(this.name, container, /ready to accept connections/);
+    await createSecret('orders', { host, 'postgres-password': PASSWORD });
   },
   run: (statements) => exec('orders', 'psql', '-XAt', '-h', '127.0.0.1', '-c', statements),
   seed: `CREATE TABLE orders (id serial PRIMARY KEY, item text);
@@ -56,12 +56,28 @@ export const POSTGRESQL: Database = {
 
 export const REDIS: Database = {
   name: 'sessions',
-  strategy: 'redis-s3',
+  backupClass: 'redis-on-volume',
   async start() {
     const script = `exec redis-server --save '' --repl-diskless-sync-delay 0 --requirepass "$REDISCLI_AUTH"`;
     const container = { image: IMAGES.redis, env: env('REDISCLI_AUTH'), ...shell(script) };
     const REDIS_HOST = await startServer(this.name, container, /Ready to accept connections/);
     await createSecret('sessions-backup', { REDIS_HOST, REDISCLI_AUTH: PASSWORD });
+    const strategy = {
+      application: { apiGroup: 'apps', kind: 'StatefulSet' },
+      strategyRef: {
+        apiGroup: 'jobdriver.backups.cozystack.io',
+        kind: 'JobBackupStrategy',
+        name: 'redis-volume',
+      },
+      parameters: { claim: 'backups', restoreMode: 'exact' },
+    };
+    const metadata = { name: this.backupClass };
+    await apply({
+      apiVersion: 'backups.cozystack.io/v1alpha1',
+      kind: 'BackupClass',
+      metadata,
+      spec: { strategies: [strategy] },
+    });
   },
   run: (statements) => exec('sessions', 'sh', '-c', 'echo "$0" | redis-cli --raw', statements),
   seed: `SET city Zürich EXAT 4000000000
@@ -83,4 +99,36 @@ export const REDIS: Database = {
     DBSIZE
     SELECT 3
     ZRANGE scores 0 -1 WITHSCORES`,
+};
+
+export const SQLITE: Database = {
+  name: 'wiki',
+  backupClass: 'sqlite',
+  annotations: { 'minutehand.dev/parameter.dataClaim': 'wiki', 'minutehand.dev/parameter.path': 'wiki.db' },
+  async start() {
+    await createClaim('wiki');
+    // Only the application's own user can read the file.
+    const container = {
+      image: IMAGES.sqlite,
+      ...shell('umask 77; touch /data/wiki.db; exec sleep inf'),
+      volumeMounts: [{ name: 'wiki', mountPath: '/data' }],
+    };
+    const securityContext = {
+      runAsNonRoot: true,
+      runAsUser: 1000,
+      seccompProfile: { type: 'RuntimeDefault' },
+    };
+    await apply(
+      statefulSet('wiki', 1, podSpec(container, { securityContext, volumes: [claimVolume('wiki')] })),
+    );
+    await eventually(
+      'the application runs',
+      async () => (await get('statefulset/wiki')).status.readyReplicas,
+    );
+  },
+  run: (statements) => exec('wiki-0', 'sqlite3', '/data/wiki.db', statements),
+  seed: "PRAGMA journal_mode = wal; CREATE TABLE pages AS SELECT 'Zürich' AS title",
+  change: "UPDATE pages SET title = 'changed'; CREATE TABLE refunds AS SELECT 1 AS id",
+  check: 'SELECT count(*) = 1 FROM refunds',
+  read: 'SELECT * FROM pages; SELECT name FROM sqlite_master',
 };

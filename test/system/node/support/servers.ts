@@ -1,14 +1,21 @@
 import { IMAGES } from '#test/system/node/images.ts';
+import { claimVolume, createClaim } from './claims.ts';
 import { apply, eventually, get, kubectl } from './cluster.ts';
 import { podSpec, shell } from './manifests.ts';
 
 /* The servers are pods that are addressed by IP, so the cluster needs no DNS, Services or storage class. */
 
 /** Returns the pod's IP once its log matches. */
-export async function startServer(name: string, container: object, ready: RegExp): Promise<string> {
+export async function startServer(
+  name: string,
+  container: object,
+  ready: RegExp,
+  claims: string[] = [],
+): Promise<string> {
+  const mounts = claims.map((claim) => ({ name: claim, mountPath: `/work/pvc/${claim}` }));
   const spec = podSpec(
-    { workingDir: '/work', volumeMounts: [{ name: 'work', mountPath: '/work' }], ...container },
-    { volumes: [{ name: 'work', emptyDir: {} }] },
+    { workingDir: '/work', volumeMounts: [{ name: 'work', mountPath: '/work' }, ...mounts], ...container },
+    { volumes: [{ name: 'work', emptyDir: {} }, ...claims.map(claimVolume)] },
   );
   await apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { server: name } }, spec });
   return eventually(`the server ${name} is ready`, async () => {
@@ -45,20 +52,30 @@ export async function receivedMessages() {
 
 let s3: Promise<void> | undefined;
 
-/** Starts an S3 server with the bucket "backups" and creates its Secret, once. */
+/** Starts an S3 server with the bucket "backups" and creates its Secret, once. Its pod also mounts the claim "backups". */
 export function startS3(): Promise<void> {
-  const script = 'mkdir backups; exec rclone serve s3 /work --addr=0.0.0.0:9000 --auth-key=key,secret';
-  s3 ??= startServer('s3', { image: IMAGES.rclone, ...shell(script) }, /Starting s3 server/).then((address) =>
-    createSecret('backup-s3', {
+  s3 ??= (async () => {
+    await createClaim('backups');
+    const script = 'mkdir backups; exec rclone serve s3 /work --addr=0.0.0.0:9000 --auth-key=key,secret';
+    const address = await startServer(
+      's3',
+      { image: IMAGES.rclone, ...shell(script) },
+      /Starting s3 server/,
+      ['backups'],
+    );
+    await createSecret('backup-s3', {
       RCLONE_S3_PROVIDER: 'Rclone',
       RCLONE_S3_ENDPOINT: `http://${address}:9000`,
       RCLONE_S3_ACCESS_KEY_ID: 'key',
       RCLONE_S3_SECRET_ACCESS_KEY: 'secret',
-    }),
-  );
+    });
+  })();
   return s3;
 }
 
+/** The path of an artifact in the S3 server's pod. */
+export const storedPath = (uri: string): string => uri.replace('s3://', '').replace('pvc://', 'pvc/');
+
 export async function storedFiles(): Promise<readonly string[]> {
-  return (await exec('s3', 'find', 'backups', '-type', 'f')).match(/\S+/g)?.sort() ?? [];
+  return (await exec('s3', 'find', 'backups', 'pvc', '-type', 'f')).match(/\S+/g)?.sort() ?? [];
 }
