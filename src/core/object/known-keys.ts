@@ -52,6 +52,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'pinned-strategy',
   'checked-backups',
   'backoff',
+  'passwd',
   // Claims, StatefulSets and databases
   'backup',
   'max-backup-gap',
