@@ -37,10 +37,18 @@ export interface HealthInput extends EntryList, Partial<Pick<HealthContext, 'evi
 const MIN_TOLERANCE = 300;
 const NO_EVIDENCE: Evidence = { pods: () => undefined, warnings: () => [] };
 
+function hasNewFailure(before: ScheduleHistory, after = before): boolean {
+  const latest = ({ series }: ScheduleHistory): string =>
+    series.map(({ records }) => records.findLast(({ outcome }) => outcome === 'failed')?.last).join();
+  return before !== after && latest(before) !== latest(after);
+}
+
 function diagnose(
-  { key, uid, verdict }: ScheduleChanges,
+  schedule: ScheduleChanges,
   input: HealthInput,
+  isSecondPass = false,
 ): Diagnosis & RunFacts & HistoryFacts {
+  const { key, uid, verdict } = schedule;
   const { changeSet, entries, observed = new Map(), evidence = NO_EVIDENCE, isExcerpt } = input;
   const { code, detail } = effectiveVerdict(verdict);
   const id = keyId(key);
@@ -80,7 +88,11 @@ function diagnose(
     applied: input.applied?.get(id),
     context,
   };
-  return { ...health, ...withHistory(stored, [...seen.values()], assessed) };
+  const judged = { ...health, ...withHistory(stored, [...seen.values()], assessed) };
+  // The history may just have worked out that a deleted run failed.
+  if (isSecondPass || !stored || !hasNewFailure(stored, judged.history)) return judged;
+  const again = diagnose(schedule, { ...input, storedHistory: () => judged.history }, true);
+  return { ...again, isHistoryNew: true, historyStaleSince: judged.historyStaleSince };
 }
 
 export function assessSchedule(schedule: ScheduleChanges, input: HealthInput): ScheduleHealth {

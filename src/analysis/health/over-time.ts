@@ -1,6 +1,6 @@
 /** The health rules that need the run history. */
 
-import { hasResult, RECENT_RECORDS, type SlotRecord } from '#analysis/history/records.ts';
+import { RECENT_RECORDS, type SlotRecord } from '#analysis/history/records.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Diagnosis } from './health.ts';
 import type { SlotSearch } from './track.ts';
@@ -30,18 +30,25 @@ export function findIntermittentFailures(
   const isFailure = ({ outcome, isManual }: SlotRecord): boolean => outcome === 'failed' && !isManual;
   const [last, ...earlier] = records.filter(isFailure).reverse();
   if (last === undefined || earlier.length === 0) return undefined;
+  // Slots that nobody observed neither lengthen a pause nor count towards a recovery.
+  const successes = (after: Instant, before = Infinity): number =>
+    records
+      .filter(
+        ({ outcome, isManual, slot }) =>
+          outcome === 'succeeded' && !isManual && slot > after && slot < before,
+      )
+      .reduce((sum, { count }) => sum + count, 0);
   const gaps: number[] = [];
   let [first, failures] = [last, last.count];
   for (const failure of earlier) {
     if (countSlots(next, failure.last, last.slot, RECENT_RECORDS + 1) > RECENT_RECORDS) break;
-    const { slot: upTo } = first;
-    if (records.some(({ outcome, slot }) => outcome === 'succeeded' && slot > failure.last && slot < upTo))
-      gaps.push(countSlots(next, failure.last, upTo, RECENT_RECORDS) - 1);
+    const gap = successes(failure.last, first.slot);
+    if (gap > 0) gaps.push(gap);
     [first, failures] = [failure, failures + failure.count];
   }
   if (gaps.length < 2 && (gaps[0] ?? Infinity) > SHORT_GAP) return undefined;
   const needed = Math.max(MIN_CALM, 2 * Math.max(...gaps) + 1);
-  const calm = countSlots(next, last.last, records.findLast(hasResult)?.last ?? last.last, needed);
+  const calm = successes(last.last);
   if (calm >= needed) return undefined;
   const slots = countSlots(next, instant(first.slot), last.last, RECENT_RECORDS + 1) + 1 + calm;
   return {

@@ -5,9 +5,9 @@ import type { AnyEntry } from '#core/forecast/entries.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { isFinished } from '#core/run/phase.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
 import { judgeActiveRuns } from './active-runs.ts';
-import { explainRun } from './causes.ts';
+import { deletedJobWarning, explainRun } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import { overdueSlot } from './judge.ts';
 import { outcomesOf, type RunSeries } from './track.ts';
@@ -59,6 +59,21 @@ function isHeld(
   );
 }
 
+/** Finds a run under Forbid that lasted until the following slot. After a shorter one, a late run may have gone unseen. */
+function heldThroughout(
+  { next }: RunSeries,
+  entry: AnyEntry,
+  slot: Instant,
+  records: readonly SlotRecord[],
+): NoRun | undefined {
+  if (entry.decision === undefined || entry.schedule.concurrency !== 'Forbid') return undefined;
+  const following = next(slot) ?? Infinity;
+  const isHeld = records.some(
+    ({ startedAt = slot, seconds = 0 }) => startedAt < slot && startedAt + seconds >= following,
+  );
+  return isHeld ? BUSY : undefined;
+}
+
 function whyNoRun(
   track: RunSeries,
   { entry, diagnosis, applied, context }: Assessed,
@@ -68,7 +83,8 @@ function whyNoRun(
   const wasBusy = isHeld(track, entry, slot, records);
   const isBeforeSuspension = entry.schedule.suspended && slot <= (editedAt(track.object, context.now) ?? 0);
   const passed = isBeforeSuspension ? undefined : byVerdict(slot, applied, wasBusy);
-  if (passed !== undefined || slot <= (track.handled ?? 0)) return passed;
+  if (passed !== undefined || slot <= (track.handled ?? 0))
+    return passed ?? heldThroughout(track, entry, slot, records);
   if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;
   const overdue = isUnhealthyReason(diagnosis) ? overdueSlot(track, context) : undefined;
   if (overdue?.since !== undefined && slot >= overdue.since)
@@ -98,6 +114,8 @@ export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
       run.phase === 'failed'
         ? explainRun(track, run, evidence).cause
         : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context)?.cause,
-    causeOfDeleted: () => (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),
+    causeOfDeleted: (slot) =>
+      deletedJobWarning(track.object, evidence, instant(slot - 1)) ??
+      (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),
   };
 }

@@ -130,7 +130,11 @@ function recordDeletedRuns(
     const isFailure =
       counted === 'failed' || (view.recordsEverySuccess && hasStarted && success < slot && !one.isManual);
     if (!isFailure) return { ...one, outcome: 'unknown' };
-    return { ...one, outcome: 'failed', cause: one.cause ?? storedCause(view.causeOfDeleted()) ?? DELETED };
+    return {
+      ...one,
+      outcome: 'failed',
+      cause: one.cause ?? storedCause(view.causeOfDeleted(slot)) ?? DELETED,
+    };
   };
   return ended.reduce((records, one) => {
     const resolved = resolve(one);

@@ -40,7 +40,8 @@ export function summarize(history: ScheduleHistory | undefined): HistorySummary 
     counts,
     successRate: expected === 0 ? undefined : counts.succeeded / expected,
     usualSeconds: sorted[Math.floor(sorted.length / 2)],
-    slots: lastSlots(records),
+    // Before `since`, the slots whose runs were deleted have no record, and those are often the failed ones.
+    slots: lastSlots(records.filter(({ slot, isManual }) => isManual || slot >= since)),
   };
 }
 

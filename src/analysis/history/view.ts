@@ -28,5 +28,5 @@ export interface SeriesView {
   /** The cause of a failed run, or of the active runs' lack of progress. */
   readonly causeOf: (run: Run) => string | undefined;
   /** The cause of a failure whose run is gone. */
-  readonly causeOfDeleted: () => string | undefined;
+  readonly causeOfDeleted: (slot: Instant) => string | undefined;
 }

@@ -139,6 +139,25 @@ describe('what is recorded', () => {
     ]);
   });
 
+  test('a slot that a run under Forbid holds until the next is skipped, also after a gap between ticks', async () => {
+    const schedule = nativeCronJob('report', '* * * * *', { concurrencyPolicy: 'Forbid' });
+    const cluster = simulatedCluster([schedule], { fate: () => ({ outcome: 'succeeded', seconds: 121 }) });
+    await cluster.ticksAt([10, 70, 190].map((at) => START + at));
+    expect(await outcomes(cluster)).toEqual([
+      'succeeded',
+      'skipped an earlier run was still active',
+      'running',
+    ]);
+  });
+
+  test('a new history does not show the successes that remain of a schedule whose failed Jobs are deleted', async () => {
+    const cluster = simulatedCluster([hourly], { fate: pattern('SFSFSF') });
+    cluster.advanceTo(START + 6 * HOUR + 100);
+    for (const index of [1, 3]) cluster.store.remove(keyOf(cluster.runs[index].object));
+    await cluster.tickAt(START + 6 * HOUR + 110);
+    expect((await cluster.command('status')).stdout).toMatch(/ ✓✕ +50% of 2/);
+  });
+
   test('an edit from daily to hourly does not add the hours before it', async () => {
     const cluster = simulatedCluster([nightly]);
     await cluster.ticksAt(around(DAY, 1));
@@ -247,6 +266,35 @@ describe('health from the history', () => {
     expect((await cluster.status()).schedules[0].reason).toBe(
       sent.at(-1) === 'firing' ? 'FailingIntermittently' : 'Succeeded',
     );
+  });
+
+  test('three unobserved slots and one success do not end an intermittent failure', async () => {
+    const cluster = simulatedCluster([hourly], { ttl: 100, fate: pattern('FSFSFSFS') });
+    await cluster.ticksAt([...around(HOUR, 3), START + 8 * HOUR + 70]);
+    expect(cluster.notifications().at(-1)).toMatch(/^firing/);
+    expect((await cluster.status()).schedules[0].message).toContain('recovers after 3 successes');
+  });
+
+  test("a failure that is deleted before the next run starts is reported by that run's tick, with its event", async () => {
+    const cluster = simulatedCluster([nativeCronJob('report', '* * * * *')], { ttl: 5, fate: pattern('SF') });
+    await cluster.ticksAt(every(MINUTE, START + 10, 3));
+    const regarding = { kind: 'Job', name: cluster.runs[1].object.metadata.name, namespace: 'shop' };
+    const event = {
+      type: 'Warning',
+      reason: 'BackoffLimitExceeded',
+      note: 'limit',
+      regarding,
+      eventTime: time(START + 150),
+    };
+    cluster.store.put({
+      apiVersion: 'events.k8s.io/v1',
+      kind: 'Event',
+      metadata: { name: 'e', namespace: 'shop' },
+      ...event,
+    });
+    await cluster.tickAt(START + 190);
+    expect(cluster.notifications()).toEqual(['firing failing RunFailed']);
+    expect(await outcomes(cluster)).toEqual(['succeeded', 'failed BackoffLimitExceeded: limit', 'running']);
   });
 
   test.each([
