@@ -35,8 +35,14 @@ function isMuchLonger(before: number, after: number): boolean {
 }
 
 /** Explains a lost backup. The row's own message is no use for an undeclared claim, which is always `unknown`. */
-function whyLost(before: CoverageRow, { mentionedBy, message, backups }: CoverageRow): string {
-  if (mentionedBy === undefined) return message;
+function whyLost(before: CoverageRow, { mentionedBy, message, backups, state }: CoverageRow): string {
+  // An unrendered object that might define a backup is not the reason.
+  const isGone = state === 'unknown' && backups.every(({ isUnlikely }) => isUnlikely);
+  const former = before.backups.filter(isCertainBackup).map(({ schedule }) => keyText(schedule));
+  if (mentionedBy === undefined)
+    return isGone && former.length > 0
+      ? `${former.join(', ')} no longer backs it up, although ${message}`
+      : message;
   if (before.mentionedBy === undefined) return 'the claim is deleted, but an unrendered chart still uses it';
   return describeBackups(backups) || 'an unrendered chart may still use it';
 }

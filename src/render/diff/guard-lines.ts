@@ -31,15 +31,15 @@ export const NOT_ACKNOWLEDGEABLE = 'A failed build or an unreadable input cannot
 export const ACKNOWLEDGE_HINT =
   'If this is intended, add the following to the message of a commit in this change:';
 
+const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '');
+
 function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): readonly string[] {
   if (guard.name === 'peak')
     return [`${plural(diff.peaks[0]?.after?.starts ?? 0, 'run starts', 'runs start')} in one minute`];
   if (guard.name !== 'unprotected') return [plural(findings, ...FINDINGS[guard.name])];
   const ids = new Set(schedules.map(keyId));
   const coverage = (diff.coverage ?? []).filter((one) => isLoss(one) && ids.has(keyId(one.key)));
-  return coverageHeadline({ ...diff, coverage, deletions: [] }).map((sentence) =>
-    sentence.replace(/\.$/, ''),
-  );
+  return coverageHeadline({ ...diff, coverage, deletions: [] }).map(withoutStop);
 }
 
 /** A failed build or an unset variable trips an `unresolved` guard too, but needs no second mention. */
@@ -54,7 +54,10 @@ function isRepeat({ guard }: Tripped, { unresolved }: Diff, tripped: readonly Tr
 /** States what the tripped guards found. */
 export function failureText(diff: Diff, tripped: readonly Tripped[]): string {
   const distinct = tripped.filter((one) => !isRepeat(one, diff, tripped));
-  return `Check failed: ${distinct.flatMap((one) => findingTexts(one, diff)).join('; ')}`;
+  // No guard matches a deliberate deletion, but nobody should acknowledge the others without seeing it.
+  const deletions = diff.deletions?.filter(({ effect }) => effect === 'deletes-data') ?? [];
+  const deleted = coverageHeadline({ ...diff, coverage: [], deletions }).map(withoutStop);
+  return `Check failed: ${[...distinct.flatMap((one) => findingTexts(one, diff)), ...deleted].join('; ')}`;
 }
 
 export function guardText({ guard, schedules }: Tripped | Accepted, nameOf = objectText): string {

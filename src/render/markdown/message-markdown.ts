@@ -5,6 +5,11 @@ import { escapeMarkdown } from './escape-markdown.ts';
 export function messageMarkdown(message: string): string {
   return message
     .split(/(?<=^|[ (])`([^`]+)`(?=$|[ ,.;:)])/)
-    .map((part, index) => (index % 2 === 1 ? codeSpan(part) : escapeMarkdown(part)))
-    .join('');
+    .map((part, index) =>
+      index % 2 === 1
+        ? codeSpan(part)
+        : part.replace(/\S(?:.*\S)?/s, escapeMarkdown).replace(/^\s+|\s+$/g, ' '),
+    )
+    .join('')
+    .trim();
 }
