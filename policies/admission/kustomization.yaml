@@ -4,6 +4,7 @@ resources:
   - backup-drivers.yaml
   - backup-names.yaml
   - backup-specs.yaml
+  - cozystack-restores.yaml
   - cron-job-deletes.yaml
   - etcd-defrag-policies.yaml
   - handover.yaml

@@ -282,6 +282,44 @@ async function handBackInFirstSlot(writes: number, isKilled: boolean): Promise<v
   );
 }
 
+/** The deadline is too short for the controller, so only a tick can start the slot. */
+async function handBackWithShortDeadline(successfulJobsHistoryLimit: number): Promise<void> {
+  const namespace = `short-deadline-${successfulJobsHistoryLimit}`;
+  const slot = currentMinute() - 30;
+  const spec = { schedule: '* * * * *', startingDeadlineSeconds: 0, successfulJobsHistoryLimit };
+  const apply = (suspend: boolean, metadata: JsonObject = {}) =>
+    applyFromGit(CRON_JOB, cronJob(`${namespace}/a`, { metadata, spec: { ...spec, suspend } }));
+  const where = { type: CRON_JOB, namespace, name: 'a' };
+  await createNamespace(server, namespace);
+  await apply(true, HANDOVER);
+  await patchStatus(server, where, { lastScheduleTime: timeOf(slot - 2) });
+  await tick(namespace, slot - 1);
+  await apply(false);
+  // managedFields have whole seconds.
+  await setTimeout(1100);
+  await tick(namespace, slot);
+  expect((await read(server, where)).status).toMatchObject({ lastScheduleTime: timeOf(slot) });
+  for (const minute of [slot, slot + 1])
+    await tick(namespace, minute, ({ verb }) => expect.unreachable(`${verb} after the last slot`));
+  expect(await created(JOB, namespace)).toEqual([`a-${slot - 1}`, `a-${slot}`]);
+}
+
+async function suspendUnderFlux(name: string, metadata: JsonObject, spec: JsonObject, undoneBy?: string) {
+  const namespace = `flux-${name.replaceAll(' ', '-')}`;
+  await createNamespace(server, namespace);
+  await applyFromGit(
+    CRON_JOB,
+    cronJob(`${namespace}/report`, { metadata, spec: { schedule: '0 0 1 1 *', ...spec } }),
+  );
+  const line = ['suspend', 'cronjob/report', '-n', namespace, '--kubeconfig', server.kubeconfig];
+  const { code, stdout, stderr } = await runInProcess(line);
+  expect([code, stderr.includes('Flux will undo this'), stdout.includes('no new runs start')]).toEqual([
+    0,
+    undoneBy !== undefined,
+    undoneBy === undefined,
+  ]);
+}
+
 /** The status writes of an operator. */
 interface Operator {
   readonly name: string;
@@ -401,6 +439,22 @@ describeOnServer(
       handBackInFirstSlot,
       60_000,
     );
+    test.each([0, 3])(
+      'if the controller drops the slot that was due at the hand-back (history limit: %i)',
+      handBackWithShortDeadline,
+      60_000,
+    );
+    test.each([
+      ['the field', {}, { suspend: false }, 'Flux'],
+      [
+        'the annotation',
+        { annotations: { ...HANDOVER.annotations, 'minutehand.dev/suspend': 'false' } },
+        { suspend: true },
+        'Flux',
+      ],
+      ['neither', {}, {}, undefined],
+      ['only a handover', HANDOVER, { suspend: true }, undefined],
+    ])('suspend says whether Flux will undo it if Git has %s', suspendUnderFlux);
     test('for 30 CronJobs with kube-controller-manager', besideBuiltInController, 240_000);
   },
   { also: ['kube-controller-manager'], ownerReferencesPermissionEnforcement: true },

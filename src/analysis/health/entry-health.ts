@@ -9,7 +9,7 @@ import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
-import { type Instant, later, latestOf } from '#core/time/instant.ts';
+import { type Instant, instant, later, latestOf } from '#core/time/instant.ts';
 import { latestWarning, statusMessage } from './causes.ts';
 import {
   type Diagnosis,
@@ -32,6 +32,7 @@ function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
     const created = createdAt(schedule.object);
     return created && firstAfter({ ...timing, basesAfter: created }, created);
   }
+  if (schedule.suspended && schedule.ignoredSuspension !== undefined) return undefined;
   if (!('owed' in decision) || ['done', 'resumed', 'held', 'leaving'].includes(decision.state))
     return undefined;
   const forbids = schedule.concurrency === 'Forbid';
@@ -44,7 +45,7 @@ function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
   const isPartial = decision.state === 'blocked' || decision.state === 'taken';
   return covered === undefined || isPartial
     ? decision.owed?.oldest
-    : dueWindowOfEntry(entry, timing).next(covered);
+    : dueWindowOfEntry(entry, timing).next(instant(covered + (schedule.minSpacingSeconds ?? 1) - 1));
 }
 
 function absenceOf({ kind, schedule, runs }: Entry): RunSeries['absence'] {
@@ -111,11 +112,16 @@ function trackOf(entry: Entry): RunSeries {
   };
 }
 
+/** Whether the schedule is suspended and no other controller starts its runs anyway. */
+function isPaused({ schedule }: Entry): boolean {
+  return schedule.suspended && schedule.ignoredSuspension === undefined;
+}
+
 function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
   const { schedule, decision } = entry;
   const track = trackOf(entry);
   const timing = timingOf(decision);
-  if (schedule.suspended || timing === undefined) return { ...runFactsOf(track, context), ...SUSPENDED };
+  if (isPaused(entry) || timing === undefined) return { ...runFactsOf(track, context), ...SUSPENDED };
   // Another scheduler may pin the same base slot with a different jitter.
   const plausible = 'overlooked' in decision ? decision.overlooked + (timing.spread?.window ?? 0) : Infinity;
   if (schedule.anchor > (schedule.anchorFrom === 'status' ? context.now : plausible) + context.tolerance)
@@ -146,7 +152,7 @@ export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & R
   const typo = mistypedHandover(kind, schedule.object, schedule.findings);
   const all = [
     ...(typo === undefined ? [] : [{ reason: 'Misconfigured', message: typo } as const]),
-    ...(schedule.suspended ? [] : [misconfiguration(entry), ...problems, doubt]),
+    ...(isPaused(entry) ? [] : [misconfiguration(entry), ...problems, doubt]),
   ];
   return { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) };
 }

@@ -13,7 +13,9 @@ export const BACKUP = resourceType(BACKUPS_GROUP, VERSION, 'Backup', 'backups');
 
 export const RESTORE_JOB = resourceType(BACKUPS_GROUP, VERSION, 'RestoreJob', 'restorejobs');
 
-export const PLAN = resourceType(BACKUPS_GROUP, 'v1alpha1', 'Plan', 'plans');
+export const PLAN = resourceType(BACKUPS_GROUP, 'v1alpha1', 'Plan', 'plans', {
+  optionalStatus: ['lastScheduleTime', 'lastSuccessfulTime', 'lastFailureTime', 'consecutiveFailures'],
+});
 
 /** The API group of the Job driver's strategies, and the prefix of its labels. */
 export const JOB_DRIVER_GROUP = 'jobdriver.backups.cozystack.io';

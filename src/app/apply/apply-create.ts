@@ -41,7 +41,10 @@ export async function confirmHandover(progress: Progress): Promise<'proceed' | '
   for (let attempt = 0; attempt < MAX_CLAIM_ATTEMPTS; attempt += 1) {
     const read = await store.get(kind.resource, schedule.key);
     if (read.state !== 'found') break;
-    if (!isHandedOver(kind, read.object)) return 'handedBack';
+    // A tick also starts a slot that an earlier hand-back left, if nothing has changed since.
+    const isUnchanged =
+      read.object.metadata.resourceVersion === entry.schedule.object.metadata.resourceVersion;
+    if (!isUnchanged && !isHandedOver(kind, read.object)) return 'handedBack';
     if (!needsClaim(kind, read.object)) break;
     // Without the precondition, this write could erase the status that another tick has just applied.
     const claim = await store.applyStatus(kind.resource, schedule.key, preconditionOf(read.object), {});

@@ -165,7 +165,7 @@ export const SIGNATURES = {
   getHandovers: [{ store }, common],
   capture: [{ store }, common],
   run: [named, run],
-  restore: [named, { ...run, target: string, name: string, parameters }],
+  restore: [named, { ...run, target: string, name: string, waitSeconds: number, parameters }],
   verify: [named, { ...write, waitSeconds: number, parameters }],
   importBackups: [{ store }, { ...write, own: boolean, source: string }],
   backfill: [named, { ...run, from: date, to: date }, { from: date }],

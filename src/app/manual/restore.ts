@@ -1,5 +1,6 @@
 import { lossText } from '#api/backups/artifact-state.ts';
 import { MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
+import { orderPhase } from '#api/backups/order-phase.ts';
 import type { Application } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
@@ -19,6 +20,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { findReadyBackup, warnIfDriverIsDisabled } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
 import { assertOverridable, type OverrideOptions } from './overrides.ts';
+import { awaitRestore } from './restore-result.ts';
 import { checkRestoreTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
 
@@ -29,6 +31,8 @@ export type RestoreOptions = RunOptions &
       target: string;
       /** The name of the RestoreJob. Default: derived from the Backup's name and the time. */
       name: string;
+      /** Waits this long for the result. The status is then `partial` unless the restore has succeeded. */
+      waitSeconds: number;
     }
   >;
 
@@ -104,6 +108,9 @@ export async function restore(
   const target = parseApplicationRef('target', options.target);
   const problem = nameProblem(options.name);
   if (problem !== undefined) throw invalidOptions(`\`name\`: ${problem}`);
+  const isAwaited = options.waitSeconds !== undefined;
+  if (isAwaited && (options.dryRun !== undefined || ref.kind !== 'cluster'))
+    throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
   const loaded = await loadCall(ports, ref, options);
   const diagnostics = loaded.input.diagnostics.filter(isError);
   return withSession(loaded, async (session): Promise<RestoreResult> => {
@@ -125,7 +132,9 @@ export async function restore(
         `the RestoreJob was not created: ${message.replace(/\.$/, '')}${fix}`,
       );
     }
-    return { status: 'complete', diagnostics, target: restoreTargetOf(job, [backup]), document: () => job };
+    const latest = await awaitRestore(session, backup, job, options);
+    const status = isAwaited && orderPhase(latest) !== 'succeeded' ? 'partial' : 'complete';
+    return { status, diagnostics, target: restoreTargetOf(job, [backup]), document: () => latest };
   }).catch((error: unknown) => {
     // A broken manifest may be the reason why the Backup or the target was not found.
     if (error instanceof MinutehandError && !error.diagnostics.some(isError))

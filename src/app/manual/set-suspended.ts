@@ -1,5 +1,6 @@
 import { valueAt } from '#api/field.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
+import { installedTickSettings } from '#app/load/installed-config.ts';
 import { loadCall, prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -9,8 +10,11 @@ import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
+import { gitOwnerOf } from '#core/kind/git-owner.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
+import { openSchedule } from '#core/kind/open-schedule.ts';
 import { decideAsResumed } from '#core/manual/as-resumed.ts';
+import { referentsOf } from '#core/model/referents.ts';
 import type { Suspension } from '#core/model/suspension.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
@@ -25,6 +29,10 @@ export interface SuspendDocument extends ObjectDocument {
   /** `client` and `server` are dry runs. `refused` is a dry run whose real run would be rejected. */
   readonly outcome: 'unchanged' | 'done' | 'client' | 'server' | 'refused';
   readonly effect?: ChangeSetDocument;
+  /** The controller that starts runs despite the suspension. */
+  readonly ignoredBy?: string;
+  /** The GitOps controller that will undo the change, because Git sets the same field. */
+  readonly undoneBy?: string;
 }
 
 export interface SuspendResult extends UseCaseResult<SuspendDocument> {
@@ -59,6 +67,8 @@ export async function setSuspended(
     const effect =
       suspended || outcome === 'unchanged' ? undefined : await previewResume(evaluation, schedule);
     if (effect !== undefined) options.onPreview?.(effect);
+    const ignoredBy = suspended ? await warnIfIgnored(evaluation, schedule) : undefined;
+    const undoneBy = await warnIfUndone(evaluation, change, outcome);
     if (outcome === 'done' || outcome === 'server') await write(evaluation, change);
     return {
       status: outcome === 'refused' ? 'failed' : 'complete',
@@ -69,6 +79,8 @@ export async function setSuspended(
         ...toObjectDocument(apiVersionOf(kind.resource), changes.key),
         suspended,
         outcome,
+        ...(ignoredBy && { ignoredBy }),
+        ...(undoneBy && { undoneBy }),
         ...(effect && { effect: toChangeSetDocument(effect.changeSet) }),
       }),
     };
@@ -89,6 +101,51 @@ function manifestOf({ input }: Evaluation, object: KubeObject): SourcedObject | 
   });
 }
 
+function manifestFix(suspension: Suspension, suspended: boolean): string {
+  const setting =
+    suspension.field === undefined
+      ? `the annotation ${suspension.annotation}: "${suspended}"`
+      : `spec.${suspension.field.join('.')}: ${suspended}`;
+  return `set ${setting} there${suspended ? '' : ', or remove it'}`;
+}
+
+/** Returns the controller that ignores the suspension. That depends on the settings of the ticks. */
+async function warnIfIgnored(
+  evaluation: Evaluation,
+  { kind, source }: FoundSchedule,
+): Promise<string | undefined> {
+  // Every controller honours a field of its own API.
+  if (kind.suspension.field !== undefined) return undefined;
+  const { tick, now } = evaluation;
+  const settings = (await installedTickSettings(evaluation)) ?? evaluation.settings;
+  const opened = openSchedule(kind, source, { settings, now, referents: referentsOf(tick.observed) });
+  const ignored = opened.state === 'open' ? opened.schedule.ignoredSuspension : undefined;
+  if (ignored === undefined) return undefined;
+  evaluation.notices.push(notice(`${ignored.what}; ${ignored.fix}`, 'warning'));
+  return kind.rules.otherWriter;
+}
+
+/** Returns the GitOps controller that will set the field back. The object is read again for its managedFields. */
+async function warnIfUndone(
+  { store, origin, notices }: Evaluation,
+  { kind, source, suspension, suspended }: SpecChange,
+  outcome: SuspendDocument['outcome'],
+): Promise<string | undefined> {
+  if (origin !== 'cluster' || outcome === 'unchanged') return undefined;
+  const read = await store.get(kind.resource, keyOf(source.object));
+  const path =
+    suspension.field === undefined
+      ? ['metadata', 'annotations', suspension.annotation]
+      : ['spec', ...suspension.field];
+  const owner = read.state === 'found' ? gitOwnerOf(read.object, path) : undefined;
+  if (owner === undefined) return undefined;
+  const fix = manifestFix(suspension, suspended);
+  notices.push(
+    notice(`${owner.name} will undo this ${owner.when}, because the field is in Git: ${fix}`, 'warning'),
+  );
+  return owner.name;
+}
+
 /** A spec that comes from a manifest is never patched, because the next tick would undo the patch. */
 function decideOutcome(
   evaluation: Evaluation,
@@ -106,11 +163,7 @@ function decideOutcome(
   if (manifest === undefined) return dryRun ?? 'done';
   const place = manifest.placeOf?.(['spec']);
   const where = place === undefined ? 'a manifest' : `${place.file}:${place.line}`;
-  const setting =
-    field === undefined
-      ? `the annotation ${suspension.annotation}: "${suspended}"`
-      : `spec.${field.join('.')}: ${suspended}`;
-  const fix = `set ${setting} there${suspended ? '' : ', or remove it'}`;
+  const fix = manifestFix(suspension, suspended);
   const message = `${keyText(keyOf(manifest.object))} is defined in ${where}: ${fix}`;
   if (suspended || dryRun !== 'client') throw new MinutehandError('Rejected', message);
   evaluation.notices.push(notice(message, 'error'));

@@ -37,6 +37,8 @@ function run(given: FlagValues<typeof writeFlags>, io: Io, args: readonly string
   };
   const options = { ...optionsOf(flags), onPreview };
   return present(io, flags, setSuspended(io, storeOf(flags), args.join('/'), false, options), (result) =>
-    printResult(io, flags, result, () => resumedText(result.schedule.changes.key, result.document().outcome)),
+    printResult(io, flags, result, () =>
+      resumedText(result.schedule.changes.key, result.document().outcome, result.document()),
+    ),
   );
 }

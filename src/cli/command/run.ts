@@ -1,6 +1,7 @@
+import { orderPhase } from '#api/backups/order-phase.ts';
 import { referenceText } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
-import { readText } from '#app/config/parsers.ts';
+import { readDuration, readText } from '#app/config/parsers.ts';
 import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { runSchedule } from '#app/manual/run.ts';
 import { matchesType } from '#app/query/object-ref.ts';
@@ -23,6 +24,7 @@ import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
@@ -43,6 +45,11 @@ const FLAGS = {
     'restorejob: name of the RestoreJob (default: the Backup name and the time)',
   ),
   parameter: { ...parameterFlag, brief: 'restorejob: override a recorded parameter; may be repeated' },
+  wait: optionalFlag(
+    readDuration,
+    'DURATION',
+    'restorejob: wait this long, and exit with 3 unless it succeeds',
+  ),
   'despite-running': switchFlag('Start even while a conflicting run, backup or restore is unfinished'),
   'dry-run': dryRunFlag,
   ...inputFlags,
@@ -114,6 +121,15 @@ function createdText(
   return `${names} ${outcome}.${remark}\n\n${toYaml(document())}`;
 }
 
+function awaitedText(flags: Flags, job: KubeObject): string {
+  const phase = orderPhase(job);
+  const message = textMember(job.status, 'message');
+  const outcome = phase === 'succeeded' || phase === 'failed' ? phase : 'is not finished, and continues';
+  const details = followUp(['explain', `restorejob/${job.metadata.name}`], flags);
+  const more = phase === 'succeeded' ? '' : `For details: ${details}\n`;
+  return `${objectText(keyOf(job))} ${outcome}${message ? `: ${escapeText(message)}` : '.'}\n${more}`;
+}
+
 function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<ExitCode> {
   const { backup, name } = flags;
   const parameters = Object.fromEntries(flags.parameter ?? []);
@@ -121,12 +137,14 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
   return present(
     io,
     flags,
-    restore(io, storeOf(flags), backup, { ...options, name, parameters }),
+    restore(io, storeOf(flags), backup, { ...options, name, parameters, waitSeconds: flags.wait }),
     (result) => {
       const job = result.document();
       const remark = result.target && ` It overwrites ${escapeText(referenceText(result.target))}.`;
       return printResult(io, flags, result, () =>
-        createdText(flags, [job], result, `restorejob/${job.metadata.name}`, remark),
+        flags.wait === undefined
+          ? createdText(flags, [job], result, `restorejob/${job.metadata.name}`, remark)
+          : awaitedText(flags, job),
       );
     },
   );
@@ -152,6 +170,7 @@ function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Prom
     target,
     name: flags.name,
     parameter: flags.parameter?.length,
+    wait: flags.wait !== undefined,
   }).find(([, value]) => value)?.[0];
   if (restoreFlag) throw invalidOptions(`--${restoreFlag} can only be used with restorejob`);
   return present(io, flags, runSchedule(io, storeOf(flags), name, options), (result) => {

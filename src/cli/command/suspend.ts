@@ -12,7 +12,8 @@ export const command = defineCommand({
   brief: 'Suspend a schedule',
   description: `Sets the schedule's suspend field to true. Runs in progress continue. The update fails if the
 schedule changed after it was read. A Plan or a handed-over schedule gets the annotation
-minutehand.dev/suspend instead.
+minutehand.dev/suspend instead. The command warns if Flux or Argo CD will undo the change, or if
+Cozystack schedules the Plan and so ignores it.
 
 On a cluster, you need permission to patch the schedule. The roles in policies/rbac do not grant it.
 
@@ -33,7 +34,7 @@ function run(given: FlagValues<typeof writeFlags>, io: Io, args: readonly string
     (result) => {
       const { changes, kind } = result.schedule;
       return printResult(io, flags, result, () =>
-        suspendedText(changes.key, result.document().outcome, kind.rules.suspendedSlots),
+        suspendedText(changes.key, result.document().outcome, kind.rules.suspendedSlots, result.document()),
       );
     },
   );

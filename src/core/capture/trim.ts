@@ -6,7 +6,13 @@ import { EVENT } from '#core/object/resource.ts';
 import type { CapturedList } from './capture.ts';
 
 /** Reduces a managedFields entry to the top-level status fields that it owns. */
-function trimEntry({ manager, operation, subresource, fieldsV1 }: ManagedFieldsEntry): ManagedFieldsEntry {
+function trimEntry({
+  manager,
+  operation,
+  subresource,
+  time,
+  fieldsV1,
+}: ManagedFieldsEntry): ManagedFieldsEntry {
   const status = fieldsV1?.['f:status'];
   const marks: JsonObject = isObject(status)
     ? Object.fromEntries(Object.keys(status).map((field) => [field, {}]))
@@ -15,6 +21,7 @@ function trimEntry({ manager, operation, subresource, fieldsV1 }: ManagedFieldsE
     ...(manager === undefined ? {} : { manager }),
     ...(operation === undefined ? {} : { operation }),
     ...(subresource === undefined ? {} : { subresource }),
+    ...(time === undefined ? {} : { time }),
     ...(isObject(status) ? { fieldsV1: { 'f:status': marks } } : {}),
   };
 }

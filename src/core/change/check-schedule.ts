@@ -1,5 +1,5 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { writerOf } from '#core/kind/writer.ts';
+import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import type { AnnotateChange, ApplyChange, Change, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { typeId } from '#core/model/observed.ts';
 import { SLOT_ANNOTATION, UNRECORDED_ANNOTATION } from '#core/object/annotations.ts';
@@ -253,7 +253,8 @@ export function checkSchedule(
   const finishesHandBack = ({ verb, reason }: Change): boolean =>
     verb === 'apply' ? kind.rules.handover?.activeField !== undefined : reason === 'Recorded';
   const isObserved =
-    verdict.code === 'observed' || writerOf(kind, object, facts.settings).state === 'observed';
+    verdict.code === 'observed' ||
+    (writerOf(kind, object, facts.settings).state === 'observed' && !isJustHandedBack(kind, object));
   if (isObserved && !changes.every(finishesHandBack))
     problems.push('changes for an object that is only observed');
   const creates = changes.some(({ verb }) => verb === 'create');

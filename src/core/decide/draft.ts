@@ -1,13 +1,13 @@
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { invalidNameFinding } from '#core/checks/unusable-name.ts';
-import { handoverAdvice } from '#core/kind/handover.ts';
+import { asHandedOver, handoverAdvice } from '#core/kind/handover.ts';
 import type { Decision, Finding, Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { removeLeftoverMarkers } from '#core/kind/leftover-marks.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { latestUnrecordedSlot, readRuns } from '#core/kind/read-runs.ts';
 import { leftoverUnrecordedRuns, markRecordedChange } from '#core/kind/unrecorded.ts';
-import { writerOf } from '#core/kind/writer.ts';
+import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import {
   incompleteReason,
   isDeferred,
@@ -182,22 +182,39 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   }
   if (writer.state === 'observed') {
     const verdict: Verdict = { code: 'observed', actor: writer.actor, foreseen: verdictOf(decision) };
-    return {
-      state: 'verdict',
-      source,
-      kind,
-      verdict,
-      findings: [
-        ...(writer.since === 'record' ? [otherWriter(kind, source.object, writer.actor)] : []),
-        ...schedule.findings,
-        ...timingFindings(schedule, decision),
-        ...schedule.foretell(decision, now),
-      ],
-      entry,
-    };
+    return (
+      draftLastSlot(entry, source, context) ?? {
+        state: 'verdict',
+        source,
+        kind,
+        verdict,
+        findings: [
+          ...(writer.since === 'record' ? [otherWriter(kind, source.object, writer.actor)] : []),
+          ...schedule.findings,
+          ...timingFindings(schedule, decision),
+          ...schedule.foretell(decision, now),
+        ],
+        entry,
+      }
+    );
   }
   if (runsUnread) return { state: 'entry', source, entry, runsUnread };
   return { state: 'entry', source, entry: withRemovals(entry, now) };
+}
+
+/**
+ * The native scheduler has no grace period, so it drops a slot that was waiting for a tick at the time of a hand-back.
+ * Starts that slot as if the schedule were still handed over.
+ */
+function draftLastSlot(
+  { kind, decision }: Entry,
+  source: SourcedObject,
+  context: KindContext,
+): Draft | undefined {
+  if (decision.state !== 'expired' || !isJustHandedBack(kind, source.object)) return undefined;
+  const before = draft(kind, { ...source, object: asHandedOver(kind, source.object) }, context);
+  if (before.state !== 'entry' || before.entry.decision.state !== 'fire') return undefined;
+  return { state: 'entry', source, entry: { ...before.entry, removals: NOTHING, removed: NOTHING } };
 }
 
 /**
@@ -276,6 +293,14 @@ const NOTHING: readonly never[] = [];
 
 const STOPPED: readonly Decision['state'][] = ['deleting', 'badTiming', 'never'];
 
+/** Allows for a difference between the clocks of a tick and another controller. */
+const CLOCK_SKEW_SECONDS = 30;
+
+function mayBeRecreated({ rules }: ScheduleKind, slot: Instant, now: Instant): boolean {
+  const window = rules.otherWriterDeadlineSeconds;
+  return window !== undefined && now - slot < window + CLOCK_SKEW_SECONDS;
+}
+
 /** Adds history and TTL deletes, excluding runs that are being replaced. */
 function withRemovals(entry: Entry, now: Instant): Entry {
   const { kind, schedule, runs } = entry;
@@ -283,7 +308,7 @@ function withRemovals(entry: Entry, now: Instant): Entry {
   if (kind.rules.prunes === 'whileValid' && STOPPED.includes(entry.decision.state)) return entry;
   const owed = slotStillDue(entry.decision);
   const surplus = judgedOnly(schedule, runs, runsOverHistoryLimit(schedule.history, runs)).filter(
-    ({ slot }) => owed === undefined || slot !== owed,
+    ({ slot }) => slot === undefined || (slot !== owed && !mayBeRecreated(kind, slot, now)),
   );
   const outlived = runsPastTtl(runs, now).filter((run) => !surplus.includes(run));
   return {

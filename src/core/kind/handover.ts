@@ -25,6 +25,13 @@ export function isHandedOver(kind: ScheduleKind, object: KubeObject): boolean {
   );
 }
 
+/** The object as it was before a hand-back. */
+export function asHandedOver(kind: ScheduleKind, object: KubeObject): KubeObject {
+  const edit = withSpecField(object, nativeSuspendField(kind) ?? [], true);
+  const annotations = { ...object.metadata.annotations, [SCHEDULER_ANNOTATION]: SCHEDULER };
+  return { ...(edit.state === 'set' ? edit.object : object), metadata: { ...object.metadata, annotations } };
+}
+
 /** The suspend field of a handed-over schedule is always true, so an annotation pauses it. */
 export function suspensionOf(kind: ScheduleKind, object: KubeObject): ScheduleKind['suspension'] {
   return isHandedOver(kind, object) ? { field: undefined, annotation: SUSPEND_ANNOTATION } : kind.suspension;

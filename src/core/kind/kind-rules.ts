@@ -31,7 +31,10 @@ export interface KindRules {
   readonly writer: 'manage' | 'observe';
   /** The name of the controller that manages observed objects. */
   readonly otherWriter: string;
-  /** Set if that controller drops a slot that is later than this, whatever the schedule's deadline. */
+  /**
+   * Set if that controller drops a slot that is later than this, whatever the schedule's deadline. It records no slots,
+   * so until then it creates a deleted run again.
+   */
   readonly otherWriterDeadlineSeconds?: number;
   /** Set if that controller does not react to an edited expression at once. */
   readonly otherWriterTimer?: EditTimer;
@@ -42,6 +45,8 @@ export interface KindRules {
   readonly statusFields: readonly string[];
   /** Set if single schedules can be handed over. Lists what the native controller writes while suspended. */
   readonly handover?: {
+    /** The status field that a scheduler writes when it starts or skips a slot. */
+    readonly slotField: string;
     /** Status fields that Minutehand leaves to that controller. */
     readonly nativeFields: readonly string[];
     /** Status fields that both Minutehand and the native controller derive from the runs. */

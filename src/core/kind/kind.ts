@@ -200,6 +200,10 @@ export interface Schedule extends ScheduleWithRuns {
   readonly absent: () => readonly Finding[];
   /** Explains why the next run cannot succeed, if the kind's `healthTypes` show that. */
   readonly misconfiguration?: () => string | undefined;
+  /** Set if its scheduler may skip the slots that follow a run by less than this. */
+  readonly minSpacingSeconds?: number;
+  /** Set if another controller starts runs even while the schedule's suspension is set: the explanation. */
+  readonly ignoredSuspension?: Finding;
   /** Set if the kind's backups can be tested by restoring them. */
   readonly restoreEvidence?: (inquiry: RestoreInquiry) => RestoreEvidence;
   /** The retention rules for its successful runs. Used for display only. */

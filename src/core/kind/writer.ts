@@ -86,6 +86,21 @@ export function writerOf(kind: ScheduleKind, object: KubeObject, settings: Setti
   });
 }
 
+/**
+ * Whether the schedule may have been handed back since its last slot: Minutehand recorded that slot, and an edit
+ * followed. Minutehand's next status write ends this state.
+ */
+export function isJustHandedBack(kind: ScheduleKind, object: KubeObject): boolean {
+  const { handover } = kind.rules;
+  const { managedFields = [] } = object.metadata;
+  const written = managedFields.find(isMinutehandStatusEntry)?.time;
+  if (handover === undefined || written === undefined || isHandedOver(kind, object)) return false;
+  return (
+    foreignManager(object, [handover.slotField]) === undefined &&
+    managedFields.some(({ subresource, time = '' }) => !subresource && time >= written)
+  );
+}
+
 export interface FieldOwners {
   readonly field: string;
   readonly managers: readonly string[];

@@ -40,6 +40,9 @@ export const DIAGNOSTIC_HELP = {
   UnknownManager: 'The managedBy value of a Job looks like a misspelling of the one that Minutehand handles.',
   EitherDayField: 'A schedule with a day of the month and a day of the week fires on either.',
   KubernetesMayDiffer: 'The built-in CronJob controller may fire at other times.',
+  SlotsTooClose: "Cozystack's controller skips slots that are less than five minutes apart.",
+  OtherScheduler: "Cozystack's controller also schedules a Plan that Minutehand manages.",
+  SuspensionIgnored: "A Plan is suspended, but Cozystack's controller still starts its backups.",
   SecondsFieldFirst: 'The operator reads the first of five cron fields as seconds.',
   EveryMinute:
     'The minute field is `*` although the schedule names an hour or a day, so it fires 60 times an hour.',
@@ -64,7 +67,8 @@ export const DIAGNOSTIC_HELP = {
   ReferentUnusable: 'A referenced object is missing or unusable.',
   TemplateFails: 'A strategy template is invalid or fails to render.',
   RestoreHeld: 'A RestoreJob may have run before and waits for confirmation.',
-  RestoreUnsupported: "Cozystack's controller fails the RestoreJobs of the Job driver.",
+  RestoreUnsupported:
+    "Cozystack's controller fails the RestoreJobs of the Job driver, unless an admission policy stops it.",
   RetentionBlocked: 'The data of an expired Backup could not be deleted, so the Backup remains.',
   BackupShrank: 'Later Backups are less than half as large, so retention keeps this one.',
   BackupWarning: 'The pod of a backup or restore succeeded with a warning.',

@@ -8,6 +8,8 @@ export interface ResourceType {
   readonly singular: string;
   readonly shortNames: readonly string[];
   readonly namespaced: boolean;
+  /** Status fields that a CRD need not declare, because annotations then hold them. */
+  readonly optionalStatus?: readonly string[];
 }
 
 export function resourceType(

@@ -17,7 +17,7 @@ import { withoutNulls } from '#core/object/nulls.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { jobSettingsOf } from './pod-settings.ts';
-import { cozystackWarnings } from './recovery/cozystack.ts';
+import { cozystackNotes } from './recovery/cozystack.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from './resources.ts';
 import { trialFindings } from './templates/trial.ts';
 
@@ -133,7 +133,7 @@ export function checkReferences(object: KubeObject, input: FollowInput): readonl
   const key = keyOf(object);
   const id = typeId(key);
   if (id === typeId(JOB_BACKUP_STRATEGY))
-    return [...trialFindings(object, input), ...cozystackWarnings(input.referents, ['metadata', 'name'])];
+    return [...trialFindings(object, input), ...cozystackNotes(input.referents, ['metadata', 'name'])];
   const spec = withoutNulls(object.spec ?? {});
   return FOLLOW.get(id)?.({ spec, namespace: key.namespace, referents: input.referents }) ?? [];
 }

@@ -30,7 +30,7 @@ import {
   planWaiting,
 } from './order-plan.ts';
 import { parameterSources } from './parameter-sources.ts';
-import { cozystackWarnings } from './recovery/cozystack.ts';
+import { cozystackNotes } from './recovery/cozystack.ts';
 import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
 import {
   createdMessage,
@@ -215,6 +215,10 @@ function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
   ];
 }
 
+function isManualBackup({ kindInfo, object }: Order): boolean {
+  return kindInfo.mode === 'backup' && (object.metadata.ownerReferences ?? []).length === 0;
+}
+
 export function planStart(start: StartableOrder, { live, render, referents }: OrderInput): OrderPlan {
   const { order, application, facts, strategyRef, strategy, parameters, backup } = start;
   const found = live.object(applicationReference(start));
@@ -248,7 +252,8 @@ export function planStart(start: StartableOrder, { live, render, referents }: Or
     reason,
     detail: createdMessage(order),
     facts: [...facts, { label: 'job', text: `${order.jobName}, to be created` }],
-    findings: backup === undefined ? cozystackWarnings(referents, ['spec', 'backupClassName']) : [],
+    // A Plan would repeat the note for every slot.
+    findings: isManualBackup(order) ? cozystackNotes(referents, ['spec', 'backupClassName']) : [],
     steps: startSteps(order, built.job),
     events: [eventOf(order, 'Normal', reason, createdMessage(order))],
   });

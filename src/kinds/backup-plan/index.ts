@@ -31,6 +31,15 @@ import { instant, parseInstant } from '#core/time/instant.ts';
 import { PLAN_BACKUP_RULES } from './backups.ts';
 import { buildRun, runName } from './build.ts';
 import { forecastRetention, historyPoolsOf, prunableRunFilter } from './cleanup.ts';
+import {
+  COZYSTACK,
+  COZYSTACK_WINDOW_SECONDS,
+  cozystackTiming,
+  droppedSlotNotes,
+  IGNORED_SUSPENSION,
+  isAlsoScheduled,
+  withOtherScheduler,
+} from './cozystack.ts';
 import { lifecycle } from './lifecycle.ts';
 import { phaseOf, readRun } from './observe.ts';
 import { restoreEvidence } from './restore-evidence.ts';
@@ -78,6 +87,11 @@ function planAnchor(object: KubeObject, { now, assumedCreation }: OpenContext): 
   return created !== undefined && created > anchor.at ? { ...anchor, at: created, from: 'creation' } : anchor;
 }
 
+/** Cozystack schedules an observed Plan, and ignores the settings that decide when a backup starts. */
+function isObserved({ settings }: OpenContext): boolean {
+  return settings.writers[PLAN_KIND_ID] === 'observe';
+}
+
 function openPlan(object: KubeObject, context: OpenContext): Opened {
   const spec = withoutNulls(object.spec ?? {});
   const parsed = PlanSpec.safeParse(spec);
@@ -93,7 +107,7 @@ function openPlan(object: KubeObject, context: OpenContext): Opened {
     ];
     return { state: 'invalid', findings, ...readableTiming(spec) };
   }
-  if (names.length > 0 || anchor.unreadable || own.isInvalid)
+  if (names.length > 0 || anchor.unreadable || (own.isInvalid && !isObserved(context)))
     return {
       state: 'invalid',
       findings: [...names, ...own.findings, ...anchor.findings],
@@ -116,11 +130,16 @@ function scheduleOf(
   const { deadline } = own;
   const { name, namespace = '' } = object.metadata;
   const results = recordedResults(object);
+  const isOwn = !isObserved(context);
+  const isPaused = own.suspend === 'true';
+  const ignoresPause = !isOwn || isAlsoScheduled(object);
   return {
     object,
-    suspended: own.suspend === 'true',
-    concurrency: own.concurrencyPolicy ?? 'Allow',
-    timing: timingOf(spec.schedule),
+    suspended: isOwn && isPaused,
+    ...(ignoresPause && { ignoredSuspension: IGNORED_SUSPENSION }),
+    ...(!isOwn && { minSpacingSeconds: COZYSTACK_WINDOW_SECONDS }),
+    concurrency: (isOwn && own.concurrencyPolicy) || 'Allow',
+    timing: isOwn ? timingOf(spec.schedule) : cozystackTiming(spec.schedule),
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: false,
@@ -130,7 +149,7 @@ function scheduleOf(
     ...(own.retention && {
       forecastRetention: (successes) => forecastRetention(object, spec, context, successes),
     }),
-    findings: anchor.findings,
+    findings: isPaused && ignoresPause ? [...anchor.findings, IGNORED_SUSPENSION] : anchor.findings,
     lanes: () => [
       { group: BACKUP_CLASS.group, kind: BACKUP_CLASS.kind, namespace: '', name: spec.backupClassName },
     ],
@@ -149,7 +168,8 @@ function scheduleOf(
     readRun: (run) => readRun(run, object),
     judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),
     isRunName: (run, slot) => run === runName(name, slot),
-    blocker: () => restoreBlocker(referents, namespace, applicationOf(spec.applicationRef)),
+    blocker: () =>
+      isOwn ? restoreBlocker(referents, namespace, applicationOf(spec.applicationRef)) : undefined,
     planRuns: (slot) => {
       const run = runName(name, slot);
       return singleRunPlan(run, () => buildRun(object, spec, { name: run, slot }));
@@ -158,8 +178,8 @@ function scheduleOf(
       const run = manualName(name, at, MAX_BACKUP_JOB_NAME);
       return singleRunPlan(run, () => buildRun(object, spec, { name: run, slot: undefined }));
     },
-    settle: (input) => computePlanStatus(object, input),
-    foretell: () => [],
+    settle: (input) => withOtherScheduler(object, input, computePlanStatus(object, input)),
+    foretell: droppedSlotNotes,
     moveAnchor,
     ...controlledRunLookup(object),
     ...(deadline === undefined ? {} : { deadlineSeconds: deadline }),
@@ -192,9 +212,8 @@ export const backupPlan: ScheduleKind = {
     prunes: 'always',
     suspendHides: [],
     writer: 'manage',
-    otherWriter: 'the Cozystack backup controller',
-    // `startingDeadline` in cozystack/internal/backupcontroller/plan_controller.go.
-    otherWriterDeadlineSeconds: 300,
+    otherWriter: COZYSTACK,
+    otherWriterDeadlineSeconds: COZYSTACK_WINDOW_SECONDS,
     maxRunName: MAX_BACKUP_JOB_NAME,
     statusFields: STATUS_FIELDS,
     anchorAnnotation: { field: 'lastScheduleTime', annotation: LAST_SCHEDULE_ANNOTATION },

@@ -199,6 +199,7 @@ export const cronJob: ScheduleKind = {
     maxRunName: MAX_RUN_NAME,
     statusFields: STATUS_FIELDS,
     handover: {
+      slotField: 'lastScheduleTime',
       nativeFields: [],
       sharedFields: ['active', 'lastSuccessfulTime'],
       activeField: 'active',

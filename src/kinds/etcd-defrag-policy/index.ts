@@ -170,6 +170,7 @@ export const etcdDefragPolicy: ScheduleKind = {
     maxRunName: MAX_RUN_NAME,
     statusFields: STATUS_FIELDS,
     handover: {
+      slotField: 'lastScheduleTime',
       nativeFields: ['conditions'],
       sharedFields: ['active', 'lastSuccessfulTime'],
       historyLabel: POLICY_LABEL,

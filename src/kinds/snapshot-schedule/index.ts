@@ -273,6 +273,7 @@ export const snapshotSchedule: ScheduleKind = {
     maxRunName: 63,
     statusFields: STATUS_FIELDS,
     handover: {
+      slotField: 'nextSchedule',
       nativeFields: ['conditions'],
       sharedFields: ['observedGeneration'],
       historyLabel: SCHEDULE_LABEL,

@@ -23,12 +23,26 @@ const PASSING: Readonly<Record<KindRules['suspendedSlots'], string>> = {
   none: '',
 };
 
+/** The controllers that limit the effect of a suspension. */
+interface Limits {
+  readonly ignoredBy?: string;
+  readonly undoneBy?: string;
+}
+
 export function suspendedText(
   key: ObjectKey,
   outcome: SuspensionOutcome,
   slots: KindRules['suspendedSlots'],
+  { ignoredBy, undoneBy }: Limits = {},
 ): string {
   const what = objectText(key);
+  if (ignoredBy !== undefined) {
+    const isDry = outcome !== 'done' && outcome !== 'unchanged';
+    const state = `${isDry ? 'would get' : 'has'} the suspend annotation, but ${ignoredBy} ignores it: runs continue`;
+    return `${what} ${state}.\n${isDry ? `${DRY[outcome]}\n` : ''}`;
+  }
+  if (undoneBy !== undefined && outcome === 'done')
+    return `${what} was suspended, but only until ${undoneBy} applies it again.\n`;
   switch (outcome) {
     case 'unchanged':
       return `${what} is already suspended: nothing was written.\n`;
@@ -51,13 +65,13 @@ export function resumePreviewText(
   return `${head}\n\n${scheduleText(schedule, view, options)}\n\n`;
 }
 
-export function resumedText(key: ObjectKey, outcome: SuspensionOutcome): string {
+export function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undoneBy }: Limits = {}): string {
   const what = objectText(key);
   switch (outcome) {
     case 'unchanged':
       return `${what} is not suspended: nothing was written.\n`;
     case 'done':
-      return `${what} was resumed.\n`;
+      return `${what} was resumed${undoneBy === undefined ? '' : `, but only until ${undoneBy} applies it again`}.\n`;
     case 'client':
     case 'server':
     case 'refused':

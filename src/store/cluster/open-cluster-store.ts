@@ -163,7 +163,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     noteUndeclared: (type, path) => {
       const paths = session.undeclared.get(typeId(type)) ?? new Set();
       session.undeclared.set(typeId(type), paths.add(path));
-      report(undeclared(type, path));
+      if (!type.optionalStatus?.includes(path)) report(undeclared(type, path));
     },
     discovered: new Map(),
     statusSchemas: new Map(),

@@ -147,13 +147,13 @@ test('a restore does not start if it cannot be recorded on the Backup', async ()
   expect(site.restored).toEqual([]);
 });
 
-test("warns when a backup starts on a cluster with Cozystack's strategies", async () => {
+test("a scheduled backup on a cluster with Cozystack's strategies starts without a diagnostic", async () => {
   const site = new BackupCluster();
   const strategyRef = { apiGroup: 'strategy.backups.cozystack.io', kind: 'CNPG', name: 'cnpg' };
   site.put({ ...backupClass({ strategyRef }), metadata: { name: 'cozy-default' } });
   site.nextDay();
   await site.tick();
-  expect((await site.tick())?.changeSet.diagnostics).toMatchObject([{ code: 'RestoreUnsupported' }]);
+  expect((await site.tick())?.changeSet.diagnostics).toEqual([]);
 });
 
 test.each([

@@ -8,6 +8,7 @@ import {
   type RuleCase,
   restoreJob,
   updates,
+  writesStatus,
 } from './rule-case.ts';
 
 const CORE = 'crd/backups.cozystack.io';
@@ -77,7 +78,35 @@ const DEFINITION_CASES: readonly RuleCase[] = [
 const NAMES = 'admission/backup-names.yaml';
 const KEPT = { metadata: { finalizers: ['backups.cozystack.io/cleanup'] } };
 
+const COZYSTACK = 'admission/cozystack-restores.yaml';
+const NO_BACKUP = 'failed to get Backup: Backup.backups.cozystack.io "nightly" not found';
+
+function failsRestore(message: string, reason?: string) {
+  const condition = {
+    type: 'Ready',
+    status: 'False',
+    message: '',
+    lastTransitionTime: '2026-01-01T00:00:00Z',
+  };
+  const status = reason && { status: { phase: 'Running', conditions: [{ ...condition, reason }] } };
+  return writesStatus({ ...restoreJob({}), ...status }, { phase: 'Failed', message }, DRIVER);
+}
+
 const ADMISSION_CASES: readonly RuleCase[] = [
+  {
+    name: 'Cozystack failing a RestoreJob of the Job driver',
+    file: COZYSTACK,
+    says: "the Backup belongs to Minutehand's Job driver; leave this RestoreJob to it",
+    accepted: failsRestore("StrategyRef.APIGroup doesn't match: elsewhere.example.net"),
+    refused: failsRestore("StrategyRef.APIGroup doesn't match: jobdriver.backups.cozystack.io"),
+  },
+  {
+    name: 'Cozystack failing a started restore whose Backup is gone',
+    file: COZYSTACK,
+    says: "Minutehand's Job driver has started this restore; leave its result to that driver",
+    accepted: failsRestore(NO_BACKUP),
+    refused: failsRestore(NO_BACKUP, 'JobCreated'),
+  },
   {
     name: 'a Plan name longer than 47 characters',
     file: NAMES,

@@ -1,46 +1,34 @@
-import { BackupClassSpec } from '#api/backups/backup-class.ts';
+import {
+  NEEDS_RESTORE_POLICY,
+  RESTORE_POLICY,
+  usesCozystackStrategy,
+  wasFailedByOtherController,
+} from '#api/backups/cozystack.ts';
 import { BACKUP_CLASS } from '#api/backups/resources.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import type { Order } from '#drivers/job/order.ts';
-import { readyReason } from '#drivers/job/status.ts';
 
-const COZYSTACK_STRATEGIES = 'strategy.backups.cozystack.io';
+const CODE = 'RestoreUnsupported';
 
-function unsupported(path: FieldPath, what: string): Finding {
-  return {
-    code: 'RestoreUnsupported',
-    severity: 'warning',
-    path,
-    what,
-    why: `Cozystack's backupstrategy-controller fails every RestoreJob whose strategy is not in ${COZYSTACK_STRATEGIES}`,
-    fix: 'use a Cozystack strategy, or stop that controller for the duration of a new RestoreJob; see docs/backups/backups.md',
-  };
-}
-
-/** Warns if Cozystack's strategy controller seems installed, judging by a BackupClass that uses its strategies. */
-export function cozystackWarnings(referents: Referents, path: FieldPath): readonly Finding[] {
+/** Names the policy if Cozystack seems installed. This is only a note, because a tick cannot read policies. */
+export function cozystackNotes(referents: Referents, path: FieldPath): readonly Finding[] {
   const classes = referents.inNamespace(BACKUP_CLASS, '');
-  const entries = (classes.state === 'read' ? classes.objects : []).flatMap(
-    ({ spec }) => BackupClassSpec.safeParse(spec).data?.strategies ?? [],
-  );
-  if (!entries.some(({ strategyRef }) => strategyRef.apiGroup === COZYSTACK_STRATEGIES)) return [];
-  return [
-    unsupported(path, 'a backup of the Job driver cannot be restored while Cozystack handles RestoreJobs'),
-  ];
+  return classes.state === 'read' && classes.objects.some(usesCozystackStrategy)
+    ? [{ code: CODE, severity: 'note', path, what: NEEDS_RESTORE_POLICY, ...RESTORE_POLICY }]
+    : [];
 }
 
 /** Explains a RestoreJob of this driver that another controller has failed. */
-export function foreignFailure(order: Order): Finding | undefined {
-  const { status } = order;
-  const isForeign =
-    readyReason(order) === undefined || textMember(status, 'message')?.startsWith('StrategyRef.APIGroup');
-  return status.phase === 'Failed' && status.startedAt === undefined && isForeign
-    ? unsupported(
-        ['status', 'phase'],
-        'another controller failed the RestoreJob before the Job driver could start it',
-      )
-    : undefined;
+export function foreignFailure({ object }: Order): Finding | undefined {
+  if (!wasFailedByOtherController(object)) return undefined;
+  return {
+    code: CODE,
+    severity: 'warning',
+    path: ['status', 'phase'],
+    what: `another controller failed the RestoreJob before it started; ${NEEDS_RESTORE_POLICY}`,
+    why: RESTORE_POLICY.why,
+    fix: `${RESTORE_POLICY.fix}; then delete this RestoreJob and create a new one`,
+  };
 }

@@ -104,9 +104,9 @@ function trimRecords(object: KubeObject, records: PagedListRequest['records']): 
   return object;
 }
 
-function statusOwner({ manager, operation, subresource, fieldsV1 }: ManagedFieldsEntry): object {
+function statusOwner({ manager, operation, subresource, time, fieldsV1 }: ManagedFieldsEntry): object {
   const status = fieldsV1?.['f:status'];
-  return { manager, operation, subresource, fieldsV1: status && { 'f:status': status } };
+  return { manager, operation, subresource, time, fieldsV1: status && { 'f:status': status } };
 }
 
 interface Page {
