@@ -15,6 +15,7 @@ import type { StoredFiles } from '#source/backup-storage.ts';
 export interface Destination {
   readonly namespace: string;
   readonly plan: string;
+  readonly className: string;
   readonly applicationRef: TypedReference;
   readonly strategyRef: TypedReference;
   readonly parameters: Readonly<Record<string, string>>;
@@ -71,7 +72,17 @@ export function backupDestinationOfPlan(
   const secrets = secretTemplates(strategy)
     .map(render)
     .flatMap((one) => (one.ok ? one.text : []));
-  return { namespace, plan, applicationRef, strategyRef, parameters, directory, extension, secrets };
+  return {
+    namespace,
+    plan,
+    className,
+    applicationRef,
+    strategyRef,
+    parameters,
+    directory,
+    extension,
+    secrets,
+  };
 }
 
 async function readSecret(

@@ -18,6 +18,7 @@ const StoredRecord = z.object({
     namespace: z.string(),
     applicationRef: TypedReference,
     planRef: z.optional(LocalReference),
+    backupClassName: z.optional(z.string()),
   }),
   takenAt: z.string(),
   sizeBytes: z.int(),
@@ -85,7 +86,10 @@ function storedBackup(
     };
   // The strategy and its parameters come from Git. Write access to the bucket must not choose what a pod runs.
   const destination =
-    destinations.find(({ plan }) => plan === record.backup.planRef?.name) ?? destinations[0];
+    destinations.find(({ plan }) => plan === record.backup.planRef?.name) ??
+    destinations.find(({ className }) => className === record.backup.backupClassName) ??
+    // A class with its own dump command cannot read the dumps of another.
+    destinations.find(({ parameters }) => parameters['dump'] === undefined);
   if (destination === undefined)
     return { uri, state: 'no-plan', message: 'no Plan stores this type of file here; apply its Plan first' };
   if (record.backup.namespace !== destination.namespace)
