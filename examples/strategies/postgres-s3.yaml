@@ -1067,7 +1067,7 @@ spec:
       . "${0%/*}/postgres-space.sh"
       . "${0%/*}/postgres-exclusions.sh"
       trap on_exit EXIT
-      use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
+      use_image() { echo "Set the BackupClass parameter image to postgres:$1, or use the chart's class postgres-$1"; }
 
       # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
       # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
@@ -1983,7 +1983,7 @@ spec:
       sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
       server=$(dumped from) client=$(dumped by) image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
       [ "$server" = "$client" ] ||
-        fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server and take a new backup."
+        fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server, or use the chart's class postgres-$server, and take a new backup."
       [ "$server" -le "$image" ] || fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(use_image "$server")."
 
       # initdb needs a name for its user. The pod's /etc/passwd has one for 999, and nss_wrapper can add one for any other.

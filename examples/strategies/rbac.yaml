@@ -1,4 +1,4 @@
-# Lets the Job driver read StatefulSets as applications.
+# Lets the Job driver read StatefulSets and Deployments as applications.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -7,5 +7,5 @@ metadata:
     minutehand.dev/aggregate-to-applications: "true"
 rules:
   - apiGroups: [apps]
-    resources: [statefulsets]
+    resources: [statefulsets, deployments]
     verbs: [get]

@@ -9,7 +9,7 @@
 {{- $ofCozystack := and (eq .spec.group "backups.cozystack.io") ($.Capabilities.APIVersions.Has "strategy.backups.cozystack.io/v1alpha1") }}
 {{- $wanted = or (deepEqual $owner (list $.Release.Namespace $.Release.Name)) (not (or $existing $ofCozystack)) }}
 {{- if and (not $wanted) (eq .spec.names.kind "JobBackupStrategy") (not (contains "planParameters" (toJson $existing))) }}
-{{- fail (printf "the CRD %s is too old for these backups; run kubectl apply --server-side -k policies/crd" .metadata.name) }}
+{{- fail (printf "the CRD %s is too old for these backups; run kubectl apply --server-side -f policies/crd/jobdriver.backups.cozystack.io_jobbackupstrategies.yaml" .metadata.name) }}
 {{- end }}
 {{- end }}
 {{- if $wanted }}

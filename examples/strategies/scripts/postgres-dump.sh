@@ -7,7 +7,7 @@
 . "${0%/*}/postgres-space.sh"
 . "${0%/*}/postgres-exclusions.sh"
 trap on_exit EXIT
-use_image() { echo "Set the BackupClass parameter image to postgres:$1"; }
+use_image() { echo "Set the BackupClass parameter image to postgres:$1, or use the chart's class postgres-$1"; }
 
 # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
 # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.

@@ -131,10 +131,11 @@ export function overrideProblem(sources: ParameterSources, overrides: Parameters
       ([key, text]) => !overridable.includes(key) && !approved.some((one) => one[key] === text),
     ) ?? [];
   if (name === undefined) return undefined;
+  const values = [...new Set(approved.flatMap((one) => one[name] ?? []))].sort(compareText);
   const free = overridable.toSorted(compareText);
   const rule =
     free.length > 0
       ? `only ${listed(free, 20)} can have any value`
       : 'the strategy lets no parameter have any value';
-  return `the parameter ${name} cannot be ${JSON.stringify(value)}, because ${rule}: first set this value in a BackupClass that uses JobBackupStrategy ${sources.strategy.metadata.name}`;
+  return `the parameter ${name} cannot be ${JSON.stringify(value)}, because ${rule}: ${values.length > 0 ? `use one of ${listed(values, 8)}, or ` : ''}first set this value in a BackupClass that uses JobBackupStrategy ${sources.strategy.metadata.name}`;
 }

@@ -1,6 +1,6 @@
 /** Every diagnostic code, with a one-sentence description. */
 export const DIAGNOSTIC_HELP = {
-  BuildFailed: 'A tool that renders manifests failed.',
+  BuildFailed: 'A tool that renders manifests failed, or Flux or Argo CD cannot apply the result.',
   RevisionUnreadable: 'A revision of the repository could not be read.',
   FileUnreadable: 'A file could not be read.',
   PathAbsent: 'A path exists on only one side of the comparison.',

@@ -1,4 +1,5 @@
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { annotatedParameters } from '#api/backups/parameters.ts';
 import {
   APPLICATION_GROUP,
   type Application,
@@ -45,10 +46,16 @@ export const PLAN_BACKUP_RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
     },
   ],
   types: [BACKUP_CLASS],
-  sources: ({ metadata: { namespace = '' }, spec }, inventory) => {
+  sources: (plan, inventory) => {
+    const {
+      metadata: { namespace = '' },
+      spec,
+    } = plan;
     const application = applicationOf(looseReference(memberAt(spec, 'applicationRef')));
     const { apiGroup, kind, name } = application;
     const shared = classCaveat(textMember(spec, 'backupClassName') ?? '', application, inventory);
+    const { dataClaim } = annotatedParameters(plan);
+    if (dataClaim) return [{ key: keyIn(CLAIM, namespace, dataClaim), isNamed: true, ...shared }];
     const type = inventory.dataTypes.find((one) => one.group === apiGroup && one.kind === kind);
     const labelled = inventory.dataTypes
       .flatMap((one) => inventory.list(one, namespace))

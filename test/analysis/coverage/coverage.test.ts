@@ -386,6 +386,11 @@ const CASES: Record<
       'BackupInactive',
       [statefulSet(1), plan(undefined, annotated({ 'minutehand.dev/suspend': 'true' }))],
     ],
+    [
+      'the parameter dataClaim',
+      'BackedUp',
+      [claim(), plan(undefined, annotated({ 'minutehand.dev/parameter.dataClaim': 'data' }))],
+    ],
     ['no class', 'BackupUncertain', [statefulSet(1), plan().slice(0, 1)]],
     [
       'no strategy',

@@ -81,6 +81,12 @@ function apply(value: string, operator: string, argument: string): string {
   }
 }
 
+function cannotSubstitute(what: string): Error {
+  return buildFailed(
+    `Flux cannot substitute ${what}; if it is a script's, annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled`,
+  );
+}
+
 function expand(
   text: string,
   variables: VariableLookup,
@@ -100,9 +106,7 @@ function expand(
     START.lastIndex = position;
     const [start, length, name = '', operator = ''] = START.exec(text) ?? [];
     if (start === undefined || depth > MAX_DEPTH)
-      throw buildFailed(
-        `Flux cannot substitute \${${text.slice(position, position + 30).split(/(?<=\})|\n/)[0]}`,
-      );
+      throw cannotSubstitute(`\${${text.slice(position, position + 30).split(/(?<=\})|\n/)[0]}`);
     position += start.length;
     const argument = sequence(depth + 1);
     const { value, doubt } = variables(name);
@@ -124,7 +128,7 @@ function expand(
       if (match[0] === '}') return result;
       result += match[0] === '$$' ? '$' : expression(depth);
     }
-    if (depth > 0) throw buildFailed('Flux cannot substitute a variable without a closing brace');
+    if (depth > 0) throw cannotSubstitute('a variable without a closing brace');
     return result + text.slice(position);
   }
 

@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { helmChart } from '#test/support/helm.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { describeWith } from '#test/system/strategies/pods.ts';
+
+const FLUX = `apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: { name: backups, namespace: flux-system }
+spec:
+  interval: 10m
+  path: ./backups
+  prune: true
+  sourceRef: { kind: GitRepository, name: flux-system }
+  postBuild: { substitute: { CLUSTER: prod } }`;
+
+const render = (values: string, ...flags: string[]) =>
+  helmChart(['template', 'minutehand', ...flags], values);
+const objectsOf = async (values: string, ...flags: string[]) =>
+  parseAllDocuments(await render(values, ...flags)).map((one) => one.toJS());
+
+async function underFlux(text: string) {
+  const cwd = await temporaryFolder({ 'cluster/backups.yaml': FLUX, 'backups/all.yaml': text });
+  return runMinutehand(['validate', '--repo', '.'], { cwd });
+}
+
+describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => {
+  const examples = ['postgres-s3', 'redis-s3', 'command-s3', 'commands']
+    .map((name) => readFileSync(`examples/strategies/${name}.yaml`, 'utf8'))
+    .join('\n---\n');
+
+  test("the examples and the chart's objects are valid under Flux's substitution", async () => {
+    for (const text of [
+      examples,
+      await render('backups: { bucket: b }', '--show-only=templates/backups.yaml'),
+    ])
+      expect(await underFlux(text)).toMatchObject({
+        code: 0,
+        stdout: expect.not.stringMatching(/error|warning/),
+      });
+  });
+
+  test('without their annotation, the build fails and the error names it', async () => {
+    const { code, stdout } = await underFlux(examples.replaceAll('substitute: disabled', 'other: x'));
+    expect([code, stdout]).toEqual([
+      3,
+      expect.stringContaining('kustomize.toolkit.fluxcd.io/substitute: disabled'),
+    ]);
+  });
+
+  test("on Cozystack, the chart installs only the Job driver's CRD", async () => {
+    const objects = await objectsOf(
+      'backups: { bucket: b }',
+      '--api-versions=strategy.backups.cozystack.io/v1alpha1',
+    );
+    const definitions = objects.filter((one) => one?.kind === 'CustomResourceDefinition');
+    expect(definitions.map(({ spec }) => spec.names.kind)).toEqual(['JobBackupStrategy']);
+  });
+
+  test('a claim and a work volume give a class for the volume strategy, whose pods request no disk', async () => {
+    const objects = await objectsOf(
+      'backups: { claim: dumps, pods: { workVolume: { ephemeral: { volumeClaimTemplate: {} } } } }',
+    );
+    const [{ strategyRef, parameters }] = objects.find((one) => one?.metadata.name === 'postgres-16').spec
+      .strategies;
+    expect([strategyRef.name, parameters.claim]).toEqual(['postgres-volume', 'dumps']);
+    expect(JSON.parse(parameters['minutehand.dev/job'])).toMatchObject({
+      pod: { volumes: [{ name: 'work', ephemeral: {} }] },
+      container: { resources: { requests: { 'ephemeral-storage': null } } },
+    });
+  });
+
+  test.each([
+    ['backups: { bucket: b, claim: c }', 'both set'],
+    ['backups: { bucket: b }\nconfig: { jobDriver: "off" }', 'backups need the Job driver'],
+    ['backups: { bucket: b, pods: { nodeselector: {} } }', 'nodeselector'],
+  ])('the values %j are rejected with "%s"', async (values, message) => {
+    await expect(render(values)).rejects.toThrow(message);
+  });
+});
