@@ -73,7 +73,9 @@ export function defineFailures(): void {
   test('explain shows the cause of a failed slot after its Job and pod are gone', async () => {
     const job = (await list('jobs')).find(({ metadata }) => metadata.name.startsWith('hungry'));
     await kubectl(`delete job/${job.metadata.name} --cascade=foreground`);
-    expect(await minutehand(`explain cronjob/hungry -n ${SHOP}`)).toMatch(/failed.*OOMKilled/);
+    expect(await minutehand(`explain cronjob/hungry -n ${SHOP}`)).toMatch(
+      /History\n.*failed, took.*OOMKilled/s,
+    );
   });
 
   test('working schedules trigger no notification', async () => {
