@@ -164,6 +164,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--target KIND/NAME',
     '--name NAME',
     '--parameter NAME=VALUE',
+    '--wait DURATION',
     '--despite-running',
     '--dry-run client|server',
     ...INPUT,
