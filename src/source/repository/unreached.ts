@@ -68,6 +68,18 @@ function isInComponent(file: string, { checkout }: WalkContext): boolean {
   return kustomization !== undefined && kindsMentionedIn(checkout.text(kustomization)).includes('Component');
 }
 
+/** Whether the rendered kustomization next to the file lists it only in a comment. */
+function isCommentedOut(file: string, used: ReadonlySet<string>, { checkout }: WalkContext): boolean {
+  const kustomization = findKustomizationFile(posix.dirname(file), checkout);
+  if (kustomization === undefined || !used.has(kustomization)) return false;
+  const name = posix.basename(file);
+  const lines = checkout
+    .text(kustomization)
+    .split('\n')
+    .filter((line) => line.split(/[\s"',[\]]/).some((word) => word === name || word === `./${name}`));
+  return lines.length > 0 && lines.every((line) => /^\s*#[\s#]*-\s/.test(line));
+}
+
 /**
  * The unread files that look like schedules. If some Flux or Argo CD object was not followed, every changed file that
  * could feed a build is included too.
@@ -106,6 +118,7 @@ export function findUnrenderedFiles(
   return [...new Set(units)].map((path) => ({
     id: path,
     isUnlisted: used.has(findKustomizationFile(posix.dirname(path), checkout) ?? ''),
+    ...(!isScoped && isCommentedOut(path, used, context) && { use: 'unused' }),
     ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
     reason: 'not-rendered',
     message: `${path} may hold a schedule, but nothing was found that deploys it; list it in a kustomization or Application, or pass --entry`,

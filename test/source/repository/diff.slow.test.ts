@@ -292,6 +292,35 @@ it.each<readonly [string, Files, Files, readonly string[]]>([
   expect((await diff({ ...BASE, ...files }, edits)).found).toEqual(expected);
 });
 
+it.each([
+  ['has commented it out', '# - ./old.yaml', false],
+  ['has commented out another file', '# - ./very-old.yaml', true],
+])(
+  'with an unfollowed Application, deleting a schedule whose kustomization %s gives the expected guard',
+  async (_, line, matches) => {
+    const base = {
+      ...ARGO_BASE,
+      'cluster/other.yaml': argo('other', { path: 'other', plugin: { name: 'custom' } }),
+      'other/input.txt': 'text',
+      'app/kustomization.yaml': `resources:\n- job.yaml\n${line}\n`,
+    };
+    const cwd = await temporaryFolder({
+      ...inDirectory('old', { ...base, 'app/old.yaml': cronJob('old', '0 3 * * *') }),
+      ...inDirectory('new', base),
+    });
+    const { guards } = await diffIn(
+      cwd,
+      '--repo',
+      'new',
+      '--base',
+      'old',
+      '--fail-on',
+      'unresolved-schedule',
+    );
+    expect(guards.includes('unresolved-schedule')).toBe(matches);
+  },
+);
+
 it('a change that repairs a build passes --fail-on unresolved-schedule', async () => {
   const { guards } = await diff({ ...BASE, ...FAILING_INDEX }, BASE, '--fail-on', 'unresolved-schedule');
   expect(guards).toEqual(['unresolved']);
