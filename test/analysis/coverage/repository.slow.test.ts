@@ -400,3 +400,17 @@ test('diff does not report an operator as removed when only the head can render 
   const { json, code } = await run(files, 'diff', ...flags);
   expect([code, json.coverage, json.broken]).toEqual([0, undefined, []]);
 });
+
+test('a lost backup names the removed schedule, although an unrendered object may define another', async () => {
+  const cache = manifest('dragonflydb.io/v1alpha1', 'Dragonfly', 'cache', {
+    snapshot: { cron: '0 * * * *' },
+  });
+  const files = {
+    ...inDirectory('old', repository([claim(), cache, volsync()])),
+    ...inDirectory('new', repository([claim(), cache])),
+  };
+  const { json } = await run(files, 'diff', '--repo', 'new', '--base', 'old');
+  expect(JSON.stringify(json.coverage)).toMatch(
+    /ReplicationSource shop\/\S+ no longer backs it up, although Dragonfly shop\/cache was not rendered/,
+  );
+});

@@ -382,3 +382,14 @@ test('validate reports an unset variable and an invalid Flux object, but no esca
     ],
   ]);
 });
+
+test('the heading of a failed check also counts a claim that leaves Git with its backup', async () => {
+  const cwd = await temporaryFolder({
+    ...inDirectory('old', repository({ 'app/data.yaml': claim() + BACKUP })),
+    ...inDirectory('new', repository({ 'app/data.yaml': configMap({}) })),
+  });
+  const argv = ['diff', '--repo', 'new', '--base', 'old', '--fail-on', 'stops', '-o', 'markdown', ...NOW];
+  expect((await runMinutehand(argv, { cwd })).stdout).toContain(
+    '## Check failed: 1 schedule stops running; 1 volume or database is deleted\n',
+  );
+});

@@ -5,6 +5,7 @@ import { commentMarker } from '#render/markdown/comment-marker.ts';
 import { collapsibleSection } from '#render/markdown/details.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { escapeCommentLine, truncateCodeUnits } from '#render/markdown/inert.ts';
+import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import { table } from '#render/markdown/table.ts';
 import { escapeMarkup } from '#render/text/escape-markup.ts';
 import { decoded, prose, structureOf, tokensOf } from './parsed.ts';
@@ -250,3 +251,8 @@ test('shortened() truncates at a character boundary', () => {
   expect(truncateCodeUnits('a😀b', 3)).toBe('a…');
   expect(truncateCodeUnits('日本語です', 4)).toBe('日本語…');
 });
+
+test.each(['use `0 3 * * *` or `@daily` instead', '`a` `b`', 'a list (`a`, `b`)'])(
+  'messageMarkdown keeps the spaces around the inline code in %s',
+  (message) => expect(messageMarkdown(message)).toBe(message),
+);
