@@ -60,6 +60,34 @@ test.each([
   expect(json.diagnostics).toMatchObject(codes.map((code) => ({ code })));
 });
 
+const longhorn = maker('longhorn.io/v1beta2', 'RecurringJob');
+const mover = (restic: object) => volsync({ trigger: DAILY, restic });
+const UNKNOWN_METHOD = mover({ copyMethod: 'Copy' });
+
+test.each([
+  [UNKNOWN_METHOD, 'spec.restic.copyMethod'],
+  [mover({ cacheAccessModes: 'ReadWriteMany' }), 'spec.restic.cacheAccessModes'],
+  [mover({ copyMethod: 'Clone', cacheAccessModes: ['ReadWriteMany'], retain: { daily: 7 } }), undefined],
+  [mover({ copyMethod: `\${METHOD}`, retain: { daily: `\${DAYS:=7}` }, accessModes: null }), undefined],
+  [cnpg({ schedule: '0 0 3 * * *', method: 'barman' }), 'spec.method'],
+  [velero({ ...DAILY, paused: 'true' }), 'spec.paused'],
+  [velero({ ...DAILY, template: { ttl: 30 } }), 'spec.template.ttl'],
+  [k8up({ prune: { ...DAILY, retention: { keepDaily: '7' } } }), 'spec.prune.retention.keepDaily'],
+  [longhorn({ cron: '0 3 * * *', task: 'backups' }), 'spec.task'],
+  [longhorn({ cron: '0 3 * * *', task: 'backup', parameters: { interval: 7 } }), 'spec.parameters'],
+])('validate reports only the value that the CRD rejects in the spec $spec', async (object, field) => {
+  const { json } = await runOnObjects(['validate'], [object], { now });
+  const errors = json.diagnostics.filter(({ severity }: { severity: string }) => severity === 'error');
+  expect(errors.map((one: object) => JSON.stringify(one))).toEqual(
+    field ? [expect.stringContaining(field)] : [],
+  );
+});
+
+test('an unknown value is no error in an object that a cluster has accepted', async () => {
+  const stored = { ...UNKNOWN_METHOD, metadata: { ...UNKNOWN_METHOD.metadata, uid: 'a' } };
+  expect((await runOnObjects(['validate'], [stored], { now })).json.counts.errors).toBe(0);
+});
+
 describe('diff of forecast-only kinds', () => {
   const diff = async (before: object | undefined, after: object) =>
     (await runOnObjects(['diff'], [after], { now, base: before ? [before] : [] })).json;

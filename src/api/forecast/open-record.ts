@@ -16,6 +16,7 @@ import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { TRANSLATORS } from './dialects.ts';
+import { fieldFindings } from './field-types.ts';
 import { newRunSource, podSelector } from './open-runs.ts';
 import {
   describeMatch,
@@ -135,7 +136,10 @@ function openRecord(record: OpenRecord, stored: KubeObject, context: OpenContext
       object,
       record.suspend?.filter(({ path }) => !path.startsWith('status.')),
     ),
-    findings: record.required && triggers.length === 0 ? [missingExpression(record)] : [],
+    findings: [
+      ...(record.required && triggers.length === 0 ? [missingExpression(record)] : []),
+      ...fieldFindings(object, record.fields),
+    ],
     runsOnCreate: allowance(object, record.onCreate) > 0,
     catchUp: catchUpOf(record, object),
     failure: matchMessage(object, record.failed, record.message),

@@ -172,6 +172,10 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
     timeZone: z.exactOptional(timeZone),
     expressions: described(z.array(expression).check(z.minLength(1)), 'The cron expressions of an object'),
     required: described(z.boolean(), 'Whether an object without an expression is invalid (default: false)'),
+    fields: described(
+      z.record(path, z.union([z.enum(['string', 'boolean', 'integer', 'list']), z.array(z.string())])),
+      'The type, or the allowed values, of the field at each path',
+    ),
     suspend: described(tests, 'The schedule is suspended if any test holds'),
     failed: described(tests, 'The last run failed if any test holds'),
     warnings: described(tests, 'A success is doubtful if any test holds'),
@@ -193,6 +197,7 @@ export function recordSchema(timeZone: z.ZodMiniType<string>) {
 }
 
 export type RecordSettings = z.infer<ReturnType<typeof recordSchema>>;
+export type FieldTypes = NonNullable<RecordSettings['fields']>;
 
 /** A configuration entry may omit these only if it overrides a built-in record. */
 export const REQUIRED_SETTINGS = ['version', 'plural', 'expressions'] as const;

@@ -5,8 +5,15 @@ import { K8UP_BACKUP } from './backups/k8up.ts';
 import { LONGHORN_BACKUP } from './backups/longhorn.ts';
 import { VELERO_BACKUP } from './backups/velero.ts';
 import { VOLSYNC_BACKUP } from './backups/volsync.ts';
+import {
+  CLOUD_NATIVE_PG_FIELDS,
+  K8UP_FIELDS,
+  LONGHORN_FIELDS,
+  VELERO_FIELDS,
+  VOLSYNC_FIELDS,
+} from './fields.ts';
 import { KOPIUR_RECORDS } from './kopiur.ts';
-import { checkLonghornParameters, checkLonghornVolumes } from './longhorn.ts';
+import { checkLonghornVolumes } from './longhorn.ts';
 import {
   checkKopiaMaintenance,
   checkVolSyncPattern,
@@ -37,6 +44,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     message: ['status.validationErrors[]'],
     runs: [VELERO_BACKUPS],
     refine: (schedule) => withVeleroTtl(warnAboutVeleroVersion(schedule)),
+    fields: VELERO_FIELDS,
     backups: VELERO_BACKUP,
   },
   {
@@ -60,6 +68,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     errors: [{ path: 'status.error' }],
     runs: [CLOUD_NATIVE_PG_BACKUPS],
     refine: warnAboutFiveFields,
+    fields: CLOUD_NATIVE_PG_FIELDS,
     backups: CLOUD_NATIVE_PG_BACKUP,
   },
   {
@@ -126,6 +135,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     onEdit: true,
     onResume: true,
     refine: checkVolSyncPattern,
+    fields: VOLSYNC_FIELDS,
     backups: VOLSYNC_BACKUP,
   },
   {
@@ -164,6 +174,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     errors: [{ path: 'status.conditions[]', has: { type: 'Ready', status: 'False' } }],
     runs: [...K8UP_RUNS],
     refine: expandK8upRandom,
+    fields: K8UP_FIELDS,
     backups: K8UP_BACKUP,
   },
   {
@@ -177,7 +188,8 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     required: true,
     usesCronJob: true,
     runs: [...LONGHORN_RUNS],
-    refine: (schedule) => checkLonghornVolumes(checkLonghornParameters(schedule)),
+    refine: checkLonghornVolumes,
+    fields: LONGHORN_FIELDS,
     backups: LONGHORN_BACKUP,
   },
   ...KOPIUR_RECORDS,

@@ -1,7 +1,5 @@
 import { fieldsAt, readPath, timeAt } from '#api/forecast/paths.ts';
-import { pathText } from '#api/issue.ts';
 import type { ForecastSchedule } from '#core/kind/forecast-kind.ts';
-import type { Finding } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { plural } from '#core/text/plural.ts';
@@ -29,22 +27,6 @@ function describeVolume(volume: KubeObject): string {
   const state =
     readPath(volume, 'status.robustness') === 'faulted' ? 'faulted' : readPath(volume, 'status.state');
   return `${volume.metadata.name} (${claim ? `claim ${namespace}/${claim}, ` : ''}${state})`;
-}
-
-/** The CRD declares `spec.parameters` as a map of strings. */
-export function checkLonghornParameters(schedule: ForecastSchedule): ForecastSchedule {
-  const findings = fieldsAt(schedule.object, 'spec.parameters[]')
-    .filter(({ value }) => typeof value !== 'string')
-    .map(
-      ({ path }): Finding => ({
-        code: 'InvalidField',
-        severity: 'error',
-        path,
-        what: `${pathText(path)} is not a string`,
-        fix: 'put the value in quotes',
-      }),
-    );
-  return { ...schedule, findings: [...schedule.findings, ...findings] };
 }
 
 /**

@@ -55,3 +55,37 @@ test('a failed build is reported once, without a trailer that cannot make the ch
   expect(text.match(/kustomize failed/g)).toHaveLength(1);
   expect(text).not.toContain('Minutehand-Acknowledge');
 });
+
+const VOLSYNC_CRD = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: { name: replicationsources.volsync.backube }
+spec:
+  group: volsync.backube
+  scope: Namespaced
+  names: { kind: ReplicationSource, plural: replicationsources }
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec:
+              type: object
+              x-kubernetes-preserve-unknown-fields: true
+              properties:
+                rclone: { type: object, properties: { copyMethod: { type: string, enum: [Clone, Snapshot] } } }`;
+
+test.each([
+  ['without', ''],
+  ['with', VOLSYNC_CRD],
+])('an unknown copyMethod is reported once in a repository %s the CRD', async (_, crd) => {
+  const source = `apiVersion: volsync.backube/v1alpha1
+kind: ReplicationSource
+metadata: { name: data, namespace: default }
+spec: { trigger: { schedule: "0 2 * * *" }, rclone: { copyMethod: Copy } }`;
+  const text = await comment(`${JOB}\n---\n${source}\n`, crd);
+  expect(text).toContain('## Check failed: 1 manifest is invalid');
+  expect(text.replace(/<details>.*/s, '').match(/copyMethod/g)).toHaveLength(1);
+});
