@@ -106,7 +106,9 @@ async function measure(server: Postgres, rows: number, rounds: number): Promise<
     if (results.some(({ exitCode }) => exitCode !== 0)) throw new Error(JSON.stringify(results));
   }
   const copy = (from: string, to: string) =>
-    execa('rclone', ['copyto', '--no-check-dest', '--config=/dev/null', from, to], { cwd: server.root });
+    execa(locate('rclone') ?? '', ['copyto', '--no-check-dest', '--config=/dev/null', from, to], {
+      cwd: server.root,
+    });
   const plainRestore = async (user: string, ...options: string[]): Promise<void> => {
     await copy('backups/plain', 'fetched');
     await server.run('pg_restore', ['--exit-on-error', '-U', user, ...options, 'fetched']);
