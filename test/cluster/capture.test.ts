@@ -54,7 +54,8 @@ async function expectSame(now: Instant, ...flags: readonly string[]): Promise<st
     const replay = await offline(verb, captured);
     expect({ code: replay.code, stdout: replay.stdout }, verb.join(' ')).toEqual({
       code: source.code,
-      stdout: source.stdout,
+      // A capture has the input of a tick, which the run history is not.
+      stdout: source.stdout.replace(/\nHistory\n.*/s, ''),
     });
   }
   return captured;

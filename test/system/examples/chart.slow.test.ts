@@ -39,7 +39,8 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
       names.some((name) => path === `rbac/${name}.yaml`),
     );
     expect(permissions(await render(values, 'ClusterRole'))).toEqual(
-      permissions(files.flatMap((file) => file.documents)),
+      // A Role grants Leases in the release's namespace only.
+      permissions(files.flatMap((file) => file.documents)).filter((one) => !one.includes(' leases ')),
     );
   });
 
