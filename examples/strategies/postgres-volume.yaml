@@ -914,6 +914,7 @@ spec:
       run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
         local status=0 line
         : >"$tmp/message"
+        echo "Starting the $step step of the database $2."
         (cd "$1" && env TERMINATION_LOG="$tmp/message" "${@:3}" bash "$script" 2>&3) || status=1
         while IFS= read -r line; do
           if [[ $line =~ ^(warning|note):\ (.*) ]]; then echo "${BASH_REMATCH[1]}: $2: ${BASH_REMATCH[2]}" >>"$tmp/${BASH_REMATCH[1]}"; fi
@@ -1045,6 +1046,7 @@ spec:
           seconds=$((seconds + $(tr -dc 0-9 <"$tmp/message")))
           rm -r "${directories[index]}"
         done
+        echo 'The restore test has passed.'
         echo "{\"restoreSeconds\":$seconds}" >"$log"
       }
 
@@ -1345,6 +1347,7 @@ spec:
           [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
           [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
           home=$admin
+          : >"$tmp/errors"
         fi
         forget_errors
         key=$(digest <<<"$target")

@@ -3187,6 +3187,7 @@ scripts:
     run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
       local status=0 line
       : >"$tmp/message"
+      echo "Starting the $step step of the database $2."
       (cd "$1" && env TERMINATION_LOG="$tmp/message" "${@:3}" bash "$script" 2>&3) || status=1
       while IFS= read -r line; do
         if [[ $line =~ ^(warning|note):\ (.*) ]]; then echo "${BASH_REMATCH[1]}: $2: ${BASH_REMATCH[2]}" >>"$tmp/${BASH_REMATCH[1]}"; fi
@@ -3318,6 +3319,7 @@ scripts:
         seconds=$((seconds + $(tr -dc 0-9 <"$tmp/message")))
         rm -r "${directories[index]}"
       done
+      echo 'The restore test has passed.'
       echo "{\"restoreSeconds\":$seconds}" >"$log"
     }
 
@@ -3618,6 +3620,7 @@ scripts:
         [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
         [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
         home=$admin
+        : >"$tmp/errors"
       fi
       forget_errors
       key=$(digest <<<"$target")

@@ -32,6 +32,7 @@ run_alone() {
 run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
   local status=0 line
   : >"$tmp/message"
+  echo "Starting the $step step of the database $2."
   (cd "$1" && env TERMINATION_LOG="$tmp/message" "${@:3}" bash "$script" 2>&3) || status=1
   while IFS= read -r line; do
     if [[ $line =~ ^(warning|note):\ (.*) ]]; then echo "${BASH_REMATCH[1]}: $2: ${BASH_REMATCH[2]}" >>"$tmp/${BASH_REMATCH[1]}"; fi
@@ -163,6 +164,7 @@ verify_all() {
     seconds=$((seconds + $(tr -dc 0-9 <"$tmp/message")))
     rm -r "${directories[index]}"
   done
+  echo 'The restore test has passed.'
   echo "{\"restoreSeconds\":$seconds}" >"$log"
 }
 

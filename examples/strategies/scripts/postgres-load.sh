@@ -27,6 +27,7 @@ connect() {
     [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
     [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
     home=$admin
+    : >"$tmp/errors"
   fi
   forget_errors
   key=$(digest <<<"$target")

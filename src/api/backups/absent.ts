@@ -89,6 +89,6 @@ export function classProblem(
   if (resolved.state === 'matched') return mistypedParameters(resolved, referents)[0]?.[1];
   const finding = backupClassFindings(spec, referents).find(({ severity }) => severity === 'warning');
   return finding?.path.includes('backupClassName')
-    ? `BackupClass ${spec.backupClassName} was not found`
+    ? [`BackupClass ${spec.backupClassName} was not found`, ...(finding.fix ? [finding.fix] : [])].join('; ')
     : finding?.what;
 }

@@ -49,8 +49,18 @@ function namesIn({ spec }: KubeObject, field: 'overridableParameters' | 'planPar
   return Array.isArray(names) ? names.map(String).filter((name) => name !== JOB_PARAMETER) : [];
 }
 
+/** A Plan's parameter counts only if a restore reads it. Otherwise `databases=NAME` would restore all of them. */
 function overridableIn(strategy: KubeObject): readonly string[] {
-  return [...namesIn(strategy, 'overridableParameters'), ...namesIn(strategy, 'planParameters')];
+  const { spec } = strategy;
+  const restore = JSON.stringify([
+    memberAt(spec, 'restoreTemplate') ?? memberAt(spec, 'template'),
+    memberAt(spec, 'defaults'),
+  ]);
+  const used = new Set(restore.match(/(?<=Parameters\.)[\w-]+/g));
+  return [
+    ...namesIn(strategy, 'overridableParameters'),
+    ...namesIn(strategy, 'planParameters').filter((name) => used.has(name)),
+  ];
 }
 
 /** Rejects a parameter that the strategy does not leave to Plans. */
@@ -131,8 +141,13 @@ export function overrideProblem(sources: ParameterSources, overrides: Parameters
       ([key, text]) => !overridable.includes(key) && !approved.some((one) => one[key] === text),
     ) ?? [];
   if (name === undefined) return undefined;
+  const meant = nearestName(name, overridable);
+  if (meant !== undefined) return `a restore has no parameter ${name}; did you mean ${meant}?`;
   const values = [...new Set(approved.flatMap((one) => one[name] ?? []))].sort(compareText);
   const free = overridable.toSorted(compareText);
+  const isUnknown =
+    values.length === 0 && !JSON.stringify(sources.strategy.spec).includes(`Parameters.${name}`);
+  if (isUnknown && free.length > 0) return `a restore has no parameter ${name}; it has ${listed(free, 20)}`;
   const rule =
     free.length > 0
       ? `only ${listed(free, 20)} can have any value`

@@ -140,7 +140,9 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
     restore(io, storeOf(flags), backup, { ...options, name, parameters, waitSeconds: flags.wait }),
     (result) => {
       const job = result.document();
-      const remark = result.target && ` It overwrites ${escapeText(referenceText(result.target))}.`;
+      const part = parameters['into'] ?? parameters['database'];
+      const only = part ? `only the database ${part} in ` : '';
+      const remark = result.target && ` It overwrites ${escapeText(only + referenceText(result.target))}.`;
       return printResult(io, flags, result, () =>
         flags.wait === undefined
           ? createdText(flags, [job], result, `restorejob/${job.metadata.name}`, remark)

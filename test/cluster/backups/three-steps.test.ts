@@ -124,9 +124,10 @@ function define() {
 
   test('one command restores one of the databases', async () => {
     for (const name of DATABASES) await sqlIn(name, 'DELETE FROM notes');
-    await minutehand(
+    const confirmation = await minutehand(
       `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --parameter database=orders`,
     );
+    expect(confirmation).toContain('It overwrites only the database orders in StatefulSet db-postgresql');
     await work();
     expect(await Promise.all(DATABASES.map((name) => sqlIn(name, 'TABLE notes')))).toEqual([
       '',

@@ -53,7 +53,10 @@ test.each([
 
 test.each([
   [{ image: 'mine' }, /image cannot be "mine".*BackupClass/],
-  [{ encryptionsecret: 'key' }, /only capacity, .*encryptionSecret/],
+  [{ encryptionsecret: 'key' }, /did you mean encryptionSecret\?/],
+  [{ databases: 'wiki' }, /no parameter databases; did you mean database\?/],
+  [{ db: 'wiki' }, /no parameter db; it has capacity, database, /],
+  [{ excludeTables: 'log' }, /only capacity, .*encryptionSecret/],
   [{ capacity: 20 }, /must map names to strings/],
 ])('a restore with the parameters %j fails without a Job', async (parameters, message) => {
   const site = await siteWith({}, {});
