@@ -174,7 +174,7 @@ function whatHolds(): void {
     expect(JSON.stringify(role['rules'])).not.toContain('nonResourceURLs');
   });
 
-  test('the Lease Role allows get and patch only for the configured Lease', () => {
+  test('the Lease Role allows get and patch only for the configured Lease and its history', () => {
     for (const [folder, namespace] of [
       ['whole-cluster', 'minutehand'],
       ['one-namespace', 'team-a'],
@@ -186,6 +186,12 @@ function whatHolds(): void {
         rules: [
           { ...LEASES, resourceNames: ['minutehand'], verbs: ['get', 'patch'] },
           { ...LEASES, verbs: ['create'] },
+          { ...LEASES, verbs: ['list'] },
+          {
+            ...LEASES,
+            resourceNames: Array.from({ length: 32 }, (_, page) => `minutehand-history-${page}`),
+            verbs: ['get', 'patch'],
+          },
         ],
       });
     }
@@ -211,7 +217,9 @@ function whatHolds(): void {
     ]);
     expect(tickArgs(objects)).toEqual(ARGS);
     const names = Array.from({ length: completions }, (_, index) => `minutehand-${index}`);
-    expect(one(objects, 'Role', 'minutehand-lease')).toMatchObject({ rules: [{ resourceNames: names }, {}] });
+    expect(one(objects, 'Role', 'minutehand-lease')).toMatchObject({
+      rules: [{ resourceNames: names }, {}, {}, {}],
+    });
   });
 
   test('changing one value in sharded updates completions, parallelism and MINUTEHAND_SHARDS', () => {
