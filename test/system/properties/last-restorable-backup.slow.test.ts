@@ -50,7 +50,12 @@ class ScriptedSite extends StorageCluster {
     );
     const secrets = { 'backup-encryption': { PASSPHRASE: this.passphrase } };
     const results = await runContainers(
-      { ...job.spec.template.spec, initContainers: [], containers },
+      {
+        ...job.spec.template.spec,
+        annotations: job.spec.template.metadata.annotations,
+        initContainers: [],
+        containers,
+      },
       secrets,
       {
         backups: this.#volume,
