@@ -14,6 +14,7 @@ import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { type RunOptions, runSchedule } from '#app/manual/run.ts';
 import { setSuspended } from '#app/manual/set-suspended.ts';
 import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
+import type { WaitOptions } from '#app/manual/wait.ts';
 import { type TestNotificationOptions, testNotifications } from '#app/notify/send-test.ts';
 import type { CommonOptions, WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, Ports } from '#app/ports.ts';
@@ -191,7 +192,7 @@ export function createMinutehand(options: MinutehandOptions = {}) {
     capture: (store: StoreRef, options: Abortable<CommonOptions> = {}) =>
       call(options, (ports) => capture(ports, store, options)),
     /** Runs a schedule once, now. */
-    run: (store: StoreRef, name: string, options: Abortable<RunOptions> = {}) =>
+    run: (store: StoreRef, name: string, options: Abortable<RunOptions & WaitOptions> = {}) =>
       call(options, (ports) => runSchedule(ports, store, name, options)),
     /** Creates a RestoreJob for the named Backup. */
     restore: (store: StoreRef, backup: string, options: Abortable<RestoreOptions> = {}) =>

@@ -17,6 +17,7 @@ import {
 import { OTHER_CONTROLLERS } from './built-in/worlds.ts';
 import type { ApiServer } from './support/api-server.ts';
 import { startApiServer } from './support/api-server.ts';
+import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { BUNDLED_CRD_DIRECTORY, readDefinitions } from './world/definitions.ts';
 
@@ -166,6 +167,20 @@ describeOnServer(
       await installBackupFixtures(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
       await server.controllerManager(OTHER_CONTROLLERS);
     }, MINUTES);
+
+    test.each([
+      ['succeeded', '2m', 0, /^BackupJob \S+ succeeded\.\n$/],
+      ['failed', '2m', 3, /^BackupJob \S+ failed: .*\nFor details: .*explain plan/],
+      ['succeeded', '0s', 3, /^BackupJob \S+ is not finished/],
+    ])('when the pod has %s, run plan --wait %s exits with %i', async (ends, wait, code, text) => {
+      const tenant = await createTenant(server, `wait-${ends}-${wait}`, ends);
+      const ended = minutehand(tenant, 'run', 'plan/sessions-redis', '--wait', wait);
+      await until('the BackupJob exists', async () => (await backupJobs(tenant))[0]);
+      await backUp(tenant);
+      expect(await ended).toMatchObject({ code, stdout: expect.stringMatching(text) });
+    });
+
+    // Its last test edits the class.
     describeChain(() => server);
   },
   { also: ['kube-controller-manager'] },

@@ -164,7 +164,7 @@ export const SIGNATURES = {
   getBackups: [{ store }, { ...common, application: string, plan: string }],
   getHandovers: [{ store }, common],
   capture: [{ store }, common],
-  run: [named, run],
+  run: [named, { ...run, waitSeconds: number }],
   restore: [named, { ...run, target: string, name: string, waitSeconds: number, parameters }],
   verify: [named, { ...write, waitSeconds: number, parameters }],
   importBackups: [{ store }, { ...write, own: boolean, source: string }],

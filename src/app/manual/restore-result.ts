@@ -10,10 +10,9 @@ import { BACKUP_CLASS, JOB_DRIVER_GROUP, RESTORE_JOB } from '#api/backups/resour
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import type { Session } from '#app/load/session.ts';
 import { MinutehandError, notice } from '#app/result.ts';
-import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { awaitObjects } from './wait.ts';
 
-const POLL_MS = 1000;
 /** Cozystack's controller fails a RestoreJob within about a second. */
 const COZYSTACK_SECONDS = 3;
 
@@ -23,21 +22,6 @@ async function mayCozystackFail({ store }: Session, { strategy, object }: Restor
   if (matchingFinalizers(object, BACKUP_FINALIZERS).length > 0) return true;
   const classes = await store.list(BACKUP_CLASS);
   return classes.state === 'read' && classes.objects.some((one) => usesCozystackStrategy(one.object));
-}
-
-async function poll({ store, ports }: Session, created: KubeObject, seconds: number): Promise<KubeObject> {
-  let job = created;
-  for (let left = seconds * 1000; left > 0 && isOpenOrder(job) && !ports.isStopped(); left -= POLL_MS) {
-    await new Promise((resolve) => setTimeout(resolve, Math.min(left, POLL_MS)));
-    const read = await store.get(RESTORE_JOB, keyOf(job));
-    if (read.state === 'missing')
-      throw new MinutehandError(
-        'NotFound',
-        `RestoreJob ${job.metadata.name} was deleted before its result was read`,
-      );
-    if (read.state === 'found') job = read.object;
-  }
-  return job;
 }
 
 /**
@@ -55,7 +39,8 @@ export async function awaitRestore(
     if (isAtRisk) session.notices.push(notice(`${NEEDS_RESTORE_POLICY}: ${RESTORE_POLICY.fix}`));
     return created;
   }
-  const job = await poll(session, created, Math.max(waitSeconds, isAtRisk ? COZYSTACK_SECONDS : 0));
+  const seconds = Math.max(waitSeconds, isAtRisk ? COZYSTACK_SECONDS : 0);
+  const [job = created] = await awaitObjects(session, RESTORE_JOB, [created], seconds, isOpenOrder);
   if (isAtRisk && wasFailedByOtherController(job))
     throw new MinutehandError(
       'Rejected',

@@ -23,16 +23,16 @@ import { assertOverridable, type OverrideOptions } from './overrides.ts';
 import { awaitRestore } from './restore-result.ts';
 import { checkRestoreTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
+import { assertCanWait, type WaitOptions } from './wait.ts';
 
 export type RestoreOptions = RunOptions &
+  WaitOptions &
   Optional<
     OverrideOptions & {
       /** The application to overwrite, as `KIND/NAME` or `KIND.GROUP/NAME`. Default: the Backup's application. */
       target: string;
       /** The name of the RestoreJob. Default: derived from the Backup's name and the time. */
       name: string;
-      /** Waits this long for the result. The status is then `partial` unless the restore has succeeded. */
-      waitSeconds: number;
     }
   >;
 
@@ -109,8 +109,7 @@ export async function restore(
   const problem = nameProblem(options.name);
   if (problem !== undefined) throw invalidOptions(`\`name\`: ${problem}`);
   const isAwaited = options.waitSeconds !== undefined;
-  if (isAwaited && (options.dryRun !== undefined || ref.kind !== 'cluster'))
-    throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
+  assertCanWait(ref, options);
   const loaded = await loadCall(ports, ref, options);
   const diagnostics = loaded.input.diagnostics.filter(isError);
   return withSession(loaded, async (session): Promise<RestoreResult> => {

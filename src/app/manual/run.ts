@@ -17,6 +17,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
 import { listed } from '#core/text/plural.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
+import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';
 
 /** `despiteRunning` starts a run even while a conflicting one is unfinished. */
 export type RunOptions = WriteOptions & Optional<{ despiteRunning: boolean }>;
@@ -60,8 +61,9 @@ export async function runSchedule(
   ports: Ports,
   store: StoreRef,
   name: string,
-  options: RunOptions,
+  options: RunOptions & WaitOptions,
 ): Promise<RunResult> {
+  assertCanWait(store, options);
   const ref = parseScheduleRef(ports, name);
   const { despiteRunning = false } = options;
   const find = (evaluation: Evaluation): Entry =>
@@ -82,22 +84,18 @@ export async function runSchedule(
       evaluation.notices.push(
         notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`),
       );
-    return createRuns(evaluation, entry, decision);
+    return createRuns(evaluation, entry, decision, options);
   });
 }
 
-/** One failed create does not stop the others. */
-async function createRuns(
+/** Returns the created objects. One failed create does not stop the others. */
+async function createEach(
   { store, options, notices }: Session,
   entry: Entry,
-  { runs, blocked, omitted }: Extract<ManualRunDecision, { readonly state: 'start' }>,
-): Promise<RunResult> {
-  const reasons = [...blocked, ...omitted].map(({ what }) => what);
-  if (runs.length === 0)
-    throw new MinutehandError('Rejected', `there is nothing to start: ${reasons.join('; ')}`);
-  notices.push(...reasons.map((reason) => notice(reason, 'warning')));
+  objects: readonly KubeObject[],
+): Promise<readonly KubeObject[]> {
   const created: KubeObject[] = [];
-  for (const object of runs.map((run) => run.build())) {
+  for (const object of objects) {
     const written = options.dryRun === 'client' ? undefined : await store.create(entry.kind.run, object);
     if (written === undefined || written.ok) created.push(object);
     else {
@@ -108,14 +106,36 @@ async function createRuns(
       );
     }
   }
+  return created;
+}
+
+async function createRuns(
+  session: Session,
+  entry: Entry,
+  { runs, blocked, omitted }: Extract<ManualRunDecision, { readonly state: 'start' }>,
+  { waitSeconds }: WaitOptions,
+): Promise<RunResult> {
+  const reasons = [...blocked, ...omitted].map(({ what }) => what);
+  if (runs.length === 0)
+    throw new MinutehandError('Rejected', `there is nothing to start: ${reasons.join('; ')}`);
+  session.notices.push(...reasons.map((reason) => notice(reason, 'warning')));
+  const created = await createEach(
+    session,
+    entry,
+    runs.map((run) => run.build()),
+  );
+  const { run, phaseOf } = entry.kind;
+  const isOpen = (object: KubeObject): boolean => !['succeeded', 'failed'].includes(phaseOf(object));
+  const latest = await awaitObjects(session, run, created, waitSeconds ?? 0, isOpen);
+  const isGood = waitSeconds === undefined || latest.every((object) => phaseOf(object) === 'succeeded');
   const mask = newMask();
-  const items = created.map((object) => toMaskedJson(object, mask));
+  const items = latest.map((object) => toMaskedJson(object, mask));
   const [first] = items;
   if (first === undefined) throw new MinutehandError('Rejected');
   return {
-    status: created.length === runs.length && blocked.length === 0 ? 'complete' : 'partial',
+    status: isGood && created.length === runs.length && blocked.length === 0 ? 'complete' : 'partial',
     diagnostics: [],
-    created,
+    created: latest,
     entry,
     document: () => (items.length === 1 ? first : { apiVersion: 'v1', kind: 'List', items }),
   };

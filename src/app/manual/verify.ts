@@ -12,27 +12,21 @@ import { loadCall, prepareStore, type Session, type StoreRef, withSession } from
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { warnOutsideContext } from '#app/query/context-namespace.ts';
-import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { findReadyBackup, warnIfDriverIsDisabled } from './find-backup.ts';
 import { assertOverridable, type OverrideOptions } from './overrides.ts';
+import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';
 
-export type VerifyOptions = WriteOptions &
-  Optional<
-    OverrideOptions & {
-      /** Waits this long for the result. The status is then `partial` unless the test has passed. */
-      waitSeconds: number;
-    }
-  >;
+export type VerifyOptions = WriteOptions & WaitOptions & Optional<OverrideOptions>;
 
 export interface VerifyResult extends UseCaseResult<object> {
   readonly backup: RestorePoint;
 }
-
-const POLL_MS = 2000;
 
 /** Rejects a Backup that cannot be tested. If the user cannot read the strategy, the check is left to the tick. */
 async function assertTestable({ store }: Session, { key, strategy }: RestorePoint): Promise<void> {
@@ -99,22 +93,21 @@ async function request(
 }
 
 async function awaitResult(
-  { store, ports }: Session,
+  session: Session,
   requested: RestorePoint,
   seconds: number,
 ): Promise<RestorePoint> {
-  let backup = requested;
-  for (let left = seconds * 1000; left > 0 && backup.verifyingSince && !ports.isStopped(); left -= POLL_MS) {
-    await new Promise((resolve) => setTimeout(resolve, Math.min(left, POLL_MS)));
-    const read = await store.get(BACKUP, backup.key);
-    if (read.state === 'missing')
-      throw new MinutehandError(
-        'NotFound',
-        `Backup ${backup.key.name} was deleted before its result was read`,
-      );
-    if (read.state === 'found') backup = restorePointOf(read.object);
-  }
-  return backup;
+  const pointOf = (object: KubeObject): RestorePoint =>
+    object === requested.object ? requested : restorePointOf(object);
+  const isOpen = (object: KubeObject): boolean => pointOf(object).verifyingSince !== undefined;
+  const [latest = requested.object] = await awaitObjects(
+    session,
+    BACKUP,
+    [requested.object],
+    seconds,
+    isOpen,
+  );
+  return pointOf(latest);
 }
 
 /** Requests a restore test of a Backup, unless one is in progress. The next tick starts it. */
@@ -125,8 +118,7 @@ export async function verifyBackup(
   options: VerifyOptions,
 ): Promise<VerifyResult> {
   const { waitSeconds, dryRun, parameters = {} } = options;
-  if (waitSeconds !== undefined && (dryRun !== undefined || ref.kind !== 'cluster'))
-    throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
+  assertCanWait(ref, options);
   return withSession(await loadCall(ports, ref, options), async (session): Promise<VerifyResult> => {
     const found = await findReadyBackup(session, name);
     warnOutsideContext(session, found.key);

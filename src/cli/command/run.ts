@@ -48,7 +48,7 @@ const FLAGS = {
   wait: optionalFlag(
     readDuration,
     'DURATION',
-    'restorejob: wait this long, and exit with 3 unless it succeeds',
+    'Wait this long, and exit with 3 unless the run or restore succeeds',
   ),
   'despite-running': switchFlag('Start even while a conflicting run, backup or restore is unfinished'),
   'dry-run': dryRunFlag,
@@ -121,13 +121,11 @@ function createdText(
   return `${names} ${outcome}.${remark}\n\n${toYaml(document())}`;
 }
 
-function awaitedText(flags: Flags, job: KubeObject): string {
-  const phase = orderPhase(job);
-  const message = textMember(job.status, 'message');
+function awaitedText(flags: Flags, object: KubeObject, phase: string, explainRef: string): string {
+  const message = textMember(object.status, 'message');
   const outcome = phase === 'succeeded' || phase === 'failed' ? phase : 'is not finished, and continues';
-  const details = followUp(['explain', `restorejob/${job.metadata.name}`], flags);
-  const more = phase === 'succeeded' ? '' : `For details: ${details}\n`;
-  return `${objectText(keyOf(job))} ${outcome}${message ? `: ${escapeText(message)}` : '.'}\n${more}`;
+  const more = phase === 'succeeded' ? '' : `For details: ${followUp(['explain', explainRef], flags)}\n`;
+  return `${objectText(keyOf(object))} ${outcome}${message ? `: ${escapeText(message)}` : '.'}\n${more}`;
 }
 
 function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<ExitCode> {
@@ -137,16 +135,17 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
   return present(
     io,
     flags,
-    restore(io, storeOf(flags), backup, { ...options, name, parameters, waitSeconds: flags.wait }),
+    restore(io, storeOf(flags), backup, { ...options, name, parameters }),
     (result) => {
       const job = result.document();
+      const ref = `restorejob/${job.metadata.name}`;
       const part = parameters['into'] ?? parameters['database'];
       const only = part ? `only the database ${part} in ` : '';
       const remark = result.target && ` It overwrites ${escapeText(only + referenceText(result.target))}.`;
       return printResult(io, flags, result, () =>
         flags.wait === undefined
-          ? createdText(flags, [job], result, `restorejob/${job.metadata.name}`, remark)
-          : awaitedText(flags, job),
+          ? createdText(flags, [job], result, ref, remark)
+          : awaitedText(flags, job, orderPhase(job), ref),
       );
     },
   );
@@ -155,7 +154,7 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
 /** Here --target names an application, so it must not reach the code that reads the repository flags. */
 function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   const flags = withDefaultState(given);
-  const options = { ...optionsOf(flags), despiteRunning: flags['despite-running'] };
+  const options = { ...optionsOf(flags), despiteRunning: flags['despite-running'], waitSeconds: flags.wait };
   const [kind = '', extra] = args;
   if (matchesType(kind, RESTORE_JOB)) {
     if (extra !== undefined)
@@ -172,12 +171,18 @@ function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Prom
     target,
     name: flags.name,
     parameter: flags.parameter?.length,
-    wait: flags.wait !== undefined,
   }).find(([, value]) => value)?.[0];
   if (restoreFlag) throw invalidOptions(`--${restoreFlag} can only be used with restorejob`);
   return present(io, flags, runSchedule(io, storeOf(flags), name, options), (result) => {
-    const { singular, group } = result.entry.kind.resource;
+    const {
+      resource: { singular, group },
+      phaseOf,
+    } = result.entry.kind;
     const ref = `${singular}.${group}/${result.entry.schedule.object.metadata.name}`;
-    return printResult(io, flags, result, () => createdText(flags, result.created, result, ref));
+    return printResult(io, flags, result, () =>
+      flags.wait === undefined
+        ? createdText(flags, result.created, result, ref)
+        : result.created.map((one) => awaitedText(flags, one, phaseOf(one), ref)).join(''),
+    );
   });
 }

@@ -116,6 +116,7 @@ export const COMMAND_EXAMPLES: Readonly<Record<string, readonly Example[]>> = {
   ],
   run: [
     { about: 'Run a CronJob now', line: 'run cronjob/nightly -n shop' },
+    { about: 'Take a backup before an upgrade, and wait for it', line: 'run plan/db -n shop --wait 30m' },
     {
       about: 'Preview the Job',
       line: 'run cj/pg-backup -f examples/cron-job-dump --dry-run=client',

@@ -164,6 +164,7 @@ describe('run KIND/NAME on files', () => {
     [['cj/nightly', '--name', 'x'], 64, '--name can only be used with restorejob'],
     [['cj/nightly', '--backup', 'x'], 64, '--backup can only be used with restorejob'],
     [['cj/nightly', '--dry-run=server'], 64, 'requires a cluster'],
+    [['cj/nightly', '--wait', '1m'], 64, 'needs a cluster'],
   ])('rejects the arguments %j', async (argv, code, message) => {
     const result = await run(...argv);
     expect(result.code).toBe(code);
