@@ -606,9 +606,19 @@ spec:
       except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
       # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
+      # The rows pass through cat, which is much cheaper than sed.
       script() {
-        pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-          s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
+        pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | {
+          while IFS= read -r line; do
+            case $line in
+              'SET lock_timeout'*) ;;
+              'SET transaction_timeout'*) echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';" ;;
+              *) printf '%s\n' "$line" ;;
+            esac
+            [[ $line != 'SET row_security'* ]] || break
+          done
+          cat
+        }
       }
 
       # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
@@ -2147,7 +2157,8 @@ spec:
       # Prints the modification time (1) or size (2) of the file with this suffix.
       listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
       exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+      # rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
+      checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
       # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
@@ -2158,8 +2169,9 @@ spec:
       warning=
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
       report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      read_back() { # SUFFIX CHECKSUM
-        [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+      # Compares the dump with its checksum, and the small files with their originals.
+      read_back() { # SUFFIX [FILE]
+        rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
           fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
       }
       put() { # FILE SUFFIX
@@ -2168,7 +2180,7 @@ spec:
         rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
         wait $! || explain write
         ! on_volume || sync "$object$2" "$directory"
-        read_back "$2" "$(checksum <"$1")"
+        read_back "$2" "$1"
       }
 
       # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
@@ -2195,7 +2207,7 @@ spec:
         # An earlier pod of this Job has finished the upload.
         sum=$(recorded checksum)
         size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-        read_back "" "$sum"
+        read_back ""
         report
         exit
       fi

@@ -10,9 +10,19 @@ without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
 except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
 # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
+# The rows pass through cat, which is much cheaper than sed.
 script() {
-  pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-    s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
+  pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | {
+    while IFS= read -r line; do
+      case $line in
+        'SET lock_timeout'*) ;;
+        'SET transaction_timeout'*) echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';" ;;
+        *) printf '%s\n' "$line" ;;
+      esac
+      [[ $line != 'SET row_security'* ]] || break
+    done
+    cat
+  }
 }
 
 # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted

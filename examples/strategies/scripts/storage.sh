@@ -59,4 +59,5 @@ list() {
 # Prints the modification time (1) or size (2) of the file with this suffix.
 listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
 exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+# rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
+checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }

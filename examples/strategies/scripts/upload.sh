@@ -7,8 +7,9 @@ set -eu
 warning=
 data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
 report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-read_back() { # SUFFIX CHECKSUM
-  [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+# Compares the dump with its checksum, and the small files with their originals.
+read_back() { # SUFFIX [FILE]
+  rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
     fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
 }
 put() { # FILE SUFFIX
@@ -17,7 +18,7 @@ put() { # FILE SUFFIX
   rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
   wait $! || explain write
   ! on_volume || sync "$object$2" "$directory"
-  read_back "$2" "$(checksum <"$1")"
+  read_back "$2" "$1"
 }
 
 # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
@@ -44,7 +45,7 @@ if exists .json; then
   # An earlier pod of this Job has finished the upload.
   sum=$(recorded checksum)
   size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-  read_back "" "$sum"
+  read_back ""
   report
   exit
 fi
