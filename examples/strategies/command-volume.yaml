@@ -8,7 +8,7 @@ metadata:
 spec:
   activeDeadlineSeconds: 14400
   planParameters: [ secret, passwordKey, user, service, port, databases, dataClaim, path ]
-  overridableParameters: [ encryptionSecret ]
+  overridableParameters: [ encryptionSecret, database ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
   defaults:
@@ -237,6 +237,8 @@ spec:
               value: '{{ Parameters.restore | default: "" | replace: "$", "$$" }}'
             - name: ATOMIC
               value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
+            - name: DATABASE
+              value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
   verifyTemplate:
     metadata:
       annotations:
@@ -375,10 +377,12 @@ spec:
       #!/bin/sh
       # Runs COMMAND, which a BackupClass gives for the step $1: dump, restore or test.
       # A dump prints the data. The other steps get it on standard input, and as the file DUMP.
+      # A restore that exits with 99 has changed nothing.
       set -eu
       . "${0%/*}/connection.sh"
       step=$1 outcome=
       log=${TERMINATION_LOG:-/dev/termination-log}
+      UNCHANGED='The target was not changed.'
       PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
 
       fail() {
@@ -386,8 +390,10 @@ spec:
         exit 1
       }
 
-      [ "$step" != restore ] || outcome='The target was not changed.'
+      [ "$step" != restore ] || outcome=$UNCHANGED
       [ -n "${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+      [ -z "${DATABASE:-}" ] || printf %s "$COMMAND" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
+        fail 'The restore command of this Backup cannot select a database. Remove the parameter database to restore everything.'
       # Without pipefail, "dump | gzip" would succeed after the dump has failed.
       shell=$(command -v bash || echo sh) options='-eo pipefail'
       if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
@@ -423,6 +429,7 @@ spec:
       fi
       cat errors >&2
       if [ "$status" != 0 ]; then
+        [ "$step$status" != restore99 ] || outcome=$UNCHANGED
         cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
         fail "The $step command exited with $status${cause:+: $cause}."
       fi
@@ -696,7 +703,8 @@ spec:
       # Prints the modification time (1) or size (2) of the file with this suffix.
       listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
       exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+      # rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
+      checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
       # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
@@ -707,8 +715,9 @@ spec:
       warning=
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
       report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      read_back() { # SUFFIX CHECKSUM
-        [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+      # Compares the dump with its checksum, and the small files with their originals.
+      read_back() { # SUFFIX [FILE]
+        rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
           fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
       }
       put() { # FILE SUFFIX
@@ -717,7 +726,7 @@ spec:
         rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
         wait $! || explain write
         ! on_volume || sync "$object$2" "$directory"
-        read_back "$2" "$(checksum <"$1")"
+        read_back "$2" "$1"
       }
 
       # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
@@ -744,7 +753,7 @@ spec:
         # An earlier pod of this Job has finished the upload.
         sum=$(recorded checksum)
         size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-        read_back "" "$sum"
+        read_back ""
         report
         exit
       fi

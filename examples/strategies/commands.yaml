@@ -31,8 +31,15 @@ spec:
           mariadb-dump "${server[@]}" --single-transaction --routines --events --hex-blob --max-allowed-packet=1G \
             --add-drop-database --databases -- "${names[@]}" | gzip
         restore: |
-          gzip -t "$DUMP"
-          gzip -d | MYSQL_PWD=$DB_PASSWORD mariadb --protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" \
+          # Prints the header and the sections of one database. The text of a routine cannot start a section.
+          only() {
+            HEADING="-- Current Database: \`${1//\`/\`\`}\`" LC_ALL=C awk '/^DELIMITER ;;?$/ { inside = $2 == ";;" }
+              !inside && /^-- Current Database: `/ { other = $0 != ENVIRON["HEADING"]; found += !other } !other; END { exit !found }'
+          }
+          gzip -t "$DUMP" || exit 99
+          [ -z "${DATABASE:-}" ] || gzip -d <"$DUMP" | only "$DATABASE" >/dev/null || { echo "The Backup has no database $DATABASE" >&2; exit 99; }
+          gzip -d | if [ -n "${DATABASE:-}" ]; then only "$DATABASE"; else cat; fi |
+            MYSQL_PWD=$DB_PASSWORD mariadb --protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" \
             --binary-mode --max-allowed-packet=1G --skip-print-query-on-error
         test: |
           mariadb-install-db --no-defaults --datadir="$PWD/data" --auth-root-authentication-method=normal --skip-test-db --force >/dev/null

@@ -114,7 +114,7 @@ const DATABASES: readonly Database[] = [
     image: '{{ Parameters.image }}',
     extension: 'dump',
     command: (step) => ['sh', '/scripts/command.sh', step === 'verify' ? 'test' : step],
-    overridable: [],
+    overridable: ['database'],
     planParameters: ['databases', 'dataClaim', 'path'],
     steps: {
       dump: joined(connection(false), DATA_CLAIM, {
@@ -122,7 +122,7 @@ const DATABASES: readonly Database[] = [
       }),
       restore: joined(connection(false), DATA_CLAIM, {
         envFrom: [RESTORE_SECRET],
-        env: { COMMAND: parameter('restore'), ATOMIC: parameter('atomic') },
+        env: { COMMAND: parameter('restore'), ATOMIC: parameter('atomic'), DATABASE: parameter('database') },
       }),
       verify: joined(PASSWD_FILE, { env: { COMMAND: parameter('test') }, resources: disk('Backup', 384, 2) }),
     },

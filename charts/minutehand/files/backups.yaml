@@ -35,8 +35,15 @@ types:
         mariadb-dump "${server[@]}" --single-transaction --routines --events --hex-blob --max-allowed-packet=1G \
           --add-drop-database --databases -- "${names[@]}" | gzip
       restore: |
-        gzip -t "$DUMP"
-        gzip -d | MYSQL_PWD=$DB_PASSWORD mariadb --protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" \
+        # Prints the header and the sections of one database. The text of a routine cannot start a section.
+        only() {
+          HEADING="-- Current Database: \`${1//\`/\`\`}\`" LC_ALL=C awk '/^DELIMITER ;;?$/ { inside = $2 == ";;" }
+            !inside && /^-- Current Database: `/ { other = $0 != ENVIRON["HEADING"]; found += !other } !other; END { exit !found }'
+        }
+        gzip -t "$DUMP" || exit 99
+        [ -z "${DATABASE:-}" ] || gzip -d <"$DUMP" | only "$DATABASE" >/dev/null || { echo "The Backup has no database $DATABASE" >&2; exit 99; }
+        gzip -d | if [ -n "${DATABASE:-}" ]; then only "$DATABASE"; else cat; fi |
+          MYSQL_PWD=$DB_PASSWORD mariadb --protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" \
           --binary-mode --max-allowed-packet=1G --skip-print-query-on-error
       test: |
         mariadb-install-db --no-defaults --datadir="$PWD/data" --auth-root-authentication-method=normal --skip-test-db --force >/dev/null
@@ -1717,6 +1724,7 @@ strategies:
       - path
     overridableParameters:
       - encryptionSecret
+      - database
     artifact:
       uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
     defaults:
@@ -1996,6 +2004,8 @@ strategies:
                 value: '{{ Parameters.restore | default: "" | replace: "$", "$$" }}'
               - name: ATOMIC
                 value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
+              - name: DATABASE
+                value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
       metadata:
         annotations:
@@ -2137,6 +2147,7 @@ strategies:
       - path
     overridableParameters:
       - encryptionSecret
+      - database
     artifact:
       uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
     defaults:
@@ -2428,6 +2439,8 @@ strategies:
                 value: '{{ Parameters.restore | default: "" | replace: "$", "$$" }}'
               - name: ATOMIC
                 value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
+              - name: DATABASE
+                value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
       metadata:
         annotations:
@@ -2619,10 +2632,12 @@ scripts:
     #!/bin/sh
     # Runs COMMAND, which a BackupClass gives for the step $1: dump, restore or test.
     # A dump prints the data. The other steps get it on standard input, and as the file DUMP.
+    # A restore that exits with 99 has changed nothing.
     set -eu
     . "${0%/*}/connection.sh"
     step=$1 outcome=
     log=${TERMINATION_LOG:-/dev/termination-log}
+    UNCHANGED='The target was not changed.'
     PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
 
     fail() {
@@ -2630,8 +2645,10 @@ scripts:
       exit 1
     }
 
-    [ "$step" != restore ] || outcome='The target was not changed.'
+    [ "$step" != restore ] || outcome=$UNCHANGED
     [ -n "${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+    [ -z "${DATABASE:-}" ] || printf %s "$COMMAND" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
+      fail 'The restore command of this Backup cannot select a database. Remove the parameter database to restore everything.'
     # Without pipefail, "dump | gzip" would succeed after the dump has failed.
     shell=$(command -v bash || echo sh) options='-eo pipefail'
     if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
@@ -2667,6 +2684,7 @@ scripts:
     fi
     cat errors >&2
     if [ "$status" != 0 ]; then
+      [ "$step$status" != restore99 ] || outcome=$UNCHANGED
       cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
       fail "The $step command exited with $status${cause:+: $cause}."
     fi
@@ -2891,9 +2909,19 @@ scripts:
     except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
     # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
+    # The rows pass through cat, which is much cheaper than sed.
     script() {
-      pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | sed -E "1,/^SET row_security/{/^SET lock_timeout/d
-        s/^SET transaction_timeout.*/SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';/;}"
+      pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | {
+        while IFS= read -r line; do
+          case $line in
+            'SET lock_timeout'*) ;;
+            'SET transaction_timeout'*) echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';" ;;
+            *) printf '%s\n' "$line" ;;
+          esac
+          [[ $line != 'SET row_security'* ]] || break
+        done
+        cat
+      }
     }
 
     # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
@@ -5058,7 +5086,8 @@ scripts:
     # Prints the modification time (1) or size (2) of the file with this suffix.
     listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
     exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-    checksum() { sha256sum | sed 's/^/sha256:/; s/ .*//'; }
+    # rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
+    checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
   upload.sh: |
     #!/bin/sh
     # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
@@ -5069,8 +5098,9 @@ scripts:
     warning=
     data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
     report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-    read_back() { # SUFFIX CHECKSUM
-      [ "$(rclone cat "$object$1" | checksum)" = "$2" ] ||
+    # Compares the dump with its checksum, and the small files with their originals.
+    read_back() { # SUFFIX [FILE]
+      rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
         fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
     }
     put() { # FILE SUFFIX
@@ -5079,7 +5109,7 @@ scripts:
       rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
       wait $! || explain write
       ! on_volume || sync "$object$2" "$directory"
-      read_back "$2" "$(checksum <"$1")"
+      read_back "$2" "$1"
     }
 
     # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
@@ -5106,7 +5136,7 @@ scripts:
       # An earlier pod of this Job has finished the upload.
       sum=$(recorded checksum)
       size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-      read_back "" "$sum"
+      read_back ""
       report
       exit
     fi

@@ -1,10 +1,12 @@
 #!/bin/sh
 # Runs COMMAND, which a BackupClass gives for the step $1: dump, restore or test.
 # A dump prints the data. The other steps get it on standard input, and as the file DUMP.
+# A restore that exits with 99 has changed nothing.
 set -eu
 . "${0%/*}/connection.sh"
 step=$1 outcome=
 log=${TERMINATION_LOG:-/dev/termination-log}
+UNCHANGED='The target was not changed.'
 PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
 
 fail() {
@@ -12,8 +14,10 @@ fail() {
   exit 1
 }
 
-[ "$step" != restore ] || outcome='The target was not changed.'
+[ "$step" != restore ] || outcome=$UNCHANGED
 [ -n "${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+[ -z "${DATABASE:-}" ] || printf %s "$COMMAND" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
+  fail 'The restore command of this Backup cannot select a database. Remove the parameter database to restore everything.'
 # Without pipefail, "dump | gzip" would succeed after the dump has failed.
 shell=$(command -v bash || echo sh) options='-eo pipefail'
 if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
@@ -49,6 +53,7 @@ else
 fi
 cat errors >&2
 if [ "$status" != 0 ]; then
+  [ "$step$status" != restore99 ] || outcome=$UNCHANGED
   cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
   fail "The $step command exited with $status${cause:+: $cause}."
 fi

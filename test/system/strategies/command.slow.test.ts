@@ -57,6 +57,15 @@ describeWith(['busybox'], 'the command strategy', async () => {
     );
   });
 
+  test('the parameter database is rejected unless the restore command reads it', async () => {
+    const pods = await site({ dump: 'echo data', restore: 'echo DATABASE $DATABASES' }, { path: busybox });
+    await pods.backUp();
+    expect(await pods.restore({ database: 'shop' })).toMatchObject(fails('cannot select a database'));
+    expect(await pods.restore({ database: 'shop', restore: '[ "$DATABASE" = shop ]' })).toMatchObject(
+      passes(),
+    );
+  });
+
   test('a restore is called not atomic before it starts and after it fails, unless the class says that it is', async () => {
     const pods = await site({
       dump: 'echo "$$ data"; echo "warning: odd" >&2',
@@ -142,6 +151,37 @@ describeWith(['mariadbd', 'mariadb-dump'], 'the MariaDB class', async () => {
     await sql('DROP DATABASE `my wiki`; DELETE FROM shop.items');
     await pods.restore();
     expect(await state()).toBe('home\n4\nitems');
+  });
+
+  test.each([
+    ['shop', 'shop', '1\t0\t4'],
+    ['my wiki', '`my wiki`', '0\t1\t4'],
+  ])(
+    'the parameter database=%s restores only that database, with its views',
+    async (database, name, counts) => {
+      await sql(`CREATE VIEW shop.seen AS SELECT * FROM shop.items; CREATE VIEW \`my wiki\`.seen AS SELECT * FROM \`my wiki\`.pages;
+      DELIMITER //
+      CREATE FUNCTION \`my wiki\`.text() RETURNS text DETERMINISTIC RETURN '\n-- Current Database: \`shop\`\n'//`);
+      const pods = await site();
+      await pods.backUp();
+      await sql(`DELETE FROM shop.items; DELETE FROM \`my wiki\`.pages; DROP VIEW ${name}.seen`);
+      expect(await pods.restore({ database })).toMatchObject(passes());
+      expect(
+        await sql(
+          'SELECT (SELECT count(*) FROM shop.seen), (SELECT count(*) FROM `my wiki`.seen), shop.twice(2)',
+        ),
+      ).toBe(counts);
+    },
+  );
+
+  test('a restore of a database that the Backup lacks changes nothing', async () => {
+    const pods = await site();
+    await pods.backUp();
+    await sql('DELETE FROM shop.items');
+    expect(await pods.restore({ database: 'sho' })).toMatchObject(
+      fails('The Backup has no database sho. The target was not changed.'),
+    );
+    expect(await sql('SELECT count(*) FROM shop.items')).toBe('0');
   });
 
   test('a MyISAM table gives a warning', async () => {
