@@ -49,7 +49,7 @@ export const METRICS = {
     'orders',
     '{order}',
     ['kind', 'state'],
-    'Number of BackupJobs, RestoreJobs and managed Jobs by state after the tick.',
+    'Number of BackupJobs, RestoreJobs, Backups and managed Jobs by state after the tick.',
   ),
   changes: metric('changes', '{change}', ['verb', 'outcome'], 'Number of writes by outcome.'),
   requests: metric(
@@ -102,7 +102,7 @@ export const HEALTH_METRICS = {
     'health.recent_slots',
     '{slot}',
     [...SCHEDULE_LABELS, 'outcome'],
-    'Slots among the last ten that failed, were missed or skipped, or were not observed.',
+    'Slots and manual runs among the last ten that failed, were missed or skipped, or were not observed.',
   ),
   verified: metric(
     'health.verification_passed',
