@@ -19,7 +19,8 @@ types:
       passwordKey: mariadb-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,password
       dump: |
         export MYSQL_PWD=$DB_PASSWORD
-        server=(--protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" --default-character-set=utf8mb4)
+        # With MYSQL_PWD, the client never verifies the certificate. Unless it is told so, it warns of a login without a password.
+        server=(--protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" --skip-ssl-verify-server-cert --default-character-set=utf8mb4)
         query() { mariadb "${server[@]}" --raw --skip-column-names --execute "$1"; }
         own="NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', '#mysql50#lost+found')"
         if [ "${DATABASES:-*}" = '*' ]; then
@@ -44,7 +45,7 @@ types:
         [ -z "${DATABASE:-}" ] || gzip -d <"$DUMP" | only "$DATABASE" >/dev/null || { echo "The Backup has no database $DATABASE" >&2; exit 99; }
         gzip -d | if [ -n "${DATABASE:-}" ]; then only "$DATABASE"; else cat; fi |
           MYSQL_PWD=$DB_PASSWORD mariadb --protocol=tcp --host="$DB_HOST" --port="${DB_PORT:-3306}" --user="$DB_USER" \
-          --binary-mode --max-allowed-packet=1G --skip-print-query-on-error
+            --skip-ssl-verify-server-cert --binary-mode --max-allowed-packet=1G --skip-print-query-on-error
       test: |
         mariadb-install-db --no-defaults --datadir="$PWD/data" --auth-root-authentication-method=normal --skip-test-db --force >/dev/null
         mariadbd --no-defaults --datadir="$PWD/data" --tmpdir="$PWD" --socket="$PWD/socket" --skip-networking --max-allowed-packet=1G \
