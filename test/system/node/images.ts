@@ -4,6 +4,7 @@ export const IMAGES = {
   minutehand: 'localhost/minutehand:e2e',
   busybox: 'docker.io/library/busybox:1.37',
   postgres: 'docker.io/library/postgres:17',
+  mariadb: 'docker.io/library/mariadb:11.4',
   redis: 'docker.io/library/redis:7.4',
   sqlite: 'docker.io/keinos/sqlite3:3.50.4',
   rclone: 'docker.io/rclone/rclone:1.73',

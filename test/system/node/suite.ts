@@ -5,7 +5,7 @@ import { defineHandover } from './scenarios/handover.ts';
 import { defineManagedJobs } from './scenarios/managed-jobs.ts';
 import { defineTickPods } from './scenarios/tick-pods.ts';
 import { describeCluster } from './support/cluster.ts';
-import { POSTGRESQL, REDIS, SQLITE } from './support/databases.ts';
+import { MARIADB, POSTGRESQL, REDIS, SQLITE } from './support/databases.ts';
 import { install } from './support/installation.ts';
 
 /* The scenarios share one installation and run in turn, because an emulated node can start few pods at a time. */
@@ -23,6 +23,7 @@ describe('while other schedules are broken', () => {
   describe('managed Jobs', defineManagedJobs);
   describe('PostgreSQL', () => defineBackups(POSTGRESQL));
   describe('Redis to a volume', () => defineBackups(REDIS));
+  describe('MariaDB', () => defineBackups(MARIADB));
   describe('SQLite', () => defineBackups(SQLITE));
   describe('notifications', defineFailures);
 });

@@ -20,6 +20,7 @@ const STAND_INS: readonly Image[] = [
     tree: 'debian',
     config: { Env: [`${PATH}:/usr/lib/postgresql/17/bin`, 'PG_MAJOR=17', 'PGDATA=/var/lib/postgresql/data'] },
   },
+  { name: IMAGES.mariadb, tree: 'debian', config: { Env: [PATH] } },
   { name: IMAGES.sqlite, tree: 'debian', config: { Env: [PATH] } },
   { name: IMAGES.redis, tree: 'debian', config: { Env: [PATH] } },
   {

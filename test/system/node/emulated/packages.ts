@@ -23,6 +23,7 @@ const DEBIAN = [
   'linux-image-cloud-amd64 mount crun util-linux',
   // The database images.
   'bash coreutils dash diffutils findutils grep libc-bin gzip mawk postgresql-17 redis-server sed sqlite3 tar',
+  'mariadb-server-core mariadb-client hostname',
   // The control plane. The etcd of conda-forge is too old.
   'etcd-server',
 ].flatMap((line) => line.split(' '));

@@ -101,6 +101,36 @@ export const REDIS: Database = {
     ZRANGE scores 0 -1 WITHSCORES`,
 };
 
+export const MARIADB: Database = {
+  name: 'blog',
+  backupClass: 'mariadb',
+  async start() {
+    const script = `mariadb-install-db --no-defaults --datadir=/work/data --skip-test-db --force
+      echo "GRANT ALL ON *.* TO root@'%' IDENTIFIED BY '$MYSQL_PWD' WITH GRANT OPTION;" >/work/init.sql
+      echo 'CREATE DATABASE blog;' >>/work/init.sql
+      exec mariadbd --no-defaults --datadir=/work/data --tmpdir=/work --socket=/work/socket --skip-name-resolve --init-file=/work/init.sql`;
+    const container = { image: IMAGES.mariadb, env: env('MYSQL_PWD'), ...shell(script) };
+    const host = await startServer(this.name, container, /ready for connections/);
+    await createSecret('blog', { host, 'mariadb-root-password': PASSWORD });
+  },
+  run: (statements) =>
+    exec(
+      'blog',
+      'mariadb',
+      '-N',
+      '-uroot',
+      '-h127.0.0.1',
+      '--default-character-set=utf8mb4',
+      'blog',
+      '-e',
+      statements,
+    ),
+  seed: "CREATE TABLE posts AS SELECT 'Zürich' AS title",
+  change: "UPDATE posts SET title = 'edit'; CREATE TABLE refunds AS SELECT 1 AS id",
+  check: 'SELECT count(*) = 1 FROM blog.refunds',
+  read: 'SELECT * FROM posts; SHOW TABLES',
+};
+
 export const SQLITE: Database = {
   name: 'wiki',
   backupClass: 'sqlite',
