@@ -4,8 +4,9 @@ import { applicationOf, looseReference, referenceText, type TypedReference } fro
 import { BACKUP, BACKUP_CLASS } from '#api/backups/resources.ts';
 import { targetOf } from '#api/backups/restore-job.ts';
 import type { DriverInput, OrderFact } from '#core/kind/driver.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { findJob } from './job-state.ts';
 import type { Order } from './order.ts';
 import { JOB_DRIVER_GROUP } from './resources.ts';
@@ -90,6 +91,12 @@ function applicationText(order: Order): string | undefined {
   return isObject(applicationRef) ? referenceText(applicationOf(looseReference(applicationRef))) : undefined;
 }
 
+/** The parameters of a RestoreJob, which can limit it to one database. */
+export function parameterFacts(order: Order): readonly OrderFact[] {
+  const parameters = Object.entries(textMembers(memberAt(specOf(order).options, 'parameters')));
+  return fact('parameters', parameters.map(([name, value]) => `${name}=${value}`).join(', '));
+}
+
 /** Describes a finished order, whose Job may already be deleted. */
 export function finishedOrderFacts(order: Order, input: DriverInput): readonly OrderFact[] {
   const { status, jobName } = order;
@@ -99,6 +106,7 @@ export function finishedOrderFacts(order: Order, input: DriverInput): readonly O
     ...fact('class', textMember(specOf(order), 'backupClassName')),
     ...fact('strategy', ran === undefined ? undefined : strategyText(ran)),
     ...fact('target', targetText(order, input)),
+    ...parameterFacts(order),
     ...fact('started', textMember(status, 'startedAt')),
     ...fact('job', hadJob(order, ran, input) ? jobName : undefined),
     ...fact('completed', textMember(status, 'completedAt')),

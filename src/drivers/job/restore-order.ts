@@ -19,7 +19,7 @@ import { findJob, isTerminating, type JobState } from './job-state.ts';
 import { BACKUP_ORDER, type Order, orderOf, RESTORE_ORDER } from './order.ts';
 import type { OrderEvaluation } from './order-evaluation.ts';
 import { orderPlan, planFailure, planPending, planUnreadable } from './order-plan.ts';
-import { targetText } from './past-facts.ts';
+import { parameterFacts, targetText } from './past-facts.ts';
 import { planHeldRestore, planRecordedResult } from './recovery/imported.ts';
 import { JOB_DRIVER_GROUP } from './resources.ts';
 import { planDeletedJob, startedFacts } from './running.ts';
@@ -42,7 +42,7 @@ export function evaluateRestoreJob(source: SourcedObject, input: DriverInput): O
   if (!parsed.success)
     return { at: 'rest', work: planInvalid(order, zodFindings(parsed.error.issues, raw, ['spec'])) };
   const spec = parsed.data;
-  const facts = [{ label: 'backup', text: spec.backupRef.name }];
+  const facts = [{ label: 'backup', text: spec.backupRef.name }, ...parameterFacts(order)];
   return evaluateParsed({ order, spec, facts }, input);
 }
 

@@ -151,6 +151,12 @@ describe('explain of a finished BackupJob or RestoreJob', () => {
 `);
   });
 
+  test('a RestoreJob of one database shows that parameter', async () => {
+    const spec = { backupRef: { name: 'done' }, options: { parameters: { database: 'orders' } } };
+    const restore = object('RestoreJob', 'undo', spec, { phase: 'Succeeded', ...ENDED });
+    expect(await reported(restore, BACKUP)).toContain('    parameters      database=orders\n');
+  });
+
   test('marks a strategy that is known only from the current BackupClass', async () => {
     const failed = object('BackupJob', 'bad', BACKED, { phase: 'Failed', message: 'no room', ...ENDED });
     expect(await reported(failed, CLASS)).toBe(`BackupJob shop/bad: failed (BackupFailed)
