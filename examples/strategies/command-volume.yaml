@@ -429,8 +429,8 @@ spec:
       fi
       cat errors >&2
       if [ "$status" != 0 ]; then
-        [ "$step$status" != restore99 ] || outcome=$UNCHANGED
         cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
+        [ "$step$status" != restore99 ] || { outcome=$UNCHANGED && fail "${cause:-The restore command has rejected the Backup}."; }
         fail "The $step command exited with $status${cause:+: $cause}."
       fi
       rm -rf scratch

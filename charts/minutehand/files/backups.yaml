@@ -32,7 +32,7 @@ types:
         [ ${#names[@]} != 0 ] || { echo 'The server has no database' >&2; exit 1; }
         query "SELECT concat('warning: ', table_schema, '.', table_name, ' uses ', engine, ', so its dump is consistent only if nothing writes to it.')
           FROM information_schema.tables JOIN information_schema.engines USING (engine) WHERE transactions = 'NO' AND table_schema $own LIMIT 1" >&2
-        echo "note: A restore drops and loads the databases ${names[*]}. Users and grants are not included." >&2
+        echo "note: The Backup has the databases ${names[*]}. A restore drops each one that it loads. Users and grants are not included." >&2
         mariadb-dump "${server[@]}" --single-transaction --routines --events --hex-blob --max-allowed-packet=1G \
           --add-drop-database --databases -- "${names[@]}" | gzip
       restore: |
@@ -2685,8 +2685,8 @@ scripts:
     fi
     cat errors >&2
     if [ "$status" != 0 ]; then
-      [ "$step$status" != restore99 ] || outcome=$UNCHANGED
       cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
+      [ "$step$status" != restore99 ] || { outcome=$UNCHANGED && fail "${cause:-The restore command has rejected the Backup}."; }
       fail "The $step command exited with $status${cause:+: $cause}."
     fi
     rm -rf scratch

@@ -178,9 +178,10 @@ describeWith(['mariadbd', 'mariadb-dump'], 'the MariaDB class', async () => {
     const pods = await site();
     await pods.backUp();
     await sql('DELETE FROM shop.items');
-    expect(await pods.restore({ database: 'sho' })).toMatchObject(
-      fails('The Backup has no database sho. The target was not changed.'),
-    );
+    expect(await pods.restore({ database: 'sho' })).toMatchObject({
+      ok: false,
+      message: 'The Backup has no database sho. The target was not changed.\n',
+    });
     expect(await sql('SELECT count(*) FROM shop.items')).toBe('0');
   });
 
