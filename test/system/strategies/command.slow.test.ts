@@ -245,7 +245,7 @@ describeWith(['sqlite3'], 'the SQLite class', async () => {
 
   test.each([
     ['other.db', 'name no file'],
-    ['../work/x', "must not contain '..'"],
+    ['../other/x', "must not contain '..'"],
   ])('the path %s fails the backup with "%s"', async (path, message) => {
     expect(await (await site()).backUp({ path })).toMatchObject(fails(message));
   });

@@ -147,7 +147,7 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
   test.each([
     [{ secret: 'gone' }, 'Secret gone does not exist in this namespace'],
     [{ passwordKey: 'pass' }, 'passwordKey to one of: host password port postgres-password'],
-    [{ passwordKey: '../work/x' }, 'must be a key of a Secret'],
+    [{ passwordKey: '../other/x' }, 'must be a key of a Secret'],
     [{ service: 'db.bank' }, 'must be the name of a Service in this namespace'],
     [{ service: 'db,other' }, 'must be the name of a Service in this namespace'],
     [{ port: '5432 host=other' }, 'must be a number'],

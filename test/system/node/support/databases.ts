@@ -105,10 +105,10 @@ export const MARIADB: Database = {
   name: 'blog',
   backupClass: 'mariadb',
   async start() {
-    const script = `mariadb-install-db --no-defaults --datadir=/work/data --skip-test-db --force
-      echo "GRANT ALL ON *.* TO root@'%' IDENTIFIED BY '$MYSQL_PWD' WITH GRANT OPTION;" >/work/init.sql
-      echo 'CREATE DATABASE blog;' >>/work/init.sql
-      exec mariadbd --no-defaults --datadir=/work/data --tmpdir=/work --socket=/work/socket --skip-name-resolve --init-file=/work/init.sql`;
+    const script = `mariadb-install-db --no-defaults --datadir=/srv/data --skip-test-db --force
+      echo "GRANT ALL ON *.* TO root@'%' IDENTIFIED BY '$MYSQL_PWD' WITH GRANT OPTION;" >/srv/init.sql
+      echo 'CREATE DATABASE blog;' >>/srv/init.sql
+      exec mariadbd --no-defaults --datadir=/srv/data --tmpdir=/srv --socket=/srv/socket --skip-name-resolve --init-file=/srv/init.sql`;
     const container = { image: IMAGES.mariadb, env: env('MYSQL_PWD'), ...shell(script) };
     const host = await startServer(this.name, container, /ready for connections/);
     await createSecret('blog', { host, 'mariadb-root-password': PASSWORD });

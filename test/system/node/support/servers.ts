@@ -12,9 +12,9 @@ export async function startServer(
   ready: RegExp,
   claims: string[] = [],
 ): Promise<string> {
-  const mounts = claims.map((claim) => ({ name: claim, mountPath: `/work/pvc/${claim}` }));
+  const mounts = claims.map((claim) => ({ name: claim, mountPath: `/srv/pvc/${claim}` }));
   const spec = podSpec(
-    { workingDir: '/work', volumeMounts: [{ name: 'work', mountPath: '/work' }, ...mounts], ...container },
+    { workingDir: '/srv', volumeMounts: [{ name: 'work', mountPath: '/srv' }, ...mounts], ...container },
     { volumes: [{ name: 'work', emptyDir: {} }, ...claims.map(claimVolume)] },
   );
   await apply({ apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { server: name } }, spec });
@@ -56,7 +56,7 @@ let s3: Promise<void> | undefined;
 export function startS3(): Promise<void> {
   s3 ??= (async () => {
     await createClaim('backups');
-    const script = 'mkdir backups; exec rclone serve s3 /work --addr=0.0.0.0:9000 --auth-key=key,secret';
+    const script = 'mkdir backups; exec rclone serve s3 /srv --addr=0.0.0.0:9000 --auth-key=key,secret';
     const address = await startServer(
       's3',
       { image: IMAGES.rclone, ...shell(script) },
