@@ -36,7 +36,7 @@ types:
         mariadb-dump "${server[@]}" --single-transaction --routines --events --hex-blob --max-allowed-packet=1G \
           --add-drop-database --databases -- "${names[@]}" | gzip
       restore: |
-        # Prints the header and the sections of one database. The text of a routine cannot start a section.
+        # Prints the header and the sections of one database. A heading between a routine's DELIMITER lines is ignored.
         only() {
           HEADING="-- Current Database: \`${1//\`/\`\`}\`" LC_ALL=C awk '/^DELIMITER ;;?$/ { inside = $2 == ";;" }
             !inside && /^-- Current Database: `/ { other = $0 != ENVIRON["HEADING"]; found += !other } !other; END { exit !found }'

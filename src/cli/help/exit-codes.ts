@@ -69,7 +69,7 @@ const GET: ExitCodes = {
 
 const RUN: ExitCodes = {
   0: 'success',
-  1: 'nothing was created: the schedule or Backup is missing or unusable, the target is invalid, or the request was rejected',
+  1: 'nothing was created: the schedule or Backup is missing or unusable, the target is invalid, or the request was rejected; with --wait, also if the run was deleted before its result was read',
   3: 'an unfinished run blocks the schedule, some runs could not be created, or with --wait there was no success in time',
   ...USAGE,
 };
