@@ -126,9 +126,7 @@ export function planBackups(input: OrderInput): readonly OrderPlan[] {
     .filter(({ object }) => !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object))
     .map((source) => {
       const own = (decisions.get(source.object) ?? []).map(([, decision]) => decision);
-      const idle = planBackupRelease(source, input);
-      // A status repair waits for a tick without other writes to the Backup.
-      const work = own.reduceRight(merged, own.some(({ steps }) => steps) ? { ...idle, steps: [] } : idle);
+      const work = own.reduceRight(merged, planBackupRelease(source, input));
       const warning = warnings.get(source.object);
       return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
     });

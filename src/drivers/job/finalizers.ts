@@ -1,5 +1,5 @@
 import { lossText } from '#api/backups/artifact-state.ts';
-import { isJobBackup, recoveredStatus } from '#api/backups/backup-status.ts';
+import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#api/backups/backup-status.ts';
 import { BACKUP_FINALIZERS, matchingFinalizers, RESTORE_FINALIZERS } from '#api/backups/finalizers.ts';
 import { isOpenOrder } from '#api/backups/open-restores.ts';
 import { applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
@@ -85,7 +85,7 @@ export function planBackupRelease(source: SourcedObject, input: DriverInput): Or
 /** Writes the status of an imported Backup again. An unfinished BackupJob does that itself. */
 function statusRepair(backup: KubeObject, input: DriverInput): readonly OrderStep[] {
   const fields = recoveredStatus(backup);
-  if (fields === undefined || !isManaged(input)) return [];
+  if (fields === undefined || isMarkedDeleting(backup) || !isManaged(input)) return [];
   const key = keyOf(backup);
   const order = input.referents.find(BACKUP_JOB, key.namespace, key.name);
   const creator = backup.metadata.annotations?.[OWNER_UID_ANNOTATION];

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
+import { instant } from '#core/time/instant.ts';
 import { backupClass } from './support/given.ts';
 import { BackupCluster, nameOf, statusField } from './support/site.ts';
+import { modeOf, StorageCluster } from './support/storage-site.ts';
 
 const phases = (site: BackupCluster, kind: string) => site.all(kind).map((one) => statusField(one, 'phase'));
 const reason = (site: BackupCluster) => statusField(site.first('RestoreJob'), 'conditions', 0, 'reason');
@@ -17,6 +19,11 @@ function asReleased(site: BackupCluster, more: Record<string, string> = {}): voi
       metadata: { ...object.metadata, annotations: { ...Object.fromEntries(old), ...more } },
     });
   }
+}
+
+function loseStatuses(site: BackupCluster): void {
+  for (const backup of site.all('Backup'))
+    site.store.edit(keyOf(backup), ({ status: _status, ...rest }) => rest);
 }
 
 async function restoredOnce(annotations = {}): Promise<BackupCluster> {
@@ -58,6 +65,32 @@ describe.each([true, false])('importing objects into a new cluster (with status:
     await site.settle();
     expect([site.restored, site.dates()]).toEqual([['undo-restore'], ['01-02', '01-04']]);
   });
+});
+
+test.each([
+  ['check', {}],
+  ['verify', { verify: '@daily' }],
+  ['delete', { retention: 'latest=1' }],
+])('two-day-old Backups get their status in the tick that starts a %s Job', async (mode, settings) => {
+  const site = await new StorageCluster().backUp(2);
+  site.now = instant(site.now + 2 * 86_400);
+  site.annotate(site.first('Plan'), settings);
+  loseStatuses(site);
+  await site.tick();
+  expect(site.all('Job').map(modeOf)).toContain(mode);
+  expect(phases(site, 'Backup')).toEqual(['Ready', 'Ready']);
+});
+
+test('a Backup that loses its status during its deletion is deleted without a status write', async () => {
+  const site = await new StorageCluster().backUp(2);
+  site.annotate(site.first('Plan'), { retention: 'latest=1' });
+  await site.tick();
+  await site.runPods();
+  loseStatuses(site);
+  const tick = await site.tick();
+  const work = tick?.reconciliation.changeSet.works.find(({ key }) => key.name === 'nightly-1-manual');
+  expect(work?.changes.map(({ verb }) => verb)).toEqual(['delete']);
+  expect(site.backups().map(nameOf)).toEqual(['nightly-2-manual']);
 });
 
 test('a pruned RestoreJob that is recreated does not run again, and backups continue', async () => {
