@@ -1,4 +1,4 @@
-import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { type Resolution, resolveBackupClass } from '#api/backups/backup-class.ts';
 import { annotatedParameters } from '#api/backups/parameters.ts';
 import {
   APPLICATION_GROUP,
@@ -8,20 +8,13 @@ import {
 } from '#api/backups/reference.ts';
 import { BACKUP_CLASS } from '#api/backups/resources.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
-import {
-  type BackupCaveat,
-  type BackupRules,
-  CLAIM,
-  type Inventory,
-  keyIn,
-} from '#core/kind/backup-rules.ts';
+import { type BackupCaveat, type BackupRules, CLAIM, keyIn } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 
-function classCaveat(name: string, application: Application, inventory: Inventory): BackupCaveat {
-  const { state } = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', name), application);
+function classCaveat(name: string, application: Application, { state }: Resolution): BackupCaveat {
   if (state === 'matched' || state === 'missing') return {};
   return { obstacle: `BackupClass ${name} has no usable strategy for ${application.kind}` };
 }
@@ -53,8 +46,13 @@ export const PLAN_BACKUP_RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
     } = plan;
     const application = applicationOf(looseReference(memberAt(spec, 'applicationRef')));
     const { apiGroup, kind, name } = application;
-    const shared = classCaveat(textMember(spec, 'backupClassName') ?? '', application, inventory);
-    const { dataClaim } = annotatedParameters(plan);
+    const className = textMember(spec, 'backupClassName') ?? '';
+    const entry = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', className), application);
+    const shared = classCaveat(className, application, entry);
+    const { dataClaim } = {
+      ...(entry.state === 'matched' && entry.parameters),
+      ...annotatedParameters(plan),
+    };
     if (dataClaim) return [{ key: keyIn(CLAIM, namespace, dataClaim), isNamed: true, ...shared }];
     const type = inventory.dataTypes.find((one) => one.group === apiGroup && one.kind === kind);
     const labelled = inventory.dataTypes

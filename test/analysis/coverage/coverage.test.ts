@@ -391,6 +391,15 @@ const CASES: Record<
       'BackedUp',
       [claim(), plan(undefined, annotated({ 'minutehand.dev/parameter.dataClaim': 'data' }))],
     ],
+    ['dataClaim in the class', 'BackedUp', [claim(), plan(undefined, {}, { dataClaim: 'data' })]],
+    [
+      'dataClaim in the Plan and another in the class',
+      'BackedUp',
+      [
+        claim(),
+        plan(undefined, annotated({ 'minutehand.dev/parameter.dataClaim': 'data' }), { dataClaim: 'other' }),
+      ],
+    ],
     ['no class', 'BackupUncertain', [statefulSet(1), plan().slice(0, 1)]],
     [
       'no strategy',

@@ -180,6 +180,7 @@ export const cronJob = (spec: Fields = {}, metadata: Fields = {}) =>
 export const plan = (
   applicationRef: Fields = { apiGroup: 'apps', kind: 'StatefulSet', name: 'db' },
   metadata: Fields = {},
+  parameters: Fields = {},
 ) => [
   manifest(
     'backups.cozystack.io/v1alpha1',
@@ -193,6 +194,7 @@ export const plan = (
       strategies: [{ apiGroup: 'apps', kind: 'StatefulSet' }, { kind: 'Redis' }].map((application) => ({
         application,
         strategyRef: { apiGroup: 'example.com', kind: 'Dump', name: 'dump' },
+        parameters,
       })),
     },
   }),
