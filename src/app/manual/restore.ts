@@ -1,4 +1,5 @@
 import { lossText } from '#api/backups/artifact-state.ts';
+import { lacksDatabase } from '#api/backups/listed-databases.ts';
 import { MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
 import { orderPhase } from '#api/backups/order-phase.ts';
 import type { Application } from '#api/backups/reference.ts';
@@ -86,7 +87,7 @@ function restoreJob(
 }
 
 /** Warnings about a Backup that the user should see before it overwrites the target. */
-function noticesAbout(backup: RestorePoint): readonly Notice[] {
+function noticesAbout(backup: RestorePoint, database: string | undefined): readonly Notice[] {
   const { key, verification, warnings, notes } = backup;
   const loss = lossText(backup);
   return [
@@ -94,6 +95,10 @@ function noticesAbout(backup: RestorePoint): readonly Notice[] {
     verification?.result === 'Failed' &&
       notice(`${key.name} failed its restore test: ${verification.message}`, 'warning'),
     warnings && notice(`${key.name} was taken with a warning: ${warnings}`, 'warning'),
+    notes &&
+      database &&
+      lacksDatabase(notes, database) &&
+      notice(`${key.name} does not list the database ${database}; check its spelling`, 'warning'),
     notes && notice(notes),
   ].filter((one) => typeof one === 'object');
 }
@@ -118,7 +123,7 @@ export async function restore(
     warnOutsideContext(session, backup.key);
     await warnIfDriverIsDisabled(session, backup);
     await assertOverridable(session, backup, options.parameters ?? {});
-    session.notices.push(...noticesAbout(backup));
+    session.notices.push(...noticesAbout(backup, options.parameters?.['database']));
     const job = restoreJob(backup, await checkRestoreTarget(session, backup, target), options, now);
     if (options.dryRun !== 'client') await prepareStore(session);
     if (!options.despiteRunning) await assertNoConflictingOrder(store, job, [backup]);

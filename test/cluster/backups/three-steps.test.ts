@@ -122,6 +122,15 @@ function define() {
     expect((await items('quota'))[0].status.used['requests.cpu']).not.toBe('0');
   });
 
+  test.each([
+    ['order', true],
+    ['orders', false],
+  ])('a dry run for the database %s warns that the Backup lacks it: %s', async (name, warns) => {
+    const line = `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --parameter database=${name} --dry-run=client`;
+    const { code, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', server.kubeconfig]);
+    expect([code, stderr.includes(`does not list the database ${name}`)]).toEqual([0, warns]);
+  });
+
   test('one command restores one of the databases', async () => {
     for (const name of DATABASES) await sqlIn(name, 'DELETE FROM notes');
     const confirmation = await minutehand(
