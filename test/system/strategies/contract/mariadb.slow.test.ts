@@ -1,0 +1,70 @@
+import { expect, test } from 'vitest';
+import { describeWith } from '#test/system/strategies/pods.ts';
+import { APP, describeMysql, failure, succeeds } from './mysql-cases.ts';
+import { ATTACHMENT } from './mysql-engine.ts';
+
+/** Writes what release 0.3.0 wrote: hexadecimal values, and nothing about the server. */
+const RELEASED_DUMP = `MYSQL_PWD=$DB_PASSWORD mariadb-dump -h "$DB_HOST" -P "$DB_PORT" -u "$DB_USER" --single-transaction \
+  --routines --events --hex-blob --max-allowed-packet=1G --add-drop-database --databases shop | gzip`;
+
+describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
+  const given = await describeMysql('mariadb');
+
+  test("an attachment of 9 MB is restored by the application's user", async () => {
+    const shop = await given(ATTACHMENT, APP);
+    await shop.backUp();
+    await shop.change();
+    await shop.restoresExactly();
+  });
+
+  test('a dump of 0.3.0 with an attachment of 9 MB is restored by root, and by another user after the named fix', async () => {
+    const shop = await given(`${ATTACHMENT}; DROP TABLE prices`, APP);
+    const classes = { mariadb: { parameters: { dump: RELEASED_DUMP } } };
+    await shop.use({ values: { classes } });
+    await shop.backUp();
+    await shop.use({});
+    succeeds(await shop.site.verify());
+    succeeds(await shop.site.restoreNewest({ user: 'root', passwordKey: 'password' }));
+    await shop.change();
+    const [, limit] = /SET GLOBAL max_allowed_packet = (\d+)/.exec(await shop.refuses('max_allowed_packet'));
+    await shop.set('max_allowed_packet', Number(limit));
+    await shop.restoresExactly();
+  });
+
+  test('a MyISAM table makes the health unknown only if its database is selected', async () => {
+    const shop = await given('CREATE DATABASE old; CREATE TABLE old.log (id int) ENGINE MyISAM');
+    await shop.backUp();
+    expect((await shop.site.health()).state).toBe('unknown');
+    await shop.use({ parameters: { databases: 'shop' } });
+    await shop.backUp();
+    expect((await shop.site.health()).state).toBe('healthy');
+    expect(shop.site.newest().contents.excluded).toEqual(['database old']);
+  });
+
+  test('a table that is versioned by transaction has its history recorded as missing', async () => {
+    const { site } =
+      await given(`CREATE TABLE exact (n int, s bigint unsigned AS ROW START, e bigint unsigned AS ROW END,
+      PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING`);
+    succeeds(await site.take());
+    expect(site.newest().contents.missing).toEqual([expect.stringContaining('history')]);
+  });
+
+  test('a Backup that names the database mysql restores its tables too', async () => {
+    const shop = await given('CREATE USER other');
+    await shop.use({ parameters: { databases: 'mysql,shop' } });
+    await shop.backUp();
+    await shop.sql('DROP USER other');
+    await shop.restoresExactly();
+    expect(await shop.sql('FLUSH PRIVILEGES; SHOW GRANTS FOR other')).toContain('USAGE');
+  });
+
+  test.each([
+    [{ databases: 'shop,gone' }, "Unknown database 'gone'"],
+    [{ databases: '--version' }, "Unknown database '--version'"],
+    [{ passwordKey: 'port' }, 'The login is from Secret db'],
+  ])('the parameters %j fail the backup with "%s"', async (parameters, message) => {
+    const shop = await given();
+    await shop.use({ parameters });
+    expect(await shop.site.take()).toMatchObject(failure(message));
+  });
+});

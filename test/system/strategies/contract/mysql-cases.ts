@@ -1,0 +1,193 @@
+import { beforeAll, expect, test } from 'vitest';
+import { until } from '#test/cluster/support/until.ts';
+import { suiteResources } from '#test/system/strategies/pods.ts';
+import { describeContract, type Role } from './contract.ts';
+import { mysqlEngine, prepareShop, requireKeys } from './mysql-engine.ts';
+import { type Format, imagePath, PASSWORD, type Server, startServer } from './mysql-server.ts';
+import { ChartSite, type Setup } from './site.ts';
+
+export const APP: Role = "the application's user";
+export const succeeds = ({ ok, message }) => expect(ok, message).toBe(true);
+export const failure = (text: string) => ({ ok: false, message: expect.stringContaining(text) });
+
+/** Defines the contract and the cases that apply to both engines. Returns a function that prepares a further test. */
+export async function describeMysql(format: Format) {
+  const resources = await suiteResources();
+  let server: Server;
+  beforeAll(async () => {
+    server = await startServer(format, await imagePath(format, await resources.directory()), resources);
+  }, 180_000);
+  const engine = mysqlEngine(() => server, resources);
+  describeContract(format, engine, resources.directory);
+
+  /** @param more SQL that root runs in the prepared database */
+  async function given(more = '', role: Role = 'the administrator') {
+    const shop = await prepareShop(server, role);
+    await shop.sql(more, 'root');
+    const site = await ChartSite.open(shop.setup, await resources.directory());
+    let original: unknown;
+    return {
+      ...shop,
+      site,
+      use: (setup: Partial<Setup>) => site.use({ ...shop.setup, ...setup }),
+      async backUp() {
+        succeeds(await site.take());
+        original = await shop.state();
+      },
+      async restoresExactly() {
+        succeeds(await site.restoreNewest());
+        expect(await shop.state()).toEqual(original);
+      },
+      async refuses(text: string, parameters = {}) {
+        const old = await shop.state();
+        const { message } = await site.restoreNewest(parameters);
+        expect(message).toContain(text);
+        expect(message).toContain('was not changed');
+        expect(await shop.state()).toEqual(old);
+        return message;
+      },
+    };
+  }
+
+  test('after a kill, a backup fails, another user cannot resume, and a failing restore puts the old data back', async () => {
+    const shop = await given('', APP);
+    await shop.backUp();
+    await shop.change();
+    const old = await shop.state();
+    await engine.interrupt(shop, (kill) =>
+      shop.use(shop.setup).then(() => shop.site.restoreNewest({}, kill)),
+    );
+    await shop.use({});
+    expect(await shop.site.take()).toMatchObject(failure('was interrupted'));
+    expect(await shop.site.restoreNewest({ user: 'root', passwordKey: 'password' })).toMatchObject(
+      failure("Another user's restore"),
+    );
+    await requireKeys(shop);
+    expect(await shop.site.restoreNewest()).toMatchObject(failure('was not changed'));
+    expect(await shop.state()).toEqual(old);
+  });
+
+  test('a missing definer is named before any change, and the restore is exact once it exists', async () => {
+    const shop = await given(
+      'CREATE USER other; CREATE DEFINER = other TRIGGER audit AFTER DELETE ON orders FOR EACH ROW DO 0',
+    );
+    await shop.backUp();
+    await shop.sql('DROP DATABASE shop; DROP USER other');
+    await shop.refuses('CREATE USER for `other`@`%`');
+    await server.sql('CREATE USER other');
+    await shop.restoresExactly();
+  });
+
+  test('a present trigger that the user could not put back stops the restore', async () => {
+    const shop = await given('', APP);
+    await shop.backUp();
+    await shop.sql('CREATE TRIGGER audit AFTER DELETE ON orders FOR EACH ROW DO 0', 'root');
+    await shop.refuses('could not be put back');
+  });
+
+  test('broken views, a dangling foreign key and a definer that was missing already do not stop a restore', async () => {
+    const shop = await given('CREATE DEFINER = gone PROCEDURE unused() DO 0');
+    await shop.backUp();
+    await shop.sql('SET foreign_key_checks = 0; DROP TABLE customers; DROP VIEW large');
+    await shop.restoresExactly();
+  });
+
+  test('a foreign key from a database that the user cannot see refers to the restored table', async () => {
+    const shop = await given(
+      'CREATE DATABASE crm; CREATE TABLE crm.calls (who int, FOREIGN KEY (who) REFERENCES shop.customers (id))',
+      APP,
+    );
+    await shop.backUp();
+    await shop.restoresExactly();
+    await server.sql('INSERT INTO crm.calls VALUES (1)');
+  });
+
+  test('with two databases, database=NAME restores one, a failure puts both back, and grants on routines stay', async () => {
+    const shop = await given(`CREATE USER other; GRANT EXECUTE ON PROCEDURE report TO other;
+      CREATE DATABASE \`my wiki\`; USE \`my wiki\`; CREATE TABLE pages (id int PRIMARY KEY, FOREIGN KEY (id) REFERENCES shop.customers (id));
+      INSERT INTO pages VALUES (1); CREATE VIEW seen AS SELECT * FROM pages;
+      CREATE FUNCTION heading() RETURNS text DETERMINISTIC RETURN '\n-- Current Database: \`shop\`\n'`);
+    await shop.backUp();
+    const empty = () => shop.sql('DELETE FROM orders; DELETE FROM `my wiki`.pages');
+    await empty();
+    await shop.refuses('The Backup has no database sho', { database: 'sho' });
+    succeeds(await shop.site.restoreNewest({ database: 'my wiki' }));
+    expect(await shop.sql('SELECT count(*) FROM orders; SELECT count(*) FROM `my wiki`.seen')).toBe('0\n1');
+    await shop.restoresExactly();
+    await empty();
+    await requireKeys(shop);
+    await shop.refuses('does not load');
+    expect(await shop.sql('SHOW GRANTS FOR other')).toContain('report');
+  });
+
+  test('an open transaction stops the restore before any change', async () => {
+    const shop = await given();
+    await shop.use({ secrets: { ...shop.setup.secrets, 'db-restore': { LOCK_TIMEOUT_SECONDS: '1' } } });
+    await shop.backUp();
+    const session = shop.sql('BEGIN; SELECT * FROM orders; DO sleep(100)').catch(() => '');
+    const find = "SELECT id FROM information_schema.processlist WHERE info = 'DO sleep(100)'";
+    const id = await until('the transaction starts', async () => (await server.sql(find)) || undefined);
+    await shop.refuses('holds a lock').finally(() => server.sql(`KILL ${id}`));
+    await session;
+  });
+
+  test('a replica follows a restore, is not restored into, and gives a stale Backup when it is behind or stopped', async () => {
+    const shop = await given();
+    const isMysql = format === 'mysql';
+    const gtids = isMysql ? ['--gtid-mode=ON', '--enforce-gtid-consistency'] : [];
+    const [primary, replica] = await Promise.all(
+      [1, 2].map((id) =>
+        startServer(format, server.path, resources, ['--log-bin=binlog', `--server-id=${id}`, ...gtids]),
+      ),
+    );
+    const follow = (settings: string) =>
+      replica.sql(
+        `STOP REPLICA; CHANGE ${isMysql ? `REPLICATION SOURCE TO SOURCE_SSL = 1, ${settings.replaceAll('MASTER', 'SOURCE')}` : `MASTER TO ${settings}`}; START REPLICA`,
+      );
+    await follow(
+      `MASTER_HOST = '127.0.0.1', MASTER_PORT = ${primary.port}, MASTER_USER = 'root', MASTER_PASSWORD = '${PASSWORD}'`,
+    );
+    const aim = ({ port }: Server) => shop.use({ secrets: { db: { ...shop.setup.secrets.db, port } } });
+    const status = (pattern: RegExp) =>
+      until(
+        `${pattern}`,
+        async () =>
+          pattern.test(await replica.sql('SHOW REPLICA STATUS', '-E', '--column-names')) || undefined,
+      );
+    const recorded = async () => {
+      succeeds(await shop.site.take());
+      return shop.site.newest().contents;
+    };
+    await shop.backUp();
+    await aim(primary);
+    succeeds(await shop.site.restoreNewest());
+    await recorded();
+    succeeds(await shop.site.restoreNewest());
+    expect(await primary.state()).toEqual(await shop.state());
+    await primary.sql('CREATE TABLE shop.last (id int PRIMARY KEY)');
+    await until('the replica catches up', () =>
+      replica.sql('INSERT INTO shop.last VALUES (1)').catch(() => undefined),
+    );
+    expect(await replica.sql('SET GLOBAL read_only = 1; SELECT count(*) FROM shop.orders')).toBe('2');
+
+    await aim(replica);
+    expect((await recorded()).stale).toBeUndefined();
+    expect(await shop.site.restoreNewest()).toMatchObject(failure('read-only'));
+    if (!isMysql) {
+      await follow('MASTER_DELAY = 3600');
+      await primary.sql('SET timestamp = unix_timestamp() - 600; INSERT INTO shop.last VALUES (2)');
+      await status(/Seconds_Behind_\w+: \d{3}/);
+      expect(await recorded()).toMatchObject({
+        stale: [expect.stringContaining('seconds behind')],
+        lagSeconds: expect.any(Number),
+      });
+      await follow('MASTER_DELAY = 0');
+    }
+    await primary.sql('INSERT INTO shop.last VALUES (1)');
+    await status(/SQL_Running: No/);
+    expect((await recorded()).stale).toEqual([expect.stringContaining('stopped')]);
+    expect((await shop.site.health()).state).toBe('failing');
+  }, 240_000);
+
+  return given;
+}

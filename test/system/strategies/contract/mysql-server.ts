@@ -1,0 +1,107 @@
+import { hash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, symlink } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { locate, PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { freePort } from '#test/support/free-port.ts';
+import type { suiteResources } from '#test/system/strategies/pods.ts';
+
+export type Format = 'mariadb' | 'mysql';
+export type Resources = Awaited<ReturnType<typeof suiteResources>>;
+export type Server = Awaited<ReturnType<typeof startServer>>;
+export const PASSWORD = 'open $esame';
+
+const MYSQL =
+  process.env['MINUTEHAND_TEST_MYSQL'] ??
+  join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools/mysql');
+/** For `describeWith`. */
+export const MISSING_MYSQL = existsSync(join(MYSQL, 'bin/mysqld')) ? [] : ['MySQL'];
+
+/** Programs that Oracle Linux's slim image has. It lacks diff, cmp, ps and perl, for example. */
+const SLIM =
+  'awk base64 bash cat cp cut date env fold grep gzip head id ls mkdir mv paste rm sed sh sleep sort tail tee tr wc';
+
+/** Returns the PATH of the class's image. The pod's user may be unable to enter the directory of the originals. */
+export async function imagePath(format: Format, root: string): Promise<string> {
+  if (format === 'mariadb') return PATH;
+  const copy = (mode: string) => execa('cp', [mode, `${MYSQL}/.`, join(root, 'mysql')]);
+  await copy('-al').catch(() => copy('-a'));
+  await mkdir(join(root, 'bin'));
+  for (const name of SLIM.split(' '))
+    await symlink((name === 'awk' && locate('gawk')) || locate(name), join(root, 'bin', name));
+  return `${root}/bin:${root}/mysql/bin`;
+}
+
+/** Starts a server with default settings, except that it does not wait for the disk. Its user is root with PASSWORD. */
+export async function startServer(
+  format: Format,
+  path: string,
+  { directory, start }: Resources,
+  options: string[] = [],
+) {
+  const [root, port] = [await directory(), `${await freePort()}`];
+  const inImage = [...UNPRIVILEGED, 'env', `PATH=${path}`];
+  const run = async (words: string[], input = '') =>
+    (await execa('env', [...inImage, ...words], { input, cwd: '/' })).stdout;
+  const settings = [
+    '--no-defaults',
+    `--datadir=${root}/data`,
+    `--tmpdir=${root}`,
+    '--innodb-flush-log-at-trx-commit=0',
+    '--sync-binlog=0',
+  ];
+  await run(
+    format === 'mysql'
+      ? ['mysqld', ...settings, '--initialize-insecure']
+      : ['mariadb-install-db', ...settings, '--auth-root-authentication-method=normal', '--skip-test-db'],
+  );
+  const socket = `--socket=${root}/socket`;
+  const network = [
+    socket,
+    '--bind-address=127.0.0.1',
+    `--port=${port}`,
+    '--skip-name-resolve',
+    '--loose-mysqlx=OFF',
+  ];
+  await start('env', [...inImage, `${format}d`, ...settings, ...network, ...options]);
+  const login = [
+    '--no-defaults',
+    socket,
+    '-uroot',
+    '--default-character-set=utf8mb4',
+    '--max-allowed-packet=1G',
+  ];
+  const sql = (text: string, ...more: string[]) =>
+    run([format, ...login, '-N', '--comments', '--binary-mode', ...more], text);
+  await until(`${format} starts`, () => sql('DO 0').catch(() => undefined), 120_000);
+  await sql(`SET sql_log_bin = 0; DROP USER IF EXISTS root@'127.0.0.1';
+    CREATE USER root@'%' IDENTIFIED BY '${PASSWORD}'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION`);
+  const databases = async () =>
+    (await sql('SHOW DATABASES')).split('\n').filter((name) => !/^(mysql|sys|\w+_schema)$/.test(name));
+
+  /** Everything in the databases, with a checksum in place of each long line. */
+  async function state(): Promise<string[]> {
+    const names = await databases();
+    if (names.length === 0) return [];
+    const [program, option] =
+      format === 'mysql' ? ['mysqldump', '--set-gtid-purged=OFF'] : ['mariadb-dump', '--dump-history'];
+    const text = await run([
+      program,
+      ...login,
+      option,
+      '-RE',
+      '--hex-blob',
+      '--skip-comments',
+      '--skip-lock-tables',
+      '-B',
+      ...names,
+    ]);
+    // MySQL spells out the character set of a column that was created with a collation.
+    const lines = text.replaceAll(/ CHARACTER SET \w+(?= COLLATE)/g, '').split('\n');
+    return lines.map((line) => (line.length > 2000 ? hash('sha1', line) : line));
+  }
+  return { format, path, port, data: `${root}/data`, run, sql, databases, state };
+}
