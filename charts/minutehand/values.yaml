@@ -63,7 +63,7 @@ backups:
   # activeDeadlineSeconds.
   pods: {}
   # Each class has a type and an image, and can have its own parameters and pods. null removes a class.
-  # The types are postgres, redis, mariadb, sqlite and command.
+  # The types are postgres, redis, mariadb, mysql, sqlite and command.
   classes:
     postgres-14: { type: postgres, image: "docker.io/library/postgres:14" }
     postgres-15: { type: postgres, image: "docker.io/library/postgres:15" }
@@ -74,7 +74,8 @@ backups:
     redis-8: { type: redis, image: "docker.io/library/redis:8" }
     valkey-9: { type: redis, image: "docker.io/valkey/valkey:9" }
     mariadb: { type: mariadb, image: "docker.io/library/mariadb:11.4" }
-    sqlite: { type: sqlite, image: "docker.io/keinos/sqlite3:3.50.4" }
+    mysql: { type: mysql, image: "docker.io/library/mysql:8.4" }
+    sqlite: { type: sqlite, image: "docker.io/keinos/sqlite3:3.50.4@sha256:7ea29f0c7e91a8c3f315e831459d07000f34e9e9b25fbc30be2e0481b3e0450f" }
   # The kinds that a Plan's applicationRef can name. The account may get them.
   applications:
     - { apiGroup: apps, kind: StatefulSet, resource: statefulsets }

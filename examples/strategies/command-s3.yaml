@@ -1,11 +1,20 @@
-# Generated from scripts/ by "npm run gen".
+# Generated from charts/minutehand/scripts by "npm run gen".
 # Backs up the output of the BackupClass's dump command to S3. See docs/backups/backups.md.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
 metadata: { name: command-s3, annotations: { kustomize.toolkit.fluxcd.io/substitute: disabled } }
 spec:
   activeDeadlineSeconds: 14400
-  planParameters: [ secret, passwordKey, user, service, port, databases, dataClaim, path ]
+  planParameters:
+    - secret
+    - passwordKey
+    - user
+    - service
+    - port
+    - capacity
+    - databases
+    - dataClaim
+    - path
   overridableParameters: [ encryptionSecret, database ]
   artifact:
     uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
@@ -35,13 +44,19 @@ spec:
           $json: |-
             {% if Parameters.dataClaim %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsUser | default: 999 %}
-            {{ Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod | json }}
+            {% assign id = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}{{ id | json }}
+            {% endif %}
+        runAsNonRoot:
+          $json: |-
+            {% if Parameters.dataClaim %}
+            {% assign ofPod = Application.spec.template.spec.securityContext.runAsUser | default: 999 %}
+            {% assign id = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}{% if id == 0 %}false{% endif %}
             {% endif %}
         runAsGroup:
           $json: |-
             {% if Parameters.dataClaim %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsGroup | default: nil %}
-            {{ Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod | json }}
+            {% assign id = Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod %}{{ id | json }}
             {% endif %}
         fsGroup:
           $json: |-
@@ -57,8 +72,8 @@ spec:
           ] } }
           {% endif %}
       volumes:
-        - name: secret
-          secret: { secretName: "{{ Parameters.secret | default: Release.Name }}", optional: true }
+        - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
+        - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
         - $json: |-
             {% if Parameters.dataClaim %}
             { "name": "data", "persistentVolumeClaim": { "claimName": {{ Parameters.dataClaim | json }} } }
@@ -66,30 +81,35 @@ spec:
       initContainers:
         - name: dump
           image: "{{ Parameters.image }}"
-          command: [ sh, /scripts/command.sh, dump ]
+          command:
+            - sh
+            - /scripts/command.sh
+            - dump
+            - $json: "{% if Format %}\"/scripts/{{ Format | replace: 'mariadb', 'mysql' }}-dump.sh\"{% endif %}"
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Previous.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 256 }}Mi"
           volumeMounts:
             - { name: secret, mountPath: /secret, readOnly: true }
+            - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
             - $json: |-
                 {% if Parameters.dataClaim %}
                 { "name": "data", "mountPath": "/data" }
                 {% endif %}
           envFrom:
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
+            - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           env:
+            - { name: SECRET, value: "{{ Target.Secret }}" }
             - { name: SECRET_DIRECTORY, value: /secret }
-            - { name: SECRET, value: "{{ Parameters.secret | default: Release.Name }}" }
+            - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
+            - { name: WORKLOAD_DIRECTORY, value: /workload }
+            - name: WORKLOAD_PASSWORD_KEY
+              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
+            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
-            - { name: SERVICE, value: "{{ Release.Name }}" }
+            - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -103,8 +123,10 @@ spec:
             - { name: DATA_DIRECTORY, value: "{% if Parameters.dataClaim %}/data{% endif %}" }
             - name: PLAN_PATH
               value: '{{ Parameters.path | default: "" | replace: "$", "$$" }}'
+            - name: FORMAT
+              value: '{% if Format %}{{ Format }}{% else %}{{ Parameters.format | default: "" | replace: "$", "$$" }}{% endif %}'
             - name: COMMAND
-              value: '{{ Parameters.dump | default: "" | replace: "$", "$$" }}'
+              value: '{% unless Format %}{{ Parameters.dump | default: "" | replace: "$", "$$" }}{% endunless %}'
             - name: ATOMIC
               value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
             - name: DATABASES
@@ -134,13 +156,19 @@ spec:
           $json: |-
             {% if Parameters.dataClaim %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsUser | default: 999 %}
-            {{ Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod | json }}
+            {% assign id = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}{{ id | json }}
+            {% endif %}
+        runAsNonRoot:
+          $json: |-
+            {% if Parameters.dataClaim %}
+            {% assign ofPod = Application.spec.template.spec.securityContext.runAsUser | default: 999 %}
+            {% assign id = Application.spec.template.spec.containers[0].securityContext.runAsUser | default: ofPod %}{% if id == 0 %}false{% endif %}
             {% endif %}
         runAsGroup:
           $json: |-
             {% if Parameters.dataClaim %}
             {% assign ofPod = Application.spec.template.spec.securityContext.runAsGroup | default: nil %}
-            {{ Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod | json }}
+            {% assign id = Application.spec.template.spec.containers[0].securityContext.runAsGroup | default: ofPod %}{{ id | json }}
             {% endif %}
         fsGroup:
           $json: |-
@@ -156,8 +184,8 @@ spec:
           ] } }
           {% endif %}
       volumes:
-        - name: secret
-          secret: { secretName: "{{ Parameters.secret | default: Release.Name }}", optional: true }
+        - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
+        - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
         - $json: |-
             {% if Parameters.dataClaim %}
             { "name": "data", "persistentVolumeClaim": { "claimName": {{ Parameters.dataClaim | json }} } }
@@ -187,31 +215,36 @@ spec:
       containers:
         - name: restore
           image: "{{ Parameters.image }}"
-          command: [ sh, /scripts/command.sh, restore ]
+          command:
+            - sh
+            - /scripts/command.sh
+            - restore
+            - $json: "{% if Format %}\"/scripts/{{ Format | replace: 'mariadb', 'mysql' }}-restore.sh\"{% endif %}"
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 64 }}Mi"
           volumeMounts:
             - { name: secret, mountPath: /secret, readOnly: true }
+            - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
             - $json: |-
                 {% if Parameters.dataClaim %}
                 { "name": "data", "mountPath": "/data" }
                 {% endif %}
           envFrom:
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
+            - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
           env:
+            - { name: SECRET, value: "{{ Target.Secret }}" }
             - { name: SECRET_DIRECTORY, value: /secret }
-            - { name: SECRET, value: "{{ Parameters.secret | default: Release.Name }}" }
+            - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
+            - { name: WORKLOAD_DIRECTORY, value: /workload }
+            - name: WORKLOAD_PASSWORD_KEY
+              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
+            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
-            - { name: SERVICE, value: "{{ Release.Name }}" }
+            - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -222,11 +255,19 @@ spec:
               value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PORT
               value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
+            - name: REQUESTED_CAPACITY
+              value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_CAPACITY
+              value: '{{ Parameters.capacity | default: "" | replace: "$", "$$" }}'
+            - { name: DECLARED_CAPACITY, value: '{{ Target.CapacityBytes | default: "" }}' }
+            - { name: DECLARED_LOG_CAPACITY, value: '{{ Target.LogCapacityBytes | default: "" }}' }
             - { name: DATA_DIRECTORY, value: "{% if Parameters.dataClaim %}/data{% endif %}" }
             - name: PLAN_PATH
               value: '{{ Parameters.path | default: "" | replace: "$", "$$" }}'
+            - name: FORMAT
+              value: '{% if Format %}{{ Format }}{% else %}{{ Parameters.format | default: "" | replace: "$", "$$" }}{% endif %}'
             - name: COMMAND
-              value: '{{ Parameters.restore | default: "" | replace: "$", "$$" }}'
+              value: '{% unless Format %}{{ Parameters.restore | default: "" | replace: "$", "$$" }}{% endunless %}'
             - name: ATOMIC
               value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
             - name: DATABASE
@@ -269,15 +310,21 @@ spec:
       containers:
         - name: verify
           image: "{{ Parameters.image }}"
-          command: [ sh, /scripts/command.sh, test ]
+          command:
+            - sh
+            - /scripts/command.sh
+            - test
+            - $json: "{% if Format %}\"/scripts/{{ Format | replace: 'mariadb', 'mysql' }}-test.sh\"{% endif %}"
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ Backup.Artifact.DataBytes | default: stored | times: 2 | plus: stored | divided_by: 1048576 | ceil | plus: 384 }}Mi"
           volumeMounts: [ { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true } ]
           env:
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
+            - name: FORMAT
+              value: '{% if Format %}{{ Format }}{% else %}{{ Parameters.format | default: "" | replace: "$", "$$" }}{% endif %}'
             - name: COMMAND
-              value: '{{ Parameters.test | default: "" | replace: "$", "$$" }}'
+              value: '{% unless Format %}{{ Parameters.test | default: "" | replace: "$", "$$" }}{% endunless %}'
   checkTemplate:
     spec:
       containers:
@@ -348,6 +395,24 @@ spec:
       undecryptable() { # URI
         echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
       }
+    capacity.sh: |
+      #!/bin/sh
+      # The size of the server's volumes. A stated size wins over free space that is measured, and that over a declared size.
+      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
+
+      # Sets stated_capacity, which is the user's, and the application's declared_capacity and declared_log_capacity.
+      # Each is in bytes, or empty.
+      read_capacity() {
+        set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
+        stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
+          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
+          { bytes = $0 + 0
+            if (match(toupper($0), /[KMGTP]/))
+              for (power = index("KMGTP", toupper(substr($0, RSTART, 1))); power > 0; power--) bytes *= index($0, "i") ? 1024 : 1000
+            printf "%.0f\n", bytes }') ||
+          fail "The capacity \"$1\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        export stated_capacity declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
+      }
     check.sh: |
       #!/bin/sh
       # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
@@ -361,62 +426,70 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     command.sh: |
       #!/bin/sh
-      # Runs COMMAND, which a BackupClass gives for the step $1: dump, restore or test.
+      # Runs the step $1 (dump, restore or test): the shipped script $2 for FORMAT, or else the BackupClass's COMMAND.
       # A dump prints the data. The other steps get it on standard input, and as the file DUMP.
-      # A restore that exits with 99 has changed nothing.
+      # A restore that exits with 99 has changed nothing. With 98, its own message says what it has changed.
       set -eu
       . "${0%/*}/connection.sh"
-      step=$1 outcome=
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/capacity.sh"
+      step=$1 script=${2:-} outcome=
+      case ${FORMAT:-} in mariadb | mysql) engine=mysql ;; *) engine=other ;; esac
       log=${TERMINATION_LOG:-/dev/termination-log}
       UNCHANGED='The target was not changed.'
       PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
 
       fail() {
-        printf '%.500s%s\n' "$1" "${outcome:+ $outcome}" | tee "$log" >&2
+        printf '%.600s%s\n' "$1" "${outcome:+ $outcome}" | tee "$log" >&2
         exit 1
       }
 
       [ "$step" != restore ] || outcome=$UNCHANGED
-      [ -n "${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
-      [ -z "${DATABASE:-}" ] || printf %s "$COMMAND" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
+      [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+      [ -z "${DATABASE:-}" ] || { [ -n "$script" ] && [ "$engine" = mysql ]; } || printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
         fail 'The restore command of this Backup cannot select a database. Remove the parameter database to restore everything.'
       # Without pipefail, "dump | gzip" would succeed after the dump has failed.
       shell=$(command -v bash || echo sh) options='-eo pipefail'
       if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
         options=-e
-        ! printf %s "$COMMAND" | sed 's/||//g' | grep -q '|' ||
+        ! printf %s "${COMMAND:-}" | sed 's/||//g' | grep -q '|' ||
           fail "The shell of this image cannot detect a failure inside a pipeline. Use an image with bash, or temporary files in the command $step."
       fi
 
       if ! has_own_secret; then
-        read_server ''
-        read_password password
+        find_login "$engine"
         export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
       fi
+      [ "$step" != restore ] || read_capacity
       if [ -n "${DATA_DIRECTORY:-}" ]; then
         case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
         export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
       fi
 
       # Each command has its own directory, so its files cannot be taken for the dump.
-      export DUMP="$PWD/dump"
+      export DUMP="$PWD/dump" TERMINATION_LOG="$log"
+      if [ -n "$script" ]; then set -- "$script"; else set -- -c "$COMMAND"; fi
       mkdir -p scratch
       run() {
         # shellcheck disable=SC2086
-        (cd scratch && HOME=$PWD exec "$shell" $options -c "$COMMAND") 2>errors
+        (cd scratch && HOME=$PWD exec "$shell" $options "$@") 2>errors
       }
       status=0 began=$(date +%s)
       if [ "$step" = dump ]; then
-        run >partial </dev/null || status=$?
+        run "$@" >partial </dev/null || status=$?
       else
         [ "$step" != restore ] || [ "${ATOMIC:-}" = true ] || outcome=$PARTLY
         [ "$step" != restore ] || echo "The restore was interrupted. Run it again." >"$log"
-        run <dump || status=$?
+        run "$@" <dump || status=$?
       fi
       cat errors >&2
       if [ "$status" != 0 ]; then
-        cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 400 | sed 's/[. ]*$//')
+        # A killed restore keeps its message and its exit code, so that the Job tries again.
+        case $step$status in restore137 | restore143) exit "$status" ;; esac
+        cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 550 | sed 's/[. ]*$//')
         [ "$step$status" != restore99 ] || { outcome=$UNCHANGED && fail "${cause:-The restore command has rejected the Backup}."; }
+        [ "$step$status" != restore98 ] || { outcome='' && fail "${cause:-The restore command has failed}."; }
+        [ -z "$script" ] || [ -z "$cause" ] || fail "$cause."
         fail "The $step command exited with $status${cause:+: $cause}."
       fi
       rm -rf scratch
@@ -425,14 +498,15 @@ spec:
         dump)
           [ -s partial ] || fail 'The dump command printed nothing. It must write the dump to standard output.'
           mv partial dump
-          [ "${ATOMIC:-}" = true ] || echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
+          [ -n "$script" ] || [ "${ATOMIC:-}" = true ] || echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
           ;;
         test) printf '{"restoreSeconds":%d}\n' $(($(date +%s) - began)) ;;
       esac >"$log"
       sed -nE '/^(warning|note): /p' errors | cut -c -500 | head -n 7 >>"$log"
     connection.sh: |
       #!/bin/sh
-      # Finds the server in an existing Secret, which is mounted at SECRET_DIRECTORY. PLAN_* are the Plan's parameters.
+      # Finds the server and its login. PLAN_* are the Plan's parameters. SECRET is mounted at SECRET_DIRECTORY, and the
+      # Secret that the application's own pods use, WORKLOAD_SECRET, at WORKLOAD_DIRECTORY.
 
       ANNOTATION=minutehand.dev/parameter
 
@@ -446,26 +520,119 @@ spec:
           if [ -f "$SECRET_DIRECTORY/$key" ]; then exec cat "$SECRET_DIRECTORY/$key"; fi
         done
       )
+      secret_keys() (cd "$SECRET_DIRECTORY" && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
-      # Sets DB_HOST, DB_PORT, DB_USER and DB_NAME, unless the restore Secret has. A Plan can name only a Service of its own namespace.
-      read_server() { # DEFAULT_USER
+      login_advice() {
+        if has_own_secret; then
+          echo 'Check the Secret <application>-backup.'
+        elif [ -z "$(secret_keys)" ]; then
+          echo "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret."
+        else
+          echo "The login is from Secret $SECRET. To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
+        fi
+      }
+
+      # Sets login_user, and the login_keys that may hold its password, from the usual keys of a Secret.
+      choose_login() { # ENGINE
+        administrator='' administrator_keys='' login_user=$(secret_value username,user,POSTGRES_USER,PGUSER)
+        case $1 in
+          postgres) administrator=postgres administrator_keys=postgres-password, login_keys=password,POSTGRES_PASSWORD,PGPASSWORD ;;
+          redis) login_keys=redis-password,valkey-password,password,REDIS_PASSWORD,VALKEY_PASSWORD ;;
+          mysql)
+            administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
+            login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
+            [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
+            ;;
+          *) login_keys=password ;;
+        esac
+        [ "$SECRET" != "${WORKLOAD_SECRET:-}" ] || [ -n "$(secret_value "$administrator_keys")" ] || login_user=${login_user:-${WORKLOAD_USER:-}}
+        login_user=${PLAN_USER:-${login_user:-$administrator}}
+        [ "$login_user" != "$administrator" ] || login_keys=$administrator_keys$login_keys
+        login_keys=${PLAN_PASSWORD_KEY:-$login_keys}
+      }
+
+      # Switches to the workload's Secret. The workload's own key applies unless the Plan names another key or user.
+      choose_workload_login() { # ENGINE
+        SECRET=$WORKLOAD_SECRET SECRET_DIRECTORY=$WORKLOAD_DIRECTORY
+        choose_login "$1"
+        # The Secret may also be that of another server, whose user does not apply.
+        [ "$1" != redis ] || login_user=${PLAN_USER:-}
+        [ -n "${WORKLOAD_PASSWORD_KEY:-}" ] && [ -z "${PLAN_PASSWORD_KEY:-}" ] || return 0
+        set -- "${WORKLOAD_USER:-$administrator}"
+        if [ -z "$1" ] || [ "${PLAN_USER:-$1}" = "$1" ]; then login_user=${PLAN_USER:-$1} login_keys=$WORKLOAD_PASSWORD_KEY; fi
+      }
+
+      # Whether the usual keys lead to no password, or the workload itself names the key for the same Secret and user.
+      needs_workload_login() {
+        [ -n "${WORKLOAD_SECRET:-}" ] || return 1
+        [ -z "$(secret_value "$login_keys")" ] || [ "$SECRET $login_user" = "$WORKLOAD_SECRET ${WORKLOAD_USER:-$administrator}" ]
+      }
+
+      read_address() {
+        : "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_PORT:=$(secret_value port,PGPORT)}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
+      }
+
+      # Sets DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME, unless the restore Secret has.
+      find_login() { # postgres|redis|mysql|other
+        # A Plan can name only a Service of its own namespace.
         case ${PLAN_SERVICE:-} in *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;; esac
         case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
         case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
-        keys=$(cd "$SECRET_DIRECTORY" && echo *)
-        [ "$keys" != '*' ] || [ -z "${PLAN_SECRET:-}" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
-        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_HOST:=$SERVICE.$NAMESPACE.svc}"
-        : "${DB_PORT:=${PLAN_PORT:-$(secret_value port,PGPORT)}}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
-        : "${DB_USER:=${PLAN_USER:-$(secret_value username,user,POSTGRES_USER,PGUSER)}}" "${DB_USER:=$1}"
+        [ -z "${PLAN_SECRET:-}" ] || [ -n "$(secret_keys)" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
+        read_address
+        choose_login "$1"
+        if needs_workload_login; then
+          choose_workload_login "$1"
+          [ -z "$(secret_value "$login_keys")" ] || read_address
+        fi
+        # A StatefulSet need not have a Service of its own name.
+        if [ -z "$DB_HOST" ] && [ -n "${FIRST_POD:-}" ] && ! getent hosts "$SERVICE.$NAMESPACE.svc" && getent hosts "$FIRST_POD.$NAMESPACE.svc"; then
+          SERVICE=$FIRST_POD
+        fi >/dev/null 2>&1
+        : "${DB_HOST:=$SERVICE.$NAMESPACE.svc}" "${DB_USER:=$login_user}" "${DB_PASSWORD:=$(secret_value "$login_keys")}"
+        # An engine without an administrator can run without a password.
+        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}$administrator" ] || return 0
+        [ -n "$(secret_keys)" ] || fail "$(login_advice)"
+        fail "Secret $SECRET has no key $login_keys. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
       }
+    contents.awk: |
+      # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
+      function quoted(text,    out, i, c) {
+        # Cut at a space, so that no character is split.
+        if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
+        for (i = 1; i <= length(text); i++) {
+          c = substr(text, i, 1)
+          out = out (c == "\\" || c == "\"" ? "\\" c : c ~ /[[:cntrl:]]/ ? " " : c)
+        }
+        return "\"" out "\""
+      }
+      function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
 
-      # Sets DB_PASSWORD. It must exist if the Plan names its key, or if a second argument is given.
-      read_password() { # DEFAULT_KEYS [required]
-        : "${DB_PASSWORD:=$(secret_value "${PLAN_PASSWORD_KEY:-$1}")}"
-        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}${2:-}" ] || return 0
-        [ "$keys" != '*' ] || fail "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret, or create the Secret <application>-backup."
-        fail "Secret $SECRET has no key ${PLAN_PASSWORD_KEY:-$1}. Set the Plan's annotation $ANNOTATION.passwordKey to one of: $keys."
+      seen[$0]++ { next }
+      $1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
+      { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
+      END {
+        kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
+        # The kinds take turns, so that a long list cannot hide another.
+        for (i = 1; i <= NR; i++)
+          for (k = 1; k < kinds; k++) {
+            kind = names[k]
+            if (i > count[kind] + 0) continue
+            if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+            else if (!cut[kind]++) add("truncated", quoted(kind))
+          }
+        for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
+        if (lag != "") json = json ",\"lagSeconds\":" lag
+        print "{" substr(json, 2) "}"
       }
+    contents.sh: |
+      #!/bin/sh
+      # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
+      export CONTENTS="${CONTENTS:-$PWD/contents}"
+
+      # KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
+      record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
     delete.sh: |
       #!/bin/sh
       # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
@@ -627,6 +794,895 @@ spec:
           "$1"
         done 3<artifacts
       }
+    mysql-archive.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2016
+      # Reads DUMP. A dump of release 0.3.0 has no facts, so all that a restore depends on comes from the SQL itself.
+
+      # Runs the awk rules $1 on the header and the selected databases. The variable code is true inside a stored program.
+      # The database mysql is read only with SYSTEM. Otherwise, the file has-system says that it was selected.
+      # The time that mawk takes to read a line grows with the square of its length, so it gets pieces.
+      read_dump() {
+        gzip -d <"$DUMP" | sed G | fold -b -w 262144 | awk -v OFS='\t' -v engine="${engine:-}" '
+          { line = $0; while ((getline piece) > 0 && piece != "") line = line piece; $0 = line }
+          /^DELIMITER ;;?$/ { code = $2 == ";;" }
+          !code && /^-- Current Database: `/ {
+            name = substr($0, 22); db = substr(name, 2, length(name) - 2); gsub(/``/, "`", db)
+            skip = ENVIRON["DATABASE"] != "" && ENVIRON["DATABASE"] "" != db
+            if (db == "mysql" && !skip && !ENVIRON["SYSTEM"]) { skip = 1; print "" >"has-system" }
+          }
+          skip { next }
+          { row = !code && /^(INSERT INTO |\()/ }
+          '"$1"
+      }
+
+      # Writes the file named contents, which `listed` reads, and sets names.
+      scan_dump() {
+        read_dump '
+          function list(kind, text) { if (!seen[kind, text]++) print kind, text }
+          row {
+            statement = (/^I/ ? 0 : statement) + length($0) + 1; if (statement > longest) longest = statement
+            text += length($0); overhead += (1 + gsub(/\),\(/, "")) * 20 * (1 + keys); next
+          }
+          db == "" && sub(/^-- minutehand /, "") { sub(/ /, "\t"); print }
+          db == "" && /^-- Server version/ { list("engine", /MariaDB/ ? "mariadb" : "mysql") }
+          db == "" { next }
+          { list("database", db) }
+          /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
+            definer = substr($0, RSTART + 8, RLENGTH - 8); gsub(/"/, "`", definer); list("definer", definer)
+            if (match($0, / (TRIGGER|FUNCTION|PROCEDURE|EVENT) /)) list("kind", db OFS substr($0, RSTART + 1, RLENGTH - 2))
+          }
+          /^\/\*!50(003|106) DROP (FUNCTION|PROCEDURE|PACKAGE|EVENT)/ { sub(/;;$/, ";"); list("drop", db OFS $0) }
+          /^\/\*!50003 SET time_zone += \047[A-Za-z]/ { list("zone", $5) }
+          !code && /^CREATE TABLE / { keys = 0; overhead += 114688 }
+          !code && /^  ([A-Z]+ )?KEY [`"]/ { keys++ }
+          END { printf "longest\t%.0f\ntext\t%.0f\noverhead\t%.0f\n", longest, text, overhead }' >contents 2>error ||
+          fail "The dump cannot be read: $(cause)"
+        mapfile -t names < <(listed database)
+        [ ${#names[@]} != 0 ] || [ -f has-system ] || fail "The Backup has no database ${DATABASE:-}"
+      }
+      listed() { # KIND [DATABASE]
+        KEY=$1$'\t'${2:+$2$'\t'} awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' contents
+      }
+
+      # Prints the SQL to load, which keeps each database. Objects of the account STANDS_FOR go to the user.
+      statements() {
+        read_dump '
+          # mariadb-dump writes the values of generated columns, which MySQL rejects.
+          function print_defaults(   parts, count, i, bare, inside, column) {
+            count = split(substr($0, 2, length($0) - 3), parts, ",")
+            for (i = 1; i <= count; i++) {
+              if (!inside) column++
+              if (!(column in generated)) printf "%s%s", (i > 1 ? "," : "("), parts[i]
+              else if (!inside) printf "%sDEFAULT", (i > 1 ? "," : "(")
+              bare = parts[i]; gsub(/\\./, "", bare); inside = (inside + gsub(/\047/, "", bare)) % 2
+            }
+            print substr($0, length($0) - 1)
+          }
+          row && rejected && /^INSERT/ && (at = index($0, " VALUES (")) { print substr($0, 1, at + 6); $0 = substr($0, at + 8) }
+          row { if (rejected && /^\(.*\)[,;]$/) print_defaults(); else print; next }
+          !code && /^CREATE TABLE / { columns = rejected = 0; split("", generated) }
+          !code && /^  `/ && ++columns && / GENERATED ALWAYS AS / && engine != ENVIRON["FORMAT"] { generated[columns] = rejected = 1 }
+          !code && /^(\/\*!40000 DROP DATABASE|LOCK TABLES) / { next }
+          !code && sub(/^CREATE DATABASE \/\*!32312 IF NOT EXISTS\*\//, "ALTER DATABASE") { print "/*M!100500 ALTER DATABASE " name " COMMENT \047\047 */;" }
+          ENVIRON["STANDS_FOR"] != "" && (at = index($0, own = "DEFINER=" ENVIRON["STANDS_FOR"])) {
+            $0 = substr($0, 1, at + 7) "CURRENT_USER" substr($0, at + length(own))
+          }
+          { print }'
+      }
+    mysql-common.sh: |
+      # shellcheck shell=bash disable=SC2034,SC2016
+      # What the steps for MariaDB and MySQL share. FORMAT names the image's programs, and engine the server.
+      export LC_ALL=C MYSQL_PWD=${DB_PASSWORD:-}
+
+      # A restore's own objects start with OWN. A database has the view JOURNAL while it is half restored.
+      OWN=minutehand_restore JOURNAL=minutehand_restore
+      IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
+      # The settings that decide whether a dump loads.
+      SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
+      SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
+      SETTINGS+='|restrict_fk_on_non_standard_key|automatic_sp_privileges'
+
+      server=(--protocol=tcp --host="${DB_HOST:-}" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
+      options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
+      if [ "$FORMAT" = mariadb ]; then
+        # With MYSQL_PWD, the client never verifies the certificate. Unless it is told so, it warns of a login without a password.
+        options+=(--skip-ssl-verify-server-cert) quiet=(--skip-print-query-on-error)
+      else
+        options+=(--get-server-public-key)
+      fi
+
+      fail() {
+        echo "$1" >&2
+        exit 1
+      }
+      client() { "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" --connect-timeout=30 --binary-mode --comments --skip-column-names "$@"; }
+      SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
+        lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */;"
+      # Runs the SQL $1, or standard input, in the database $db if that is set.
+      sql() { { echo "$SESSION" && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw ${db:+"--database=$db"}; }
+      identifier() { printf '`%s`' "${1//\`/\`\`}"; }
+      literal() { printf "convert(from_base64('%s') USING utf8mb4)" "$(printf %s "$1" | base64 -w0)"; }
+      # Prints an SQL expression that quotes the name in the column $1.
+      quoted() { printf "concat('\`', replace(%s, '\`', '\`\`'), '\`')" "$1"; }
+      # Prints the server's error, from the file named error.
+      cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' | cut -c -220; }
+
+      # Sets engine, and account as a dump spells it.
+      connect() {
+        local answer
+        if ! answer=$(sql 'SELECT version(), current_user()' 2>error); then
+          grep -q '^ERROR 1045' error || fail "$(cause)"
+          fail "$(cause). $(. "${0%/*}/connection.sh" && login_advice)"
+        fi
+        account=${answer#*$'\t'} engine=mysql
+        account=$(identifier "${account%@*}")@$(identifier "${account##*@}")
+        [[ $answer != *MariaDB*$'\t'* ]] || engine=mariadb
+        [ "$FORMAT $engine" != 'mysql mariadb' ] || fail 'The server is MariaDB. Use the class mariadb for it.'
+        [ $engine = mariadb ] || SESSION+=' /*!80003 SET information_schema_stats_expiry = 0 */;'
+        # What follows TO can hold a password's hash.
+        sql 'SHOW GRANTS' | sed -nE 's/^GRANT ([A-Z_, ]+) ON ((\*|`([^`]|``)+`)\.\*) TO .*/\1\t\2/p' >grants
+      }
+
+      # Whether the user has the privilege $1 on all of the database $2, or else on the whole server.
+      may() {
+        local list level
+        while IFS=$'\t' read -r list level; do
+          [[ ,${list//, /,}, == *,"$1",* || $list == 'ALL PRIVILEGES' ]] || continue
+          [ "$level" != '*.*' ] || return 0
+          # A grant names databases by a LIKE pattern.
+          # shellcheck disable=SC2053
+          [[ $# == 1 || "$(identifier "$2").*" != $(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level") ]] || return 0
+        done <grants
+        return 1
+      }
+
+      is_half_restored() { [ "$(sql "SELECT count(*) FROM information_schema.tables WHERE table_schema = database() AND table_name = '$JOURNAL'")" = 1 ]; }
+      put_back_command() { printf "%s -Nre 'SELECT script FROM %s' %q | %s -c --binary-mode %q" "$engine" $JOURNAL "$1" "$engine" "$1"; }
+      replica_status() { client --column-names --vertical <<<"SHOW $([ "$engine" = mysql ] && echo REPLICA || echo ALL SLAVES) STATUS"; }
+    mysql-dump.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2016
+      # Prints a gzipped dump. Its first lines are comments that describe the server to the test and the restore.
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/mysql-common.sh"
+
+      fact() { sed "s/^/-- minutehand $1 /" >>facts; }
+
+      select_databases() {
+        local name
+        sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
+        if [ "${DATABASES:-*}" = '*' ]; then
+          cp visible names
+          may SELECT || may 'SHOW DATABASES' ||
+            record uncertain "The user $DB_USER cannot see whether the server has other databases. Name those to back up in the Plan's parameter databases, or back up as root."
+        else
+          tr , '\n' <<<"$DATABASES" | sed 's/^ *//; s/ *$//; /^$/d' | awk '!seen[$0]++' >names
+          while IFS= read -r name; do grep -qxFe "$name" names || record excluded "database $name"; done <visible
+        fi
+        mapfile -t names <names
+        [ ${#names[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"
+      }
+
+      check_replica() {
+        local lag signs="'Slave_running', 'Com_change_master', 'Com_change_replication_source'"
+        if ! replica_status >replica 2>error; then
+          local advice
+          advice="Grant $([ "$engine" = mysql ] && echo REPLICATION CLIENT || echo SLAVE MONITOR) to the user $DB_USER."
+          sql "SELECT @@read_only /*M! OR @@gtid_slave_pos <> '' */; SHOW GLOBAL STATUS WHERE variable_name IN ($signs)" >replica
+          if grep -qvwE '0|OFF' replica; then
+            record uncertain "The server may be a replica, and its lag cannot be read. $advice"
+          else
+            record unchecked "The state of replication was not read. $advice"
+          fi
+          return
+        fi
+        lag=$(sed -nE 's/^ *Seconds_Behind_(Master|Source): ([0-9]+)$/\2/p' replica | sort -n | tail -n 1)
+        [ -z "$lag" ] || record lagSeconds "$lag"
+        if grep -qE '^ *(Slave|Replica)_(IO|SQL)_Running: [^Y]' replica; then
+          record stale 'The server is a replica that has stopped replicating. Repair it, or back up the primary. If it is the primary now, run RESET REPLICA ALL.'
+        elif [ "${lag:-0}" -gt 60 ]; then
+          record stale "The server is a replica that was $lag seconds behind. Let it catch up, or back up the primary."
+        fi
+      }
+
+      check_whole() {
+        ! is_half_restored ||
+          fail "A restore of $db is running or was interrupted. Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
+      }
+
+      # The server hides what a user has no privilege for, and the dump program does not notice.
+      check_privileges() {
+        local kinds='' grant=''
+        may SELECT "$db" || kinds+=', tables' grant+=', SELECT'
+        may TRIGGER "$db" || kinds+=', triggers' grant+=', TRIGGER'
+        may EVENT "$db" || kinds+=', events' grant+=', EVENT' flags+=(--skip-events)
+        [ -z "$kinds" ] || record uncertain "Any ${kinds#, } of $db may be left out. Grant ${grant#, } on it to the user $DB_USER."
+        grant=$([ "$engine" = mysql ] && echo 'SHOW_ROUTINE on *.*' || echo 'SELECT on mysql.proc')
+        kinds=$(sql 'SELECT min(routine_name) FROM information_schema.routines WHERE routine_schema = database() AND routine_definition IS NULL')
+        if [ "$kinds" != NULL ]; then
+          flags+=(--skip-routines)
+          record missing "All routines are left out, because the user $DB_USER cannot read $db.$kinds. Grant it $grant."
+        elif ! { may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" || sql 'DO (SELECT count(body) FROM mysql.proc)' 2>error; }; then
+          record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
+        fi
+      }
+
+      check_history() {
+        local table
+        table=$(sql "SELECT table_name $TABLES AND table_type = 'SYSTEM VERSIONED' LIMIT 1")
+        [ -n "$table" ] || return 0
+        if [[ $("$dumper" --help) == *--dump-history* ]] && [ "$(sql "DO @@system_versioning_insert_history; SELECT count(*) FROM information_schema.columns
+          WHERE table_schema = database() AND generation_expression = 'ROW START' AND data_type = 'bigint'" 2>error)" = 0 ]; then
+          flags=(--dump-history "${flags[@]}")
+        else
+          flags+=(--loose-skip-dump-history)
+          record missing "The history of system-versioned tables, such as $db.$table, is left out. It needs MariaDB 10.11, and versioning by time in all tables."
+        fi
+      }
+
+      TABLES='FROM information_schema.tables t WHERE table_schema = database()'
+      dumper=mariadb-dump flags=() total=0 dumped=0
+      [ "$FORMAT" = mariadb ] || dumper=mysqldump flags=(--set-gtid-purged=OFF --column-statistics=0)
+      connect
+      [ "$engine" = "$FORMAT" ] || echo "warning: The server is MySQL, but this class dumps and tests with MariaDB's programs. Use the class mysql." >&2
+      select_databases
+      check_replica
+      fact account <<<"$account"
+      fact grant <grants
+      sql 'SHOW GLOBAL VARIABLES' | grep -E "^($SETTINGS)"$'\t' | fact setting
+      for db in "${names[@]}"; do
+        if ! size=$(sql "SELECT coalesce(sum(data_length + index_length), 0) $TABLES" 2>error); then
+          if [ "${DATABASES:-*}" != '*' ] || ! grep -q '^ERROR 1044' error; then fail "$(cause)"; fi
+          record missing "The user $DB_USER cannot read the database $db. Back up as root, or name those to back up in the Plan's parameter databases."
+          continue
+        fi
+        check_whole
+        check_privileges
+        check_history
+        record databases "$db"
+        readable[dumped++]=$db total=$((total + size))
+        fact size <<<"$size"$'\t'"$db"
+        sql "SELECT concat('warning: ', table_schema, '.', table_name, ' uses ', engine, ', so its dump is consistent only if nothing writes to it.')
+          $TABLES AND t.engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO') LIMIT 1" >&2
+        mapfile -t -O ${#flags[@]} flags < <(sql "SELECT concat('--ignore-table=', table_schema, '.', table_name) $TABLES AND $IS_OWN")
+      done
+      [ $dumped != 0 ] || fail "The user $DB_USER cannot read any database"
+      # Definers that are missing already must not block a restore. Only an administrator can tell.
+      for kind in views triggers routines events; do
+        echo "SELECT DISTINCT definer FROM information_schema.$kind WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
+      done | db='' sql 2>error | fact orphan || true
+      echo "$total" >../data-bytes
+      echo 'note: Users and grants are not included.' >&2
+
+      # --hex-blob would double a value, and take it over the server's max_allowed_packet. Locks would keep a table from its sequence.
+      {
+        cat facts
+        "$dumper" "${server[@]}" "${options[@]}" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
+          --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
+      } | gzip
+      for db in "${readable[@]}"; do check_whole; done
+    mysql-journal.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2016
+      # Sets the contents of the database $db aside, and writes the script that puts them back.
+      # Tables and views are renamed. Constraints and stored programs have names that the dump needs, so they are dropped.
+      # The script is kept in a view: that appears complete or not at all, and records who wrote it.
+      DRAFT=${OWN}_draft PROBE=${OWN}_probe
+      TABLES='FROM information_schema.tables WHERE table_schema = database()'
+      IS_ASIDE="table_name LIKE '$OWN\_old\_%'"
+      ASIDE="concat('${OWN}_old_', left(sha2(table_name, 256), 16))"
+      NAME=$(quoted table_name)
+      CONSTRAINTS="FROM information_schema.table_constraints WHERE table_schema = database()
+        AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
+      PROGRAMS="FROM (SELECT routine_type kind, $(quoted routine_name) name, 0 place FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
+        UNION ALL SELECT 'EVENT', $(quoted event_name), 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
+        UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p ORDER BY kind, place"
+
+      # Prints SQL that runs the statement which the query $1 returns, if any.
+      dynamic() { printf "SET @s = coalesce((%s), 'DO 0'); PREPARE s FROM @s; EXECUTE s;\n" "$1"; }
+      drop_tables() { # CONDITION
+        dynamic "SELECT concat('DROP VIEW ', group_concat($NAME)) $TABLES AND table_type = 'VIEW' AND $1"
+        dynamic "SELECT concat('DROP TABLE ', group_concat($NAME)) $TABLES AND table_type <> 'VIEW' AND $1"
+      }
+      # MariaDB knows packages only in this mode.
+      in_mode() { sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"; }
+      drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $PROGRAMS" | in_mode; }
+
+      # Each save function prints SQL that creates objects again, and on descriptor 3, SQL that tries this under the name PROBE.
+      save_constraints() {
+        local line table name keep version='!'
+        [ "$engine" = mysql ] || version='M!100502'
+        sql "SELECT DISTINCT concat('SHOW CREATE TABLE ', $NAME, ';') $CONSTRAINTS" | sql | while IFS= read -r line; do
+          if [[ $line == *$'\tCREATE TABLE '* ]]; then
+            table=${line%%$'\t'*} keep=''
+          elif [[ $line =~ ^\ \ KEY\ (\`([^\`]|\`\`)+\`) ]]; then
+            # A new foreign key replaces the index that the server made for the old one, unless that was ever renamed.
+            keep+="/*$version RENAME INDEX ${BASH_REMATCH[1]} TO ${BASH_REMATCH[1]}, */ "
+          elif [[ ${line%,} =~ ^\ \ CONSTRAINT\ \`(([^\`]|\`\`)+)\`\ (.*) ]]; then
+            name=${BASH_REMATCH[1]//\`\`/\`}
+            [[ $engine == mysql || ${BASH_REMATCH[3]} == FOREIGN* ]] || continue
+            echo "CREATE TABLE $PROBE LIKE $(identifier "$table"); ALTER TABLE $PROBE $keep ADD ${BASH_REMATCH[3]}; DROP TABLE $PROBE;" >&3
+            dynamic "SELECT if(count(*), NULL, $(literal "ALTER TABLE $(identifier "$table") $keep ADD ${line%,}")) $CONSTRAINTS
+              AND hex(concat(table_name, '.', constraint_name)) = hex($(literal "$table.$name"))"
+          fi
+        done
+      }
+      save_programs() {
+        local kind table field text probe context
+        sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $PROGRAMS" | in_mode |
+          client --database="$db" --init-command='SET character_set_results = binary' | tr '\t' '\037' |
+          while read -r kind && IFS=$'\037' read -ra field; do
+            # The fields: name, mode, an event's time zone, text, character set, collation, and the database's collation.
+            context="sql_mode = '${field[1]}'"
+            [ "$kind" != EVENT ] || context+=", time_zone = '${field[2]}'" field=("${field[@]:0:2}" "${field[@]:3}")
+            context+=", character_set_client = ${field[3]}, collation_connection = ${field[4]}"
+            printf -v text %b "${field[2]}"
+            [[ $text == CREATE* ]] || fail "The user $DB_USER cannot read the routine $db.${field[0]}, so it could not put it back. $AS_ROOT"
+            echo "ALTER DATABASE COLLATE ${field[5]};"
+            program "$context" "$text"
+            [[ $text =~ ^CREATE(\ DEFINER=([\`\"][^\`\"]*[\`\"]@?)+)? ]]
+            probe="${BASH_REMATCH[0]} $kind $PROBE"
+            case $kind in
+              TRIGGER)
+                table=$(sql "SELECT action_timing, event_manipulation, $(quoted event_object_table) FROM information_schema.triggers
+                  WHERE event_object_schema = database() AND hex(trigger_name) = hex($(literal "${field[0]}"))")
+                [[ ${text^^} =~ FOR[[:space:]]+EACH[[:space:]]+ROW.* ]]
+                echo "CREATE TABLE $PROBE LIKE ${table##*$'\t'};"
+                program "$context" "$probe ${table%$'\t'*} ON $PROBE ${text: -${#BASH_REMATCH[0]}}"
+                echo "DROP TABLE $PROBE;"
+                ;;
+              FUNCTION | PROCEDURE)
+                program "$context" "${text/ $kind ?"${field[0]}"?/ $kind $PROBE}"
+                echo "DROP $kind $PROBE;"
+                ;;
+              EVENT) echo "$probe ON SCHEDULE EVERY 1 DAY DISABLE DO DO 0; DROP EVENT $PROBE;" ;;
+            esac >&3
+          done
+      }
+      program() { printf "SET %s;\nDELIMITER ;;;;\n%s\n;;;;\nDELIMITER ;\nSET NAMES utf8mb4, sql_mode = '';\n" "$1" "$2"; }
+
+      # The server revokes these with the routine. Only an administrator can read them.
+      routine_grants() {
+        sql "SELECT concat('GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'), ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
+            ' TO ', quote(user), if(host = '', '', concat('@', quote(host))), ';')
+          FROM mysql.procs_priv p JOIN information_schema.routines r ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
+            = hex(concat(db, '.', lower(p.routine_name), p.routine_type)) WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
+      }
+
+      # The script works from every state that a restore, or the script itself, can leave.
+      put_back_script() {
+        local count back
+        count=$(sql "SELECT count(*) $TABLES AND NOT $IS_OWN")
+        back=$(sql "SELECT coalesce(concat('RENAME TABLE ', group_concat($ASIDE, ' TO ', $NAME)), 'DO 0') $TABLES AND NOT $IS_OWN")
+        echo "$SESSION SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE); DO (SELECT 1 FROM $JOURNAL);"
+        drop_tables "@aside AND NOT $IS_OWN"
+        listed drop "$db" | in_mode
+        drop_programs
+        dynamic "SELECT if(@aside, $(literal "$back"), NULL)"
+        save_constraints
+        save_programs
+        routine_grants | tee -a routine-grants
+        sql "SELECT concat('ALTER DATABASE COLLATE ', default_collation_name /*M!100500 , ' COMMENT ', quote(schema_comment) */, ';')
+          FROM information_schema.schemata WHERE schema_name = database()"
+        echo "DROP VIEW $JOURNAL;"
+      }
+
+      # Creates DRAFT, and appends to the file named renames what makes it the journal and sets the tables aside.
+      draft_journal() {
+        local in
+        put_back_script >script 3>rehearsal
+        sql <rehearsal 2>error || fail "The present contents of $db could not be put back after a failure: $(cause). $(advice 'Repair or drop that object.')"
+        sql "CREATE SQL SECURITY INVOKER VIEW $DRAFT AS SELECT from_base64('$(base64 -w0 script)') AS script"
+        [ "$(sql "SELECT script FROM $DRAFT")" = "$(<script)" ] || fail "The server cannot store the definitions of $db. Raise max_allowed_packet."
+        sql "SELECT concat('CREATE SEQUENCE ', $(quoted table_schema), '.', $NAME, ';') $TABLES AND table_type = 'SEQUENCE'" >>sequences
+        in="$(quoted table_schema), '.'"
+        sql "SELECT concat($in, $NAME, ' TO ', $in, if(table_name = '$DRAFT', '$JOURNAL', $ASIDE)) $TABLES" >>renames
+      }
+
+      free_names() {
+        {
+          drop_programs
+          sql "SELECT concat('ALTER TABLE ', $NAME, group_concat(' DROP ', constraint_type, $(quoted constraint_name)), ';') $CONSTRAINTS GROUP BY table_name"
+        } >drops
+        sql <drops
+      }
+
+      put_back() { sql "SELECT script FROM $JOURNAL" >script && sql <script; }
+
+      # Drops the restore's own objects, unless the journal needs them.
+      clean_up() {
+        local safe="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
+        drop_programs | sed "/\`$PROBE\`/!d" | sql || return
+        sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return
+        # Foreign keys in other databases have followed the old tables. They follow the new ones back from the same names.
+        sql "SELECT concat('RENAME TABLE ', $NAME, ' TO ', $ASIDE, ', ', $ASIDE, ' TO ', $NAME, ';') $TABLES AND table_type <> 'VIEW'
+          AND hex($ASIDE) IN (SELECT hex(table_name) $TABLES AND $safe)" >script && sql "$(drop_tables "$safe") $(<script)"
+      }
+    mysql-load.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2016
+      # The restore, which the test runs too. One RENAME sets all old tables aside and opens the journals, and another closes them.
+      . "${0%/*}/mysql-common.sh"
+      . "${0%/*}/mysql-archive.sh"
+      . "${0%/*}/mysql-journal.sh"
+      shopt -s inherit_errexit
+
+      AS_ROOT='Use root, through the parameters user and passwordKey.'
+      created=() claimed=() phase=checking
+
+      each() { local db && for db in "${names[@]}"; do "$@"; done; }
+      if_killed() { echo "The restore was interrupted. $1" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      how_to_recover() {
+        echo "The old data is kept on the server. Run the restore again, or put it back${names[1]:+ in each database} with: $(put_back_command "${names[0]}")"
+      }
+      # Prints the fix for the server's error, or else $1.
+      advice() {
+        case $(cause) in
+          'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
+          'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
+          'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;
+          'ERROR 1062'* | 'ERROR 1050'*) echo 'Stop the application during the restore.' ;;
+          'ERROR 1114'* | 'ERROR 1021'*) echo 'Enlarge the volume.' ;;
+          *) echo "${1:-}" ;;
+        esac
+      }
+      must() { sql "$2" 2>error || fail "$1: $(cause). $(advice)"; } # PROBLEM SQL
+
+      # A second restore would take this one for killed. The server ends the session a minute after the pod is lost.
+      lock() {
+        local db locks=1 answer
+        for db in "${names[@]}"; do locks+=" AND get_lock(sha2($(literal "$OWN $db"), 224), 70)"; done
+        coproc holder {
+          {
+            echo "SET wait_timeout = 60; SELECT $locks;"
+            while read -rt 10 || [ $? -gt 128 ]; do echo 'DO 0;'; done
+          } | client --unbuffered
+        }
+        read -r answer <&"${holder[0]}"
+        [ "$answer" = 1 ] || fail 'Another restore of these databases is running. Wait for it.'
+      }
+
+      # Creates the database if it is missing, and undoes what a killed restore has left.
+      claim() {
+        local privilege name=$db
+        for privilege in SELECT INSERT CREATE DROP ALTER 'CREATE VIEW' TRIGGER; do
+          may "$privilege" "$db" || fail "The user $DB_USER lacks the privilege $privilege on $db. Grant it ALL on that database, or use root."
+        done
+        if ! sql 'DO 0' 2>error; then
+          db='' must "The database $name cannot be created" "CREATE DATABASE $(identifier "$name")"
+          created+=("$db")
+        elif is_half_restored; then
+          phase=recovering
+          # Another user's script must not run with the privileges of this one.
+          [ "$(sql "SELECT hex(definer) = hex(current_user()) FROM information_schema.views WHERE table_schema = database() AND table_name = '$JOURNAL'")" = 1 ] ||
+            fail "Another user's restore of $db was interrupted, and only that user should resume it."
+          put_back
+          echo "The old data of $db was put back after an interrupted restore."
+          phase=checking
+        fi
+        claimed+=("$db")
+        clean_up
+      }
+
+      check_definers() {
+        local db=${names[0]} definer missing=''
+        while read -r definer; do
+          must "The user $DB_USER cannot create the objects of $definer" "CREATE DEFINER=$definer VIEW $PROBE AS SELECT 1; SHOW WARNINGS; DROP VIEW $PROBE" >warnings
+          if grep -qw 1449 warnings && ! grep -qxF "orphan"$'\t'"${definer//\`/}" contents; then missing+=", $definer"; fi
+        done < <(listed definer | grep -vxF "${STANDS_FOR:-$account}")
+        [ -z "$missing" ] || fail "The server lacks accounts that the Backup's objects run as. Run CREATE USER for ${missing#, }, and grant the privileges that they had."
+      }
+
+      check_programs() {
+        local kind try
+        for kind in $(listed kind "$db"); do
+          case $kind in
+            TRIGGER) try="CREATE TABLE $PROBE (i int PRIMARY KEY); CREATE TRIGGER $PROBE AFTER INSERT ON $PROBE FOR EACH ROW DO 0; DROP TABLE $PROBE" ;;
+            FUNCTION) try="CREATE FUNCTION $PROBE() RETURNS int NO SQL RETURN 0; DROP FUNCTION $PROBE; DROP FUNCTION IF EXISTS $PROBE" ;;
+            *) try="DROP $kind IF EXISTS $PROBE" ;;
+          esac
+          must "The user $DB_USER cannot create the ${kind,,}s of $db" "$try"
+        done
+      }
+
+      # A session keeps the limit that it started with, so the server's is raised only while the load connects.
+      check_packet() {
+        local limit need=$((($(listed longest) + 1024 >> 20) + 1 << 20))
+        limit=$(sql 'SELECT @@global.max_allowed_packet') raise='' lower=''
+        [ $need -gt "$limit" ] || return 0
+        raise="SET GLOBAL max_allowed_packet = $need;" lower="SET GLOBAL max_allowed_packet = $limit;"
+        sql "$lower" 2>error || fail "A row of the dump exceeds the server's max_allowed_packet. Restore as root, or have root run: ${raise%;}"
+      }
+
+      load() {
+        sql "$raise" && {
+          echo "$lower SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */;"
+          statements
+        } | client
+      }
+
+      # Runs at every exit. 99 means that the data is as it was, and 98 that the message has the outcome.
+      settle() {
+        local status=$? db
+        set +e
+        if [ $phase = loading ]; then
+          phase=checking
+          for db in "${names[@]}"; do
+            # This waits for a RENAME that is still under way.
+            { sql "DROP VIEW IF EXISTS $DRAFT; DO (SELECT 1 FROM $JOURNAL)" && put_back; } 2>error ||
+              grep -q "^ERROR 1146.*\.$JOURNAL'" error || { phase=recovering && cat error; }
+          done
+        fi
+        [ $phase != recovering ] || { echo "The restore is half done. $(how_to_recover)" >&2 && exit 98; }
+        for db in "${claimed[@]}"; do
+          clean_up 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
+        done
+        [ $phase != finished ] || exit $((status ? 98 : 0))
+        for db in "${created[@]}"; do sql "DROP DATABASE $(identifier "$db")"; done
+        exit 99
+      }
+
+      # The server's own tables cannot be set aside. They are in a Backup only if its Plan names the database mysql.
+      restore_system() {
+        [ -f has-system ] || return 0
+        if_killed 'The database mysql may be partly restored. Run the restore again before the server restarts.'
+        SYSTEM=1 DATABASE=mysql read_dump '{ print }' | client 2>error ||
+          fail "The database mysql may be partly restored, and all others are restored: $(cause)."
+      }
+
+      close_journal() { echo "$(identifier "$db").$JOURNAL TO $(identifier "$db").$DRAFT"; }
+
+      # Runs the command $@ as one more check. The caller has run scan_dump and connect, and runs settle at its exit.
+      restore() {
+        [ ${#names[@]} != 0 ] || { phase=finished && return; }
+        if_killed "$(how_to_recover)"
+        lock
+        each claim
+        "$@"
+        check_packet
+        check_definers
+        each check_programs
+        each draft_journal
+
+        phase=loading
+        must 'The present tables cannot be set aside' "RENAME TABLE $(paste -sd, renames)"
+        # A table cannot be altered while the sequence in its default is missing.
+        sql <sequences
+        each free_names
+        sed s/CREATE/DROP/ sequences | sql
+        load 2>error || fail "The dump does not load: $(cause). $(advice)"
+        # The Backup may lack some of the routines.
+        client --force <routine-grants 2>error || true
+
+        phase=recovering
+        sql "RENAME TABLE $(each close_journal | paste -sd,)"
+        phase=finished
+        if_killed "The Backup is loaded. Drop the old tables and views ${OWN}_*, or run the restore again."
+      }
+    mysql-restore.sh: |
+      # shellcheck shell=bash
+      . "${0%/*}/mysql-load.sh"
+      . "${0%/*}/mysql-room.sh"
+
+      trap settle EXIT
+      scan_dump
+      connect
+      # An administrator could write to it, and the replica would then differ from its primary.
+      [[ $(sql 'SELECT @@read_only') =~ ^(0|OFF)$ ]] || fail "The server is read-only. Name the primary's Service with --parameter service."
+      [ -z "$(replica_status 2>error)" ] || echo 'warning: The server is a replica, and its primary may not get the restored data.' >&2
+      restore check_room
+      restore_system
+    mysql-room.sh: |
+      # shellcheck shell=bash disable=SC2154
+      # The old tables stay until the new ones are loaded, so a restore needs room for all of the Backup.
+
+      sum() { awk -F '\t' -v column="$1" '{ total += $column } END { printf "%.0f\n", total }'; }
+
+      # Prints the size of binary logs that the user cannot list: that of the data $1, or what was written while they are kept.
+      guess_logs() {
+        [ -z "${stated_capacity:-}" ] || { echo "$1" && return; }
+        sql "SHOW GLOBAL STATUS; SHOW GLOBAL VARIABLES LIKE 'binlog_expire_logs_seconds'" | awk -v data="$1" '{ of[$1] = $2 } END {
+          bytes = ("Binlog_bytes_written" in of) ? of["Binlog_bytes_written"] : of["Innodb_os_log_written"]
+          kept = of["binlog_expire_logs_seconds"]; if (kept > 0 && kept < of["Uptime"]) bytes *= kept / of["Uptime"]
+          printf "%.0f\n", (bytes > data ? bytes : data) }'
+      }
+
+      # Prints the bytes that the server's files take, as far as the user can see them.
+      used_bytes() {
+        local data files logs fixed spaces=innodb_sys_tablespaces redo=innodb_log_file_size
+        [ "$engine" = mariadb ] || spaces=innodb_tablespaces redo=innodb_redo_log_capacity
+        local tables="FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'performance_schema')"
+        if files=$(sql "SELECT file_size FROM information_schema.$spaces" 2>error | sum 1); then
+          data=$(sql "SELECT data_length + index_length $tables AND engine <> 'InnoDB'" | sum 1)
+        else
+          # The statistics can be far behind. The system's own tablespaces count with their initial size.
+          sql "SELECT concat('ANALYZE LOCAL TABLE ', $(quoted table_schema), '.', $NAME, ';') $tables AND engine = 'InnoDB'" | client --force >error 2>&1 || true
+          data=$(sql "SELECT data_length + index_length + data_free + 98304 $tables" | sum 1) files=$((64 << 20))
+        fi
+        logs=$(sql 'SHOW BINARY LOGS' 2>error | sum 2) || logs=$((logged * $(guess_logs "$data")))
+        fixed=$(sql "SHOW GLOBAL VARIABLES LIKE '$redo'" | sum 2)
+        # The rest is the temporary tablespace and the doublewrite buffer.
+        echo $((data + files + logs + fixed + (32 << 20)))
+      }
+
+      check_room() {
+        local capacity=${stated_capacity:-${declared_capacity:-}} free='' logged text need recorded
+        # The plugin DISKS of MariaDB measures it.
+        [ -n "${stated_capacity:-}" ] || free=$(sql "SELECT available * 1024 FROM information_schema.disks
+          WHERE locate(concat(trim(TRAILING '/' FROM path), '/'), @@datadir) = 1 ORDER BY length(path) DESC LIMIT 1" 2>error) || true
+        [ -n "$free$capacity" ] || { echo "${UNKNOWN_CAPACITY:-}" && return; }
+        logged=$(sql 'SELECT @@log_bin + 0')
+        [ -n "$free" ] || free=$((capacity - $(used_bytes)))
+        text=$(listed text)
+        recorded=$(listed size | awk -F '\t' 'ENVIRON["DATABASE"] == "" || ENVIRON["DATABASE"] == $2' | sum 1)
+        need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
+        # Pages are not filled, and files grow in steps.
+        need=$(((need > recorded ? need : recorded) * 5 / 4 + logged * text * 5 / 4 + (16 << 20)))
+        [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB beside the present data, and $((((need - free) >> 20) + 1)) MiB of room are missing. \
+      Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
+      }
+    mysql-test.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034,SC2016
+      # Restores the dump into a server in this pod, which has the recorded settings and privileges.
+      . "${0%/*}/mysql-load.sh"
+
+      log_in() { DB_USER=$1 server=(--no-defaults --socket="$PWD/socket" --user="$1"); }
+
+      start_server() {
+        local name value log=(--skip-log-bin)
+        local settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD" --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
+        while read -r name value; do
+          # The rules of the binary log apply, but nothing is written to it.
+          [ "$name $value" != 'log_bin ON' ] || log=(--log-bin=binlog --server-id=1 --binlog-do-db="$OWN")
+          [[ $name == log_bin || ! $name =~ ^($SETTINGS)$ ]] || settings+=("--loose-$name=$value")
+        done < <(listed setting)
+        if [ "$FORMAT" = mariadb ]; then
+          mariadb-install-db "${settings[@]}" --innodb-force-primary-key=0 --auth-root-authentication-method=normal --skip-test-db --force
+        else
+          settings+=(--secure-file-priv=NULL --performance-schema=OFF --loose-mysqlx=OFF)
+          mysqld "${settings[@]}" --initialize-insecure
+        fi >server.log 2>&1 || fail "$(grep -i error server.log)"
+        "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" --skip-networking --event-scheduler=OFF >server.log 2>&1 &
+        pid=$!
+        trap 'kill -9 $pid' EXIT
+        disown
+        until sql 'DO 0' 2>error; do
+          kill -0 $pid 2>error || { trap - EXIT && fail "$(grep -i error server.log)"; }
+          sleep 0.2
+        done
+      }
+
+      # Prints SQL for what the real server has outside the dump. This version may reject a privilege, so each has a statement.
+      surroundings() {
+        listed definer | sed -E '/@/s/.*/CREATE USER &;\nGRANT ALL ON *.* TO &;/; t; s/.*/CREATE ROLE &;\nGRANT ALL ON *.* TO &;/'
+        listed zone | sed "s/.*/INSERT INTO mysql.time_zone () VALUES (); INSERT INTO mysql.time_zone_name VALUES (&, last_insert_id());\
+          INSERT INTO mysql.time_zone_transition_type (time_zone_id, transition_type_id) VALUES (last_insert_id(), 0);/"
+        echo "CREATE USER $OWN@localhost;"
+        awk -F '\t' -v user="$OWN@localhost" '{ for (i = split($1, list, ","); i; i--) print "GRANT", list[i], "ON", $2, "TO", user ";" }' grants
+      }
+
+      exec </dev/null
+      scan_dump
+      listed grant >grants
+      log_in root
+      start_server
+      surroundings | client --force 2>error || true
+      # A user that only reads is not the one that restores.
+      if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]}"; then
+        # The real account may be unable to log in from this host.
+        STANDS_FOR=$(listed account)
+        export STANDS_FOR
+        log_in "$OWN"
+        DB_USER=$STANDS_FOR
+      else
+        echo 'note: The test ran as root. A restore needs a user that may create everything in the Backup.' >&2
+      fi
+      connect
+      TERMINATION_LOG=/dev/null restore true
+      TERMINATION_LOG=/dev/null restore_system
+      each clean_up
+      [ -z "${CHECK:-}" ] || [ "$(client <<<"$CHECK")" = 1 ] || fail 'The check did not return 1'
+    sqlite-common.sh: |
+      #!/bin/sh
+      # Shared by the SQLite steps, which command.sh runs.
+      # shellcheck shell=dash
+      DAMAGE='malformed|not a database|unsupported file format'
+
+      fail() {
+        printf '%s\n' "$1" >&2
+        exit "${failure:-1}"
+      }
+      cause() { sed -E '/^\*\*\*/d; s/^[A-Za-z ]*[Ee]rror[^:]*: (in prepare, |stepping, )?//; s/ \([0-9]+\)$//; q' reply | cut -c -150; }
+      header() { od -An -tu1 -j"$1" -N"$2" "$3" | xargs; } # OFFSET COUNT FILE
+      uses_wal() { [ "$(header 18 1 "$1")" = 2 ]; }
+
+      # Read-only, SQLite also skips CHECK constraints, which can call the application's functions.
+      query() { sqlite3 -bail -readonly 'file:copy?immutable=1' "$1" </dev/null; }
+      tables() { query "SELECT replace(name, '\"', '\"\"') FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"; }
+
+      # Fails if the query shows damage, and returns 1 if it cannot run here.
+      passes() { # SUBJECT SQL
+        if query "$2" >reply 2>&1; then
+          [ "$(cat reply)" != ok ] || return 0
+        else
+          grep -qE "$DAMAGE" reply || return 1
+        fi
+        fail "$1 is damaged, encrypted or too new for SQLite $(sqlite3 -version | cut -d ' ' -f 1): $(cause)."
+      }
+      # Checks ./copy. Lists in ./skipped the tables that need a collation, function or module of the application.
+      check() { # SUBJECT PRAGMA
+        local whole=true table
+        passes "$1" "PRAGMA $2(1)" || whole=false
+        tables >names 2>reply || fail "$1 cannot be read: $(cause)."
+        while IFS= read -r table; do
+          # The pragma passes a virtual table whose module is missing.
+          if passes "$1" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" WHERE 0)" && { $whole || passes "$1" "PRAGMA $2(\"$table\")"; }; then continue; fi
+          printf '%s (%s)\n' "$table" "$(cause)"
+          passes "$1" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" NOT INDEXED)" || true
+        done <names >skipped
+      }
+      skipped() {
+        echo "The integrity check skipped $(wc -l <skipped) of $(wc -l <names) tables, which need the application's own SQLite: $(head -n 5 skipped | sed '$!s/$/, /' | tr -d '\n'). Their data is included."
+      }
+
+      # Sets "file" and "directory". SQLite keeps its logs beside the target of a link.
+      find_file() {
+        [ ! -d "${DATA_PATH:-.}" ] || fail 'The parameters dataClaim and path name no file. Set them to the claim, and the database file in it.'
+        file=$DATA_PATH
+        [ ! -L "$file" ] || file=$(readlink -f "$file") || fail "$PLAN_PATH is a broken link. Set the parameter path to the file itself."
+        directory=${file%/*}
+      }
+      denied() { # VERB PATH
+        echo "User $(id -u) cannot $1 $2 ($(stat -c 'owner %u, mode %a' "$2")). Set runAsUser to the owner, in the application's securityContext or the class's pods.securityContext."
+      }
+      # Prints why this user cannot restore the file. It tries, because BusyBox's "test -w" believes that root has capabilities.
+      obstacle() {
+        local path="$directory"
+        [ ! -e "$file" ] || (true >>"$file") 2>/dev/null || { denied write "$file" && return; }
+        while [ ! -d "$path" ]; do path=${path%/*}; done
+        if mktemp "$path/.minutehand-XXXXXX" >reply 2>&1; then rm "$(cat reply)"; else grep -q 'No space' reply || denied write "$path"; fi
+      }
+    sqlite-dump.sh: |
+      #!/bin/sh
+      # Prints a copy of the database at DATA_PATH, and writes its permissions to ../roles.
+      # shellcheck shell=dash
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/sqlite-common.sh"
+
+      find_file
+      [ -f "$file" ] || fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see."
+      (true <"$file") 2>/dev/null || fail "$(denied read "$file")"
+      reason=$(obstacle)
+
+      # To open a closed database, a mere reader would have to create a log, which the application then could not write.
+      copy_closed() { uses_wal "$file" && [ ! -e "$file-wal" ] && cat "$file" >copy && [ ! -e "$file-wal" ] && cmp -s "$file" copy; }
+      if [ -z "$reason" ] || ! copy_closed 2>/dev/null; then
+        rm -f copy
+        # The read transaction keeps writers from restarting the copy.
+        sqlite3 -bail "$file" '.timeout 60000' BEGIN 'SELECT count(*) FROM sqlite_master' '.backup copy' >/dev/null 2>reply ||
+          fail "Cannot copy $PLAN_PATH: $(cause). ${reason:-It must be an intact, unencrypted database that the application does not keep locked.}"
+      fi
+      check 'The database' quick_check
+
+      record databases "$PLAN_PATH"
+      [ -s names ] || record missing "$PLAN_PATH has no table. Set the Plan's parameters dataClaim and path to the file that the application uses."
+      [ ! -s skipped ] || record unchecked "$(skipped)"
+      [ -z "$reason" ] || echo "warning: A restore would fail. $reason" >&2
+      echo "$(stat -c '%a %u %g' "$file") $(stat -Lc %a "$directory")" >../roles
+      wc -c <copy >../data-bytes
+      cat copy
+    sqlite-restore.sh: |
+      #!/bin/sh
+      # Restores DUMP to DATA_PATH: in one transaction if SQLite can open that file, and otherwise as a new file.
+      # shellcheck shell=dash
+      . "${0%/*}/sqlite-common.sh"
+      failure=99
+
+      if_killed() { echo "The restore was interrupted. $1 Run it again." >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      target() { sqlite3 -bail -cmd '.timeout 15000' "$file" "$@" </dev/null >/dev/null 2>reply; }
+      rejected() {
+        ! grep -qE 'locked|busy' reply || fail "The application keeps $PLAN_PATH locked. Stop it, and restore again."
+        fail "Cannot write $PLAN_PATH: $(cause). Check the claim's free space, and the owner of the file and of its -wal and -shm."
+      }
+
+      need_room() { # BYTES
+        # The margin is for the header of each page in a log.
+        local needed=$(($1 * 21 / 20 + 262144)) free
+        if [ -n "${stated_capacity:-}" ]; then
+          free=$((stated_capacity - $({ du -sk "$DATA_DIRECTORY" 2>/dev/null || true; } | cut -f 1) * 1024))
+        else
+          free=$(($(stat -fc '%a * %S' "$DATA_DIRECTORY")))
+        fi
+        [ $needed -le $free ] ||
+          fail "The restore needs $((needed / 1048576 + 1)) MiB of free space on the claim: $(((needed - free) / 1048576 + 1)) MiB are missing. Enlarge the claim or delete files. If it is larger, state its size with --parameter capacity=SIZE."
+      }
+
+      overwrite() {
+        local old growth
+        old=$(wc -c <"$file")
+        growth=$((size > old ? size - old : 0))
+        if [ "$old" = 0 ]; then
+          need_room "$size"
+        elif [ "$(header 16 2 "$file")" != "$(header 16 2 copy)" ]; then
+          need_room $((old + growth))
+          # The page size cannot change in WAL mode.
+          if uses_wal "$file"; then
+            target 'PRAGMA journal_mode = delete' || rejected
+            trap "target 'PRAGMA journal_mode = wal' || true" EXIT
+          fi
+        elif uses_wal "$file"; then
+          need_room $((size + growth))
+        else
+          need_room "$size"
+        fi
+        if target '.restore copy'; then
+          # While the application has the file open, the log would stay as large as the database.
+          target '.timeout 2000' 'PRAGMA wal_checkpoint(TRUNCATE)' || true
+        else
+          grep -qE "$DAMAGE" reply || rejected
+          create
+        fi
+      }
+
+      create() {
+        local mode=644 owner='' group='' directory_mode=755 aside suffix moved=''
+        aside=.damaged-$(date -u +%Y%m%dT%H%M%SZ)
+        while [ -e "$file$aside" ]; do aside=$aside-2; done
+        [ ! -f ../roles ] || read -r mode owner group directory_mode <../roles
+        [ ! -e "$file" ] || { stat -c '%a %u %g' "$file" >current && read -r mode owner group <current; }
+        need_room "$size"
+        trap 'rm -f "$new"' EXIT
+        # shellcheck disable=SC2174
+        {
+          mkdir -p -m "$directory_mode" "$directory" && (umask 077 && cat copy >"$new") && sync "$new"
+        } 2>reply || rejected
+        # Some file systems have fixed owners and modes.
+        chgrp "$group" "$new" 2>/dev/null || true
+        chmod "$mode" "$new" 2>/dev/null || true
+
+        if_killed "Any previous files are at $PLAN_PATH or $PLAN_PATH$aside."
+        # SQLite would apply an old log to the new file.
+        for suffix in '' -wal -shm -journal; do
+          [ -e "$file$suffix" ] || continue
+          mv "$file$suffix" "$file$aside$suffix" 2>reply || fail "Cannot move $PLAN_PATH$suffix aside: $(cause). $moved"
+          failure=98 moved="The unreadable files were moved to $PLAN_PATH$aside*."
+        done
+        mv "$new" "$file" 2>reply || fail "Cannot create $PLAN_PATH: $(cause). $moved"
+        sync "$directory" || true
+        [ -z "$moved" ] || echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
+        [ -z "$owner" ] || [ "$owner" = "$(stat -c %u "$file")" ] ||
+          echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u). Check that the application can write it." >&2
+      }
+
+      if_killed 'SQLite undoes an unfinished restore when it next opens the file, so keep its -journal or -wal.'
+      find_file
+      ln -sf "$DUMP" copy
+      size=$(wc -c <copy) new=$file.minutehand-new
+      [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
+      check 'The Backup' quick_check
+      reason=$(obstacle)
+      [ -z "$reason" ] || fail "$reason"
+      rm -f "$new"
+
+      # SQLite deletes the log of an empty file, and on closing would merge a log into a damaged file.
+      if [ ! -e "$file" ] || { [ ! -s "$file" ] && [ -s "$file-wal" ]; }; then
+        create
+      elif target ".dbconfig no_ckpt_on_close $([ -e "$file-wal" ] && echo on || echo off)" 'BEGIN IMMEDIATE; SELECT count(*) FROM sqlite_master; ROLLBACK'; then
+        overwrite
+      elif grep -qE "$DAMAGE" reply; then
+        create
+      else
+        # A full claim has no room for the -shm.
+        need_room "$size"
+        rejected
+      fi
+    sqlite-test.sh: |
+      #!/bin/sh
+      # Checks the database DUMP, and runs the query CHECK on it.
+      # shellcheck shell=dash
+      . "${0%/*}/sqlite-common.sh"
+
+      ln -sf "$DUMP" copy
+      check 'The Backup' integrity_check
+      [ ! -s skipped ] || echo "note: $(skipped)" >&2
+      [ -z "${CHECK:-}" ] || [ "$(printf '%s\n' "$CHECK" | sqlite3 -safe -bail "$DUMP")" = 1 ] || fail 'The check did not return 1.'
     storage.sh: |
       #!/bin/sh
       # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
@@ -700,7 +1756,8 @@ spec:
 
       warning=
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
-      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
+      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
       # Compares the dump with its checksum, and the small files with their originals.
       read_back() { # SUFFIX [FILE]
         rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
@@ -761,7 +1818,7 @@ spec:
       roles=
       [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
       printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-        "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+        "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
       # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
       discard() {

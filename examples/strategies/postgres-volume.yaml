@@ -1,4 +1,4 @@
-# Generated from scripts/ by "npm run gen".
+# Generated from charts/minutehand/scripts by "npm run gen".
 # Backs up databases of one PostgreSQL server to a volume. See docs/backups/backups.md.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
@@ -13,18 +13,12 @@ spec:
     - user
     - service
     - port
+    - capacity
     - databases
     - excludeDatabases
     - excludeTables
     - excludeRows
-  overridableParameters:
-    - encryptionSecret
-    - restoreMode
-    - capacity
-    - preloadLibraries
-    - database
-    - into
-    - discardExcluded
+  overridableParameters: [ encryptionSecret, restoreMode, preloadLibraries, database, into, discardExcluded ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
   defaults:
@@ -53,28 +47,8 @@ spec:
   template:
     spec:
       volumes:
-        - name: secret
-          secret:
-            secretName: |-
-              {% liquid
-                assign spec = Application.spec | default: nil
-                if Parameters.secret
-                  echo Parameters.secret
-                elsif Application.apiVersion != "postgresql.cnpg.io/v1"
-                  echo Release.Name
-                elsif spec.enableSuperuserAccess
-                  assign name = Release.Name | append: "-superuser"
-                  echo spec.superuserSecret.name | default: name
-                elsif spec.bootstrap.recovery.secret.name
-                  echo spec.bootstrap.recovery.secret.name
-                elsif spec.bootstrap.pg_basebackup.secret.name
-                  echo spec.bootstrap.pg_basebackup.secret.name
-                else
-                  assign name = Release.Name | append: "-app"
-                  echo spec.bootstrap.initdb.secret.name | default: name
-                endif
-              %}
-            optional: true
+        - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
+        - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
@@ -82,41 +56,23 @@ spec:
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Previous.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 256 }}Mi"
-          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
+          volumeMounts:
+            - { name: secret, mountPath: /secret, readOnly: true }
+            - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
           envFrom:
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
+            - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           env:
+            - { name: SECRET, value: "{{ Target.Secret }}" }
             - { name: SECRET_DIRECTORY, value: /secret }
-            - name: SECRET
-              value: |-
-                {% liquid
-                  assign spec = Application.spec | default: nil
-                  if Parameters.secret
-                    echo Parameters.secret
-                  elsif Application.apiVersion != "postgresql.cnpg.io/v1"
-                    echo Release.Name
-                  elsif spec.enableSuperuserAccess
-                    assign name = Release.Name | append: "-superuser"
-                    echo spec.superuserSecret.name | default: name
-                  elsif spec.bootstrap.recovery.secret.name
-                    echo spec.bootstrap.recovery.secret.name
-                  elsif spec.bootstrap.pg_basebackup.secret.name
-                    echo spec.bootstrap.pg_basebackup.secret.name
-                  else
-                    assign name = Release.Name | append: "-app"
-                    echo spec.bootstrap.initdb.secret.name | default: name
-                  endif
-                %}
+            - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
+            - { name: WORKLOAD_DIRECTORY, value: /workload }
+            - name: WORKLOAD_PASSWORD_KEY
+              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
+            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
-            - name: SERVICE
-              value: '{{ Release.Name }}{% if Application.apiVersion == "postgresql.cnpg.io/v1" %}-rw{% endif %}'
+            - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -163,28 +119,8 @@ spec:
   restoreTemplate:
     spec:
       volumes:
-        - name: secret
-          secret:
-            secretName: |-
-              {% liquid
-                assign spec = Application.spec | default: nil
-                if Parameters.secret
-                  echo Parameters.secret
-                elsif Application.apiVersion != "postgresql.cnpg.io/v1"
-                  echo Release.Name
-                elsif spec.enableSuperuserAccess
-                  assign name = Release.Name | append: "-superuser"
-                  echo spec.superuserSecret.name | default: name
-                elsif spec.bootstrap.recovery.secret.name
-                  echo spec.bootstrap.recovery.secret.name
-                elsif spec.bootstrap.pg_basebackup.secret.name
-                  echo spec.bootstrap.pg_basebackup.secret.name
-                else
-                  assign name = Release.Name | append: "-app"
-                  echo spec.bootstrap.initdb.secret.name | default: name
-                endif
-              %}
-            optional: true
+        - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
+        - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
@@ -215,42 +151,24 @@ spec:
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 64 }}Mi"
-          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
+          volumeMounts:
+            - { name: secret, mountPath: /secret, readOnly: true }
+            - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
           envFrom:
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
+            - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
           env:
+            - { name: SECRET, value: "{{ Target.Secret }}" }
             - { name: SECRET_DIRECTORY, value: /secret }
-            - name: SECRET
-              value: |-
-                {% liquid
-                  assign spec = Application.spec | default: nil
-                  if Parameters.secret
-                    echo Parameters.secret
-                  elsif Application.apiVersion != "postgresql.cnpg.io/v1"
-                    echo Release.Name
-                  elsif spec.enableSuperuserAccess
-                    assign name = Release.Name | append: "-superuser"
-                    echo spec.superuserSecret.name | default: name
-                  elsif spec.bootstrap.recovery.secret.name
-                    echo spec.bootstrap.recovery.secret.name
-                  elsif spec.bootstrap.pg_basebackup.secret.name
-                    echo spec.bootstrap.pg_basebackup.secret.name
-                  else
-                    assign name = Release.Name | append: "-app"
-                    echo spec.bootstrap.initdb.secret.name | default: name
-                  endif
-                %}
+            - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
+            - { name: WORKLOAD_DIRECTORY, value: /workload }
+            - name: WORKLOAD_PASSWORD_KEY
+              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
+            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
-            - name: SERVICE
-              value: '{{ Release.Name }}{% if Application.apiVersion == "postgresql.cnpg.io/v1" %}-rw{% endif %}'
+            - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -261,11 +179,15 @@ spec:
               value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PORT
               value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
+            - name: REQUESTED_CAPACITY
+              value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_CAPACITY
+              value: '{{ Parameters.capacity | default: "" | replace: "$", "$$" }}'
+            - { name: DECLARED_CAPACITY, value: '{{ Target.CapacityBytes | default: "" }}' }
+            - { name: DECLARED_LOG_CAPACITY, value: '{{ Target.LogCapacityBytes | default: "" }}' }
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - name: REQUESTED_RESTORE_MODE
               value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
-            - name: REQUESTED_CAPACITY
-              value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
             - name: DATABASE
               value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
             - { name: INTO, value: '{{ Parameters.into | default: "" | replace: "$", "$$" }}' }
@@ -397,6 +319,24 @@ spec:
       undecryptable() { # URI
         echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
       }
+    capacity.sh: |
+      #!/bin/sh
+      # The size of the server's volumes. A stated size wins over free space that is measured, and that over a declared size.
+      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
+
+      # Sets stated_capacity, which is the user's, and the application's declared_capacity and declared_log_capacity.
+      # Each is in bytes, or empty.
+      read_capacity() {
+        set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
+        stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
+          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
+          { bytes = $0 + 0
+            if (match(toupper($0), /[KMGTP]/))
+              for (power = index("KMGTP", toupper(substr($0, RSTART, 1))); power > 0; power--) bytes *= index($0, "i") ? 1024 : 1000
+            printf "%.0f\n", bytes }') ||
+          fail "The capacity \"$1\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        export stated_capacity declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
+      }
     check.sh: |
       #!/bin/sh
       # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
@@ -410,7 +350,8 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     connection.sh: |
       #!/bin/sh
-      # Finds the server in an existing Secret, which is mounted at SECRET_DIRECTORY. PLAN_* are the Plan's parameters.
+      # Finds the server and its login. PLAN_* are the Plan's parameters. SECRET is mounted at SECRET_DIRECTORY, and the
+      # Secret that the application's own pods use, WORKLOAD_SECRET, at WORKLOAD_DIRECTORY.
 
       ANNOTATION=minutehand.dev/parameter
 
@@ -424,26 +365,119 @@ spec:
           if [ -f "$SECRET_DIRECTORY/$key" ]; then exec cat "$SECRET_DIRECTORY/$key"; fi
         done
       )
+      secret_keys() (cd "$SECRET_DIRECTORY" && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
-      # Sets DB_HOST, DB_PORT, DB_USER and DB_NAME, unless the restore Secret has. A Plan can name only a Service of its own namespace.
-      read_server() { # DEFAULT_USER
+      login_advice() {
+        if has_own_secret; then
+          echo 'Check the Secret <application>-backup.'
+        elif [ -z "$(secret_keys)" ]; then
+          echo "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret."
+        else
+          echo "The login is from Secret $SECRET. To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
+        fi
+      }
+
+      # Sets login_user, and the login_keys that may hold its password, from the usual keys of a Secret.
+      choose_login() { # ENGINE
+        administrator='' administrator_keys='' login_user=$(secret_value username,user,POSTGRES_USER,PGUSER)
+        case $1 in
+          postgres) administrator=postgres administrator_keys=postgres-password, login_keys=password,POSTGRES_PASSWORD,PGPASSWORD ;;
+          redis) login_keys=redis-password,valkey-password,password,REDIS_PASSWORD,VALKEY_PASSWORD ;;
+          mysql)
+            administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
+            login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
+            [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
+            ;;
+          *) login_keys=password ;;
+        esac
+        [ "$SECRET" != "${WORKLOAD_SECRET:-}" ] || [ -n "$(secret_value "$administrator_keys")" ] || login_user=${login_user:-${WORKLOAD_USER:-}}
+        login_user=${PLAN_USER:-${login_user:-$administrator}}
+        [ "$login_user" != "$administrator" ] || login_keys=$administrator_keys$login_keys
+        login_keys=${PLAN_PASSWORD_KEY:-$login_keys}
+      }
+
+      # Switches to the workload's Secret. The workload's own key applies unless the Plan names another key or user.
+      choose_workload_login() { # ENGINE
+        SECRET=$WORKLOAD_SECRET SECRET_DIRECTORY=$WORKLOAD_DIRECTORY
+        choose_login "$1"
+        # The Secret may also be that of another server, whose user does not apply.
+        [ "$1" != redis ] || login_user=${PLAN_USER:-}
+        [ -n "${WORKLOAD_PASSWORD_KEY:-}" ] && [ -z "${PLAN_PASSWORD_KEY:-}" ] || return 0
+        set -- "${WORKLOAD_USER:-$administrator}"
+        if [ -z "$1" ] || [ "${PLAN_USER:-$1}" = "$1" ]; then login_user=${PLAN_USER:-$1} login_keys=$WORKLOAD_PASSWORD_KEY; fi
+      }
+
+      # Whether the usual keys lead to no password, or the workload itself names the key for the same Secret and user.
+      needs_workload_login() {
+        [ -n "${WORKLOAD_SECRET:-}" ] || return 1
+        [ -z "$(secret_value "$login_keys")" ] || [ "$SECRET $login_user" = "$WORKLOAD_SECRET ${WORKLOAD_USER:-$administrator}" ]
+      }
+
+      read_address() {
+        : "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_PORT:=$(secret_value port,PGPORT)}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
+      }
+
+      # Sets DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME, unless the restore Secret has.
+      find_login() { # postgres|redis|mysql|other
+        # A Plan can name only a Service of its own namespace.
         case ${PLAN_SERVICE:-} in *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;; esac
         case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
         case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
-        keys=$(cd "$SECRET_DIRECTORY" && echo *)
-        [ "$keys" != '*' ] || [ -z "${PLAN_SECRET:-}" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
-        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_HOST:=$SERVICE.$NAMESPACE.svc}"
-        : "${DB_PORT:=${PLAN_PORT:-$(secret_value port,PGPORT)}}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
-        : "${DB_USER:=${PLAN_USER:-$(secret_value username,user,POSTGRES_USER,PGUSER)}}" "${DB_USER:=$1}"
+        [ -z "${PLAN_SECRET:-}" ] || [ -n "$(secret_keys)" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
+        read_address
+        choose_login "$1"
+        if needs_workload_login; then
+          choose_workload_login "$1"
+          [ -z "$(secret_value "$login_keys")" ] || read_address
+        fi
+        # A StatefulSet need not have a Service of its own name.
+        if [ -z "$DB_HOST" ] && [ -n "${FIRST_POD:-}" ] && ! getent hosts "$SERVICE.$NAMESPACE.svc" && getent hosts "$FIRST_POD.$NAMESPACE.svc"; then
+          SERVICE=$FIRST_POD
+        fi >/dev/null 2>&1
+        : "${DB_HOST:=$SERVICE.$NAMESPACE.svc}" "${DB_USER:=$login_user}" "${DB_PASSWORD:=$(secret_value "$login_keys")}"
+        # An engine without an administrator can run without a password.
+        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}$administrator" ] || return 0
+        [ -n "$(secret_keys)" ] || fail "$(login_advice)"
+        fail "Secret $SECRET has no key $login_keys. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
       }
+    contents.awk: |
+      # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
+      function quoted(text,    out, i, c) {
+        # Cut at a space, so that no character is split.
+        if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
+        for (i = 1; i <= length(text); i++) {
+          c = substr(text, i, 1)
+          out = out (c == "\\" || c == "\"" ? "\\" c : c ~ /[[:cntrl:]]/ ? " " : c)
+        }
+        return "\"" out "\""
+      }
+      function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
 
-      # Sets DB_PASSWORD. It must exist if the Plan names its key, or if a second argument is given.
-      read_password() { # DEFAULT_KEYS [required]
-        : "${DB_PASSWORD:=$(secret_value "${PLAN_PASSWORD_KEY:-$1}")}"
-        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}${2:-}" ] || return 0
-        [ "$keys" != '*' ] || fail "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret, or create the Secret <application>-backup."
-        fail "Secret $SECRET has no key ${PLAN_PASSWORD_KEY:-$1}. Set the Plan's annotation $ANNOTATION.passwordKey to one of: $keys."
+      seen[$0]++ { next }
+      $1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
+      { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
+      END {
+        kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
+        # The kinds take turns, so that a long list cannot hide another.
+        for (i = 1; i <= NR; i++)
+          for (k = 1; k < kinds; k++) {
+            kind = names[k]
+            if (i > count[kind] + 0) continue
+            if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+            else if (!cut[kind]++) add("truncated", quoted(kind))
+          }
+        for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
+        if (lag != "") json = json ",\"lagSeconds\":" lag
+        print "{" substr(json, 2) "}"
       }
+    contents.sh: |
+      #!/bin/sh
+      # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
+      export CONTENTS="${CONTENTS:-$PWD/contents}"
+
+      # KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
+      record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
     delete.sh: |
       #!/bin/sh
       # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
@@ -711,8 +745,8 @@ spec:
       }
 
       # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
-      unlogged() {
-        list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+      unlogged() { # FILE with the oids of tables to skip
+        list dump | cat "$1" - | awk 'NF == 1 { filled[$1] } $4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
           END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
         definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
       }
@@ -843,9 +877,10 @@ spec:
           *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
           *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
           *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-          *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
+          *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
+          'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
         esac
-        echo "${error:0:330}. $fix."
+        echo "${error:0:330}. ${fix%.}."
       }
 
       leftovers() { :; }
@@ -896,29 +931,24 @@ spec:
       # shellcheck source-path=SCRIPTDIR
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/connection.sh"
+      . "${0%/*}/contents.sh"
       trap on_exit EXIT
       script=$1 step=${1##*-}
       step=${step%.sh}
 
       # Variables from the restore Secret win.
+      [ "${PGUSER:-}:${PGPASSWORD:-}" = "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ] || advice='Check the Secret <application>-restore.'
       if ! has_own_secret; then
-        read_server postgres
-        # Bitnami's Secret has both postgres-password and the password of another role.
-        keys_of_role=password,POSTGRES_PASSWORD,PGPASSWORD
-        [ "$DB_USER" != postgres ] || keys_of_role=postgres-password,$keys_of_role
-        read_password "$keys_of_role" required
+        find_login postgres
         export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
         # CloudNativePG's superuser Secret has the database "*".
         [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
       fi
+      export LOGIN_ADVICE=${advice:-$(login_advice)}
 
       # The programs would read such a name as a connection string, which can name another server.
       is_plain() { [[ -n $1 && $1 != *=* && $1 != *://* && $1 != *$'\n'* ]]; }
       require_plain() { is_plain "$1" || fail "The database \"$1\" cannot be selected by name. Rename it, or give it its own Plan and Secret."; }
-      run_alone() {
-        rm -rf "$tmp"
-        exec bash "$script" 2>&3
-      }
 
       # Runs the script in a database's directory. Returns 1 if it fails.
       run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
@@ -944,31 +974,70 @@ spec:
         succeed
       }
 
+      # Lists the server's databases in $tmp/found. A name follows N if the Plan names it, X if the Plan leaves it out, C if it
+      # is that of the connection, D if access is denied, and otherwise F.
+      find_databases() { # DATABASE
+        sql "$1" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
+      SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
+      SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+      SELECT CASE WHEN datname = ANY(:'unwanted'::text[]) THEN 'X' WHEN datname = ANY(:'wanted'::text[]) THEN 'N' WHEN '*' <> ALL(:'wanted'::text[]) THEN 'X'
+        WHEN datname = current_database() THEN 'C' WHEN has_database_privilege(oid, 'CONNECT') THEN 'F' ELSE 'D' END || datname
+      FROM pg_database WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
+        -- The copies that a restore makes, and the databases of hosted services.
+        AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+      ORDER BY datname;
+      SQL
+      }
+
+      # Every server has the database postgres, so it counts only if it has tables.
+      counts() { # NAME
+        local tables
+        [ "$1" = postgres ] || return 0
+        tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3) ||
+          record uncertain "The database postgres may have tables, but PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
+        [ "${tables:-0}" != 0 ]
+      }
+      exclude() { [ "$1" = postgres ] || record excluded "database $1"; }
+
+      # A Backup without a table is more often of the wrong database or server than of a new application.
+      expect_tables() { # DUMP...
+        local file
+        [[ ${DATABASES:-*} = *'*'* ]] || return 0
+        for file; do
+          [ "$(pg_restore -l "$file" | grep -acE '^[0-9]+; 1259 [0-9]+ TABLE ')" = 0 ] || return 0
+        done
+        record uncertain "The Backup has no table. Check the server and the Secret. If that is intended, name the databases in $ANNOTATION.databases."
+      }
+
+      # Dumps the Secret's database. Only in <application>-backup is that the user's choice for the backup.
+      dump_one() {
+        local name others=()
+        find_databases "$PGDATABASE"
+        while IFS= read -rd '' -u4 name; do
+          [[ $name != C* ]] || continue
+          if has_own_secret || [[ $SECRET = *-backup ]]; then exclude "${name:1}"; elif counts "${name:1}"; then others+=("${name:1}"); fi
+        done 4<"$tmp/found"
+        [ ${#others[@]} = 0 ] ||
+          record missing "Secret $SECRET names only $PGDATABASE, so these databases were left out: $(printf '%s\n' "${others[@]}" | enumerate). Set $ANNOTATION.databases to \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
+        bash "$script" 2>&3 || { trap - EXIT && exit 1; }
+        expect_tables dump
+      }
+
       # Prints the selected databases, each followed by a zero byte.
       select_databases() {
         local home name
         for home in ${PGDATABASE:+"$PGDATABASE"} postgres template1 ''; do
           [ -n "$home" ] || exit 1
-          ! sql "$home" </dev/null || break
+          ! find_databases "$home" || break
         done
         forget_errors
-        sql "$home" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
-      SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
-      SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
-      SELECT CASE WHEN datname = ANY(:'wanted'::text[]) THEN 'N' WHEN has_database_privilege(oid, 'CONNECT') THEN 'F' ELSE 'D' END || datname
-      FROM pg_database WHERE datname <> ALL(:'unwanted'::text[]) AND (datname = ANY(:'wanted'::text[]) OR ('*' = ANY(:'wanted'::text[])
-        AND datallowconn AND NOT datistemplate AND datconnlimit <> -2
-        -- The copies that a restore makes, and the databases of hosted services.
-        AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$'))
-      ORDER BY datname;
-      SQL
         name=$(tr -d '\0' <"$tmp/missing")
         [ -z "$name" ] || fail "The server has no database $name. Correct $ANNOTATION.databases."
-        # A name follows N if it was named, F if it was found, and D if access is denied.
         while IFS= read -rd '' -u4 name; do
+          [[ $name = [NX]* ]] || counts "${name:1}" || continue
           case $name in
-            D*) warn "The database ${name:1} was left out, because PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases." ;;
-            Fpostgres) [ "$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables')" = 0 ] || printf '%s\0' postgres ;;
+            X*) exclude "${name:1}" ;;
+            D*) record missing "The database ${name:1} was left out, because PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases." ;;
             *) printf '%s\0' "${name:1}" ;;
           esac
         done 4<"$tmp/found"
@@ -976,7 +1045,6 @@ spec:
 
       dump_all() {
         local names name directory directories=()
-        [ -n "${DATABASES:-}${EXCLUDE_DATABASES:-}" ] || [ -z "${PGDATABASE:-}" ] || run_alone
         is_plain "${PGDATABASE:-unset}" || fail "PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead."
         select_databases >"$tmp/names"
         mapfile -d '' names <"$tmp/names"
@@ -990,6 +1058,7 @@ spec:
           run_in "$directory" "$name" PGDATABASE="$name" || pass_on "Database $name: $(<"$tmp/message")"
           if [ -f "$directory/data-bytes" ]; then cat "$directory/data-bytes" >>"$tmp/sizes" && rm "$directory/data-bytes"; fi
         done
+        expect_tables "${directories[@]/%//dump}"
         tar -cf dump "${directories[@]}"
         rm -r "${directories[@]}"
         # A restore test loads one database at a time.
@@ -1061,7 +1130,7 @@ spec:
       }
 
       if [ "$step" = dump ]; then
-        dump_all
+        if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then dump_one; else dump_all; fi
         exit
       fi
       [ "$step" != restore ] || outcome=$UNCHANGED
@@ -1080,7 +1149,8 @@ spec:
         is_plain "${PGDATABASE:-unset}" || fail 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
         export PGDATABASE=$INTO
       fi
-      run_alone
+      rm -rf "$tmp"
+      exec bash "$script" 2>&3
     postgres-dump.sh: |
       #!/usr/bin/env bash
       # Writes ./dump, and ./roles: a JSON object with what a restore needs and pg_dump leaves out.
@@ -1090,13 +1160,14 @@ spec:
       . "${0%/*}/postgres-archive.sh"
       . "${0%/*}/postgres-space.sh"
       . "${0%/*}/postgres-exclusions.sh"
+      . "${0%/*}/contents.sh"
       trap on_exit EXIT
       use_image() { echo "Set the BackupClass parameter image to postgres:$1, or use the chart's class postgres-$1"; }
 
       # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
       # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
       inspect_standby() {
-        local target='' patience problem last age checked wait=${STANDBY_WAIT_SECONDS:-60}
+        local target='' patience problem last age checked lag wait=${STANDBY_WAIT_SECONDS:-60}
         [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
         SECONDS=0
         while true; do
@@ -1107,7 +1178,8 @@ spec:
         coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
       SELECT pg_sleep(1) \g /dev/null
       SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-        date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+        date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+        CASE WHEN problem IS NULL THEN 0 ELSE greatest(0, extract(epoch FROM now() - last))::bigint END
       FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
           coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
           (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
@@ -1119,11 +1191,12 @@ spec:
         (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
       ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
       SQL
-          IFS='|' read -r target patience problem last age checked <"$tmp/standby"
+          IFS='|' read -r target patience problem last age checked lag <"$tmp/standby"
           ((SECONDS < ${patience:-0})) || break
         done
+        record lagSeconds "$lag"
         if [ -n "$problem" ]; then
-          warn "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
+          record stale "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
           note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
           standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
         else
@@ -1169,7 +1242,9 @@ spec:
       SQL
       }
 
-      standby=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
+      answer=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END, current_database()")
+      standby=${answer%%|*} database=${answer#*|}
+      record databases "$database"
       [ -n "$standby" ] || inspect_standby
 
       prepare_exclusions
@@ -1182,8 +1257,9 @@ spec:
       [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
 
       if [ "$standby" != null ]; then
-        tables=$(unlogged)
-        [ -z "$tables" ] || warn "A standby has no rows of unlogged tables, so a restore empties: $tables. Back up from the primary, or make them logged."
+        tables=$(unlogged "$tmp/chosen")
+        [ -z "$tables" ] ||
+          record missing "A standby has no rows of unlogged tables, so a restore of $database empties: $tables. Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows."
       fi
 
       # Without a size, a restore estimates it from the dump.
@@ -1268,13 +1344,13 @@ spec:
       # Sets exclusions to the options of pg_dump, and lists the tables that exist before the dump.
       prepare_exclusions() {
         local pattern suffix=''
-        exclusions=()
+        exclusions=() rowless=()
         [[ $(pg_dump --help) != *-and-children* ]] || suffix=-and-children
         while read -r pattern; do
           [ -z "$pattern" ] || exclusions+=("--exclude-table$suffix=$pattern")
         done < <(tr , '\n' <<<"${EXCLUDE_TABLES:-}")
         while read -r pattern; do
-          [ -z "$pattern" ] || exclusions+=("--exclude-table-data$suffix=$pattern")
+          [ -z "$pattern" ] || exclusions+=("--exclude-table-data$suffix=$pattern") rowless+=("--table$suffix=$pattern")
         done < <(tr , '\n' <<<"${EXCLUDE_ROWS:-}")
         [ ${#exclusions[@]} = 0 ] || sql "$PGDATABASE" >"$tmp/tables" <<'SQL'
       SELECT oid FROM pg_class c WHERE oid >= 16384 AND relkind IN ('r', 'p') AND relpersistence <> 't'
@@ -1284,48 +1360,120 @@ spec:
 
       # Sets excluded to the JSON of what the dump really lacks, and reports that.
       report_exclusions() {
+        local item
         excluded=null
+        # A standby's dump lacks the rows of every unlogged table, so it does not show which of them the user has chosen.
+        if [[ $standby != null && ${#rowless[@]} != 0 ]] && pg_dump -w -Fc -s -f "$tmp/rowless" "${rowless[@]}" -d "$PGDATABASE"; then
+          list "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
+        fi >"$tmp/chosen"
+        forget_errors
         [ ${#exclusions[@]} != 0 ] || return 0
         list dump >"$tmp/entries"
-        awk '$2 == 1259 && $4 == "TABLE" { print $3 }' "$tmp/entries" >"$tmp/defined"
+        awk '$2 == 1259 { print $3 }' "$tmp/entries" >"$tmp/defined"
         awk '$4 == "ROWS" { print $3 }' "$tmp/entries" >"$tmp/filled"
         sql "$PGDATABASE" -v tmp="$tmp" >>"$tmp/warnings" <<'SQL'
       \set tables `paste -sd, :'tmp'/tables`
       \set defined `paste -sd, :'tmp'/defined`
+      \set chosen `paste -sd, :'tmp'/chosen`
       \set filled `paste -sd, :'tmp'/filled`
       SELECT coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE NOT defined), '{}') AS gone,
         coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE defined AND relkind = 'r' AND oid <> ALL(string_to_array(:'filled', ',')::oid[])), '{}') AS emptied
       FROM pg_class, LATERAL (SELECT oid = ANY(string_to_array(:'defined', ',')::oid[])) d(defined) WHERE oid = ANY(string_to_array(:'tables', ',')::oid[]) \gset
       SELECT jsonb_build_object('tables', :'gone'::text[], 'rows', :'emptied'::text[]) \g :tmp/excluded
+      SELECT 'table ' || unnest(:'gone'::text[]) UNION ALL SELECT 'rows of ' || oid::regclass FROM pg_class WHERE oid = ANY(:'emptied'::regclass[])
+        AND (relpersistence = 'p' OR NOT pg_is_in_recovery() OR oid = ANY(string_to_array(:'chosen', ',')::oid[])) \g :tmp/items
       SELECT format('warning: A restore will fail, because %s needs %s, which is left out. Leave out both or neither.', dependent, needed) FROM (
         SELECT conrelid::regclass, confrelid::regclass FROM pg_constraint WHERE contype = 'f' AND conrelid <> ALL(:'gone'::regclass[])
           AND (confrelid = ANY(:'gone'::regclass[]) OR (confrelid = ANY(:'emptied'::regclass[]) AND conrelid = ANY(string_to_array(:'filled', ',')::oid[])))
+        UNION ALL SELECT ev_class, refobjid FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid)
+          WHERE refobjid = ANY(:'gone'::regclass[]) AND ev_class = ANY(string_to_array(:'defined', ',')::oid[])
         LIMIT 1) d(dependent, needed)
       UNION ALL SELECT 'note: The Backup leaves out ' || concat_ws(' and ',
         'the tables ' || nullif(array_to_string(:'gone'::text[], ', '), ''), 'the rows of ' || nullif(array_to_string(:'emptied'::text[], ', '), '')) || '.'
         WHERE :'gone' <> '{}' OR :'emptied' <> '{}';
       SQL
         excluded=$(<"$tmp/excluded")
+        while IFS= read -r item; do record excluded "$item in $database"; done <"$tmp/items"
       }
+    postgres-kept.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      # Protects the target's tables and rows that the Backup left out. A merge keeps such tables, whose oids are in kept_tables.
+      kept_tables=''
 
-      # Stops a restore that would remove rows which the Backup left out, unless DISCARD_EXCLUDED allows that.
+      # Stops a restore that would remove any of them, unless DISCARD_EXCLUDED allows that.
       check_exclusions() {
-        local found
+        local found keep="To keep the tables, $USE_MERGE"
         grep -q '"excluded": {' "$tmp/record" || return 0
         sql "$home" -v tmp="$tmp" -v mode="$mode" -v exists="$exists" >"$tmp/losses" <<'SQL'
       \set record `cat :'tmp'/record`
       SELECT :'record'::jsonb #> '{excluded,tables}' AS gone, :'record'::jsonb #> '{excluded,rows}' AS emptied \gset
       SELECT name FROM jsonb_array_elements_text(:'gone') name \g :tmp/gone
       SELECT name FROM jsonb_array_elements_text(:'emptied') name \g :tmp/emptied
+      SELECT array(SELECT oid FROM pg_class WHERE :exists AND :'gone'::jsonb ? oid::regclass::text) AS present \gset
+      -- A partition is dropped with its parent.
+      SELECT array(SELECT id FROM unnest(:'present'::oid[]) id WHERE :'mode' = 'merge' AND coalesce(pg_partition_root(id), id) = ANY(:'present'::oid[])) AS kept \gset
+      SELECT nullif(:'kept', '{}') \g :tmp/kept
+      SELECT id::regclass::text FROM unnest(:'present'::oid[]) id WHERE id <> ALL(:'kept'::oid[]) ORDER BY 1 \g :tmp/dropped
       SELECT format('SELECT %L WHERE EXISTS (SELECT FROM %s)', name, to_regclass(name))
-      FROM jsonb_array_elements_text(:'emptied'::jsonb || CASE :'mode' WHEN 'exact' THEN :'gone'::jsonb ELSE '[]' END) name
-      WHERE :exists AND to_regclass(name) IS NOT NULL \gexec
+      FROM jsonb_array_elements_text(:'emptied') name WHERE :exists AND to_regclass(name) IS NOT NULL \gexec
       SQL
         found=$(enumerate <"$tmp/losses")
+        if [[ ${DISCARD_EXCLUDED:-} != true && -s $tmp/dropped ]]; then
+          [ "$mode" = exact ] || keep='To keep these partitions, detach them first'
+          fail "The Backup leaves out $(enumerate <"$tmp/dropped"), so a restore would drop these tables${found:+, and remove the rows of $found}. $keep. To have them dropped, pass --parameter discardExcluded=true."
+        fi
         [[ -z $found || ${DISCARD_EXCLUDED:-} = true ]] ||
           fail "The Backup leaves out $found, so a restore would remove their rows. To accept that, pass --parameter discardExcluded=true."
         [ ! -s "$tmp/gone" ] || warn "These tables were left out of the Backup, and are not restored: $(enumerate <"$tmp/gone")."
         [ ! -s "$tmp/emptied" ] || warn "These tables are now empty, because their rows were left out of the Backup: $(enumerate <"$tmp/emptied")."
+        kept_tables=$(<"$tmp/kept")
+        [ -z "$kept_tables" ] || keep_dependencies
+      }
+
+      # Takes what the kept tables need, such as their sequences and types, off the list of objects to replace.
+      keep_dependencies() {
+        sql "$home" -v kept="$kept_tables" -v encoding="$encoding" >"$tmp/needed" <<'SQL'
+      \encoding :encoding
+      WITH RECURSIVE needed(class, id) AS (
+        SELECT 'pg_class'::regclass::oid, unnest(:'kept'::oid[])
+        UNION SELECT d.* FROM needed n, LATERAL (
+          SELECT refclassid, refobjid FROM pg_depend WHERE (classid, objid) = (n.class, n.id)
+          UNION ALL SELECT classid, objid FROM pg_depend WHERE (refclassid, refobjid) = (n.class, n.id) AND deptype IN ('a', 'i')) d(class, id)
+        WHERE d.id >= 16384 AND (d.class, d.id) NOT IN (
+          SELECT tableoid, oid FROM pg_constraint WHERE contype = 'f' UNION ALL SELECT tableoid, oid FROM pg_class WHERE relkind IN ('r', 'p')))
+      SELECT concat_ws(' ', type, coalesce(nspname, '-'), name) FROM needed JOIN (
+        SELECT tableoid, oid, 'SEQUENCE', relnamespace, relname::text FROM pg_class WHERE relkind = 'S'
+        UNION ALL SELECT tableoid, oid, CASE typtype WHEN 'd' THEN 'DOMAIN' ELSE 'TYPE' END, typnamespace, typname FROM pg_type
+        UNION ALL SELECT tableoid, oid, 'FUNCTION', pronamespace, format('%s(%s)', proname, oidvectortypes(proargtypes)) FROM pg_proc
+        UNION ALL SELECT tableoid, oid, 'COLLATION', collnamespace, collname FROM pg_collation
+        UNION ALL SELECT tableoid, oid, 'EXTENSION', 0, extname FROM pg_extension
+        UNION ALL SELECT tableoid, oid, 'SCHEMA', 0, nspname FROM pg_namespace
+      ) o(class, id, type, schema, name) USING (class, id) LEFT JOIN pg_namespace s ON s.oid = schema
+      SQL
+        # An entry ends with its owner.
+        awk -v to="$tmp/spared" 'FILENAME == ARGV[1] { needed[$0]; next }
+          { id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id); sub(/^SEQUENCE SET /, "SEQUENCE ", id); sub(/ [^ ]*$/, "", id)
+            if (id in needed) print id >to; else print }' "$tmp/needed" "$tmp/all" >"$tmp/list"
+        mv "$tmp/list" "$tmp/all"
+        [ ! -s "$tmp/spared" ] ||
+          warn "The tables that were left out need these objects, which were kept as they are: $(sort -u "$tmp/spared" | sed 's/ /./2;s/ -\./ /' | enumerate)."
+      }
+
+      # These print the SQL that drops the foreign keys from kept tables to others, and that adds them again.
+      detach_kept() {
+        [ -z "$kept_tables" ] || cat <<SQL
+      SELECT coalesce(string_agg(format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname), ''), '') AS detach,
+        coalesce(array_agg(format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))), '{}') AS attach,
+        coalesce(array_agg(conname) FILTER (WHERE convalidated), '{}') AS validated
+      FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 AND conrelid = ANY('$kept_tables') AND confrelid <> ALL('$kept_tables') \gset
+      SELECT :'detach' \gexec
+      SQL
+      }
+      attach_kept() {
+        [ -z "$kept_tables" ] || cat <<SQL
+      SELECT format('DO %L', format('BEGIN %s; EXCEPTION WHEN foreign_key_violation THEN %s NOT VALID; END', command, command)) FROM unnest(:'attach'::text[]) command \gexec
+      SELECT conname FROM pg_constraint WHERE conrelid = ANY('$kept_tables') AND conname = ANY(:'validated') AND NOT convalidated \g :tmp/unvalidated
+      SQL
       }
     postgres-load.sh: |
       # shellcheck shell=bash disable=SC2154,SC2034
@@ -1357,6 +1505,9 @@ spec:
           [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
           [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
           home=$admin
+          name=$(sql "$admin" <<<'SELECT quote_ident(rolname) FROM pg_roles WHERE rolname = current_user AND NOT (rolsuper OR rolcreatedb)')
+          [ -z "$name" ] ||
+            fail "The database $target does not exist, and role $name may not create it. Run ALTER ROLE $name CREATEDB as a superuser, or create the database with the owner $name."
           : >"$tmp/errors"
         fi
         forget_errors
@@ -1597,6 +1748,7 @@ spec:
             echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
             cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
           else
+            detach_kept
             drops dump "$tmp/mine"
           fi
           echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
@@ -1604,11 +1756,14 @@ spec:
           reset_default_privileges
           foundation "$tmp/mine"
           render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
+          attach_kept
           [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
           printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
         } | load "$home"
         stop_watching
         [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
+        [ ! -s "$tmp/unvalidated" ] ||
+          warn "Kept rows refer to rows that the Backup lacks, so these foreign keys are now NOT VALID: $(enumerate <"$tmp/unvalidated")."
         sql "$home" <<<'ANALYZE' 2>/dev/null || true
       }
 
@@ -1653,7 +1808,7 @@ spec:
         fi >"$tmp/readers"
         [ -z "$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
         check_exclusions
-        found=$(unlogged)
+        found=$(unlogged /dev/null)
         [[ -z $found || -s $tmp/emptied ]] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
         [ "$(recorded standby,current)" != false ] ||
           warn "The backup was taken from a standby that was behind. Its data is from $(recorded standby,dataTime)."
@@ -1738,7 +1893,8 @@ spec:
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/postgres-archive.sh"
       . "${0%/*}/postgres-roles.sh"
-      . "${0%/*}/postgres-exclusions.sh"
+      . "${0%/*}/postgres-kept.sh"
+      . "${0%/*}/capacity.sh"
       . "${0%/*}/postgres-space.sh"
       . "${0%/*}/postgres-room.sh"
       . "${0%/*}/postgres-replicas.sh"
@@ -1844,9 +2000,9 @@ spec:
       }
     postgres-room.sh: |
       # shellcheck shell=bash disable=SC2154,SC2034
-      capacity=${REQUESTED_CAPACITY:-${CAPACITY:-}} needs='' watcher=''
+      needs='' watcher=''
 
-      # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, and shortage.
+      # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, shortage, and the pause in which the rest cannot fill up.
       room() {
         local answer
         answer=$({
@@ -1865,22 +2021,33 @@ spec:
         SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
         FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
         UNION ALL VALUES ('base', :sort), ('pg_wal', :log)
-      ), used(bytes) AS (SELECT :wal + sum(pg_database_size(oid)) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT')),
-      places(place, need, free) AS (
-        SELECT 'of the stated capacity', :need, m[1]::numeric * (CASE WHEN m[4] IS NULL THEN 1000 ELSE 1024 END)::numeric
-          ^ coalesce(strpos('KMGTP', upper(m[3])), 0) - bytes
-        FROM used, regexp_matches(:'capacity', '^([0-9]+(\.[0-9]+)?)([kKMGTP])?(i)?') m
-        UNION ALL SELECT 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
-        FROM wanted JOIN jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric) USING (path)
-        WHERE :'capacity' = '' GROUP BY device)
-      SELECT need <= free, format('Only %s are free %s. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
-        pg_size_pretty(greatest(0, floor(free))), place,
-        (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((bytes + :need) / 1048576)), :'needs'
-      FROM used LEFT JOIN places ON true ORDER BY free - need LIMIT 1;
+      ), measured AS (SELECT * FROM jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric)),
+      -- Every role can measure the tablespace of its database, which includes the databases that it cannot connect to.
+      used(base, total) AS MATERIALIZED (
+        SELECT base, :wal + greatest(base, (SELECT sum(pg_database_size(oid)) FROM pg_database
+          WHERE has_database_privilege(oid, 'CONNECT') AND current_setting('minutehand.paths') <> ''))
+        FROM pg_database, coalesce(CASE dattablespace WHEN 1663 THEN pg_tablespace_size(dattablespace) END,
+          (SELECT sum(pg_database_size(oid)) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT') AND dattablespace = 1663)) base
+        WHERE datname = current_database()),
+      places(rank, place, need, free) AS (
+        SELECT 1, 'of the stated capacity', :need, :stated - total FROM used
+        UNION ALL SELECT 2, 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
+        FROM wanted JOIN measured USING (path) GROUP BY device
+        -- A file system keeps up to 7% of a volume for itself.
+        UNION ALL SELECT 3, format('on the application''s %s of %s', name, pg_size_pretty(size)), sum(bytes), size * 0.93 - sum(taken)
+        FROM used, LATERAL (VALUES ('base', base, 'volume', :declared::numeric),
+          ('pg_wal', :wal, CASE WHEN :declared_log IS NULL THEN 'volume' ELSE 'WAL volume' END, coalesce(:declared_log, :declared::numeric))) d(path, taken, name, size)
+        JOIN (SELECT path, sum(bytes) AS bytes FROM wanted GROUP BY path) w USING (path) GROUP BY name, size)
+      SELECT need <= free, round(least(5, greatest(0.2, (free - need) / 2e9)), 1),
+        format('Only %s are free %s, so %s are missing. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
+        pg_size_pretty(greatest(0, floor(free))), place, pg_size_pretty(ceil(need - free)),
+        (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((total + :need) / 1048576)), :'needs'
+      FROM used LEFT JOIN places ON free IS NOT NULL ORDER BY rank, free - need LIMIT 1;
       ROLLBACK;
       SQL
-        } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v capacity="$capacity") || return
-        IFS='|' read -r fits shortage needs <<<"$answer"
+        } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v stated="${stated_capacity:-NULL}" \
+          -v declared="${declared_capacity:-NULL}" -v declared_log="${declared_log_capacity:-NULL}") || return
+        IFS='|' read -r fits pause shortage needs <<<"$answer"
       }
 
       # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
@@ -1896,15 +2063,14 @@ spec:
 
       # The estimate can be too low, for example if the archiver falls behind. This ends the load while a reserve is left.
       watch_space() {
-        local reserve pause
-        IFS='|' read -r reserve pause < <(sql "$home" -v size="$1" <<'SQL'
-      SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))),
-        CASE WHEN sum(value::numeric) < 5e9 THEN 0.2 ELSE 1 END FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
+        local reserve
+        reserve=$(sql "$home" -v size="$1" <<'SQL'
+      SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
       SQL
         )
         while sleep "$pause"; do
           if ! room "$reserve" true || [ "$fits" != f ]; then continue; fi
-          echo "The restore was stopped, because the server was about to run out of space. ${shortage%%. *}. Free some space, or enlarge the volume." >"$tmp/stopped"
+          echo "The restore was stopped, because the server was about to run out of space. ${shortage%%, so *}. Free some space, or enlarge the volume." >"$tmp/stopped"
           sql "$home" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'minutehand load $key'" || true
         done
       }
@@ -1915,8 +2081,7 @@ spec:
 
       check_space() {
         local size
-        [[ $capacity =~ ^([0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?)?$ ]] ||
-          fail "The capacity \"$capacity\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        read_capacity
         size=$(recorded size)
         [ -n "$size" ] || size=$(guess_size)
         if ! room "$size" true; then
@@ -1929,7 +2094,7 @@ spec:
           watch_space "$size" >/dev/null 2>&1 3>&- &
           watcher=$!
         else
-          echo 'PGUSER cannot see the free space of the server. To have it checked, pass --parameter capacity with the size of its volumes.'
+          echo "$UNKNOWN_CAPACITY"
         fi
       }
     postgres-space.sh: |
@@ -1960,9 +2125,11 @@ spec:
         SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
         FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
       \else
-        SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
-        FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
-          (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
+        -- Only a checkpoint removes files. It recycles as many as a recent burst has needed, such as a rewrite of the data.
+        SELECT live + spare AS wal, spare FROM pg_control_checkpoint(),
+          least(:lsn - :backlog, redo_lsn - '0/0', checkpoint_lsn - '0/0' - :keep, (SELECT min(restart_lsn) - '0/0' FROM pg_replication_slots)) oldest,
+          LATERAL (SELECT (div(:lsn, :segment) + 1 - greatest(1, div(oldest, :segment))) * :segment) l(live),
+          greatest(0, least(:lsn - live, least(:cycle, greatest(pg_size_bytes(current_setting('min_wal_size')), 2.0 * :data)) - (:lsn - (redo_lsn - '0/0')))) spare \gset
       \endif
 
       SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
@@ -1983,7 +2150,7 @@ spec:
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/postgres-archive.sh"
       . "${0%/*}/postgres-roles.sh"
-      . "${0%/*}/postgres-exclusions.sh"
+      . "${0%/*}/postgres-kept.sh"
       . "${0%/*}/postgres-load.sh"
 
       # Nothing outlives the pod, and its server has no other users.
@@ -2180,7 +2347,8 @@ spec:
 
       warning=
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
-      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
+      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
       # Compares the dump with its checksum, and the small files with their originals.
       read_back() { # SUFFIX [FILE]
         rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
@@ -2241,7 +2409,7 @@ spec:
       roles=
       [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
       printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-        "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+        "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
       # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
       discard() {

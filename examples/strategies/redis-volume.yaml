@@ -1,4 +1,4 @@
-# Generated from scripts/ by "npm run gen".
+# Generated from charts/minutehand/scripts by "npm run gen".
 # Backs up all databases of one Redis server to a volume. See docs/backups/backups.md.
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy
@@ -7,7 +7,7 @@ metadata:
   annotations: { kustomize.toolkit.fluxcd.io/substitute: disabled }
 spec:
   activeDeadlineSeconds: 14400
-  planParameters: [ secret, passwordKey, user, service, port ]
+  planParameters: [ secret, passwordKey, user, service, port, capacity ]
   overridableParameters: [ encryptionSecret, restoreMode ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
@@ -37,8 +37,8 @@ spec:
   template:
     spec:
       volumes:
-        - name: secret
-          secret: { secretName: "{{ Parameters.secret | default: Release.Name }}", optional: true }
+        - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
+        - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
@@ -46,21 +46,23 @@ spec:
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Previous.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 256 }}Mi"
-          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
+          volumeMounts:
+            - { name: secret, mountPath: /secret, readOnly: true }
+            - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
           envFrom:
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
+            - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           env:
+            - { name: SECRET, value: "{{ Target.Secret }}" }
             - { name: SECRET_DIRECTORY, value: /secret }
-            - { name: SECRET, value: "{{ Parameters.secret | default: Release.Name }}" }
+            - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
+            - { name: WORKLOAD_DIRECTORY, value: /workload }
+            - name: WORKLOAD_PASSWORD_KEY
+              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
+            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
-            - { name: SERVICE, value: "{{ Release.Name }}" }
+            - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -94,8 +96,8 @@ spec:
   restoreTemplate:
     spec:
       volumes:
-        - name: secret
-          secret: { secretName: "{{ Parameters.secret | default: Release.Name }}", optional: true }
+        - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
+        - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
@@ -128,22 +130,24 @@ spec:
               ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ stored | divided_by: 1048576 | ceil | plus: 64 }}Mi"
             limits:
               memory: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 4 %}{{ Backup.Artifact.DataBytes | default: stored | times: 4 | plus: stored | divided_by: 1048576 | ceil | plus: 1024 }}Mi"
-          volumeMounts: [ { name: secret, mountPath: /secret, readOnly: true } ]
+          volumeMounts:
+            - { name: secret, mountPath: /secret, readOnly: true }
+            - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
           envFrom:
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
-            - $json: |-
-                {% unless Parameters.secret or Parameters.passwordKey or Parameters.user or Parameters.service or Parameters.port %}
-                { "prefix": "OWN_", "secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }
-                {% endunless %}
+            - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
             - { secretRef: { name: "{{ Release.Name }}-restore", optional: true } }
           env:
+            - { name: SECRET, value: "{{ Target.Secret }}" }
             - { name: SECRET_DIRECTORY, value: /secret }
-            - { name: SECRET, value: "{{ Parameters.secret | default: Release.Name }}" }
+            - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
+            - { name: WORKLOAD_DIRECTORY, value: /workload }
+            - name: WORKLOAD_PASSWORD_KEY
+              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
+            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
-            - { name: SERVICE, value: "{{ Release.Name }}" }
+            - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -154,9 +158,16 @@ spec:
               value: '{{ Parameters.service | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PORT
               value: '{{ Parameters.port | default: "" | replace: "$", "$$" }}'
+            - name: REQUESTED_CAPACITY
+              value: '{{ RestoreJob.Parameters.capacity | default: "" | replace: "$", "$$" }}'
+            - name: PLAN_CAPACITY
+              value: '{{ Parameters.capacity | default: "" | replace: "$", "$$" }}'
+            - { name: DECLARED_CAPACITY, value: '{{ Target.CapacityBytes | default: "" }}' }
+            - { name: DECLARED_LOG_CAPACITY, value: '{{ Target.LogCapacityBytes | default: "" }}' }
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
             - name: REQUESTED_RESTORE_MODE
               value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
+            - { name: SERVER_MEMORY, value: '{{ Target.MemoryBytes | default: "" }}' }
   verifyTemplate:
     spec:
       initContainers:
@@ -269,6 +280,24 @@ spec:
       undecryptable() { # URI
         echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
       }
+    capacity.sh: |
+      #!/bin/sh
+      # The size of the server's volumes. A stated size wins over free space that is measured, and that over a declared size.
+      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
+
+      # Sets stated_capacity, which is the user's, and the application's declared_capacity and declared_log_capacity.
+      # Each is in bytes, or empty.
+      read_capacity() {
+        set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
+        stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
+          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
+          { bytes = $0 + 0
+            if (match(toupper($0), /[KMGTP]/))
+              for (power = index("KMGTP", toupper(substr($0, RSTART, 1))); power > 0; power--) bytes *= index($0, "i") ? 1024 : 1000
+            printf "%.0f\n", bytes }') ||
+          fail "The capacity \"$1\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        export stated_capacity declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
+      }
     check.sh: |
       #!/bin/sh
       # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
@@ -282,7 +311,8 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     connection.sh: |
       #!/bin/sh
-      # Finds the server in an existing Secret, which is mounted at SECRET_DIRECTORY. PLAN_* are the Plan's parameters.
+      # Finds the server and its login. PLAN_* are the Plan's parameters. SECRET is mounted at SECRET_DIRECTORY, and the
+      # Secret that the application's own pods use, WORKLOAD_SECRET, at WORKLOAD_DIRECTORY.
 
       ANNOTATION=minutehand.dev/parameter
 
@@ -296,26 +326,119 @@ spec:
           if [ -f "$SECRET_DIRECTORY/$key" ]; then exec cat "$SECRET_DIRECTORY/$key"; fi
         done
       )
+      secret_keys() (cd "$SECRET_DIRECTORY" && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
-      # Sets DB_HOST, DB_PORT, DB_USER and DB_NAME, unless the restore Secret has. A Plan can name only a Service of its own namespace.
-      read_server() { # DEFAULT_USER
+      login_advice() {
+        if has_own_secret; then
+          echo 'Check the Secret <application>-backup.'
+        elif [ -z "$(secret_keys)" ]; then
+          echo "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret."
+        else
+          echo "The login is from Secret $SECRET. To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
+        fi
+      }
+
+      # Sets login_user, and the login_keys that may hold its password, from the usual keys of a Secret.
+      choose_login() { # ENGINE
+        administrator='' administrator_keys='' login_user=$(secret_value username,user,POSTGRES_USER,PGUSER)
+        case $1 in
+          postgres) administrator=postgres administrator_keys=postgres-password, login_keys=password,POSTGRES_PASSWORD,PGPASSWORD ;;
+          redis) login_keys=redis-password,valkey-password,password,REDIS_PASSWORD,VALKEY_PASSWORD ;;
+          mysql)
+            administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
+            login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
+            [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
+            ;;
+          *) login_keys=password ;;
+        esac
+        [ "$SECRET" != "${WORKLOAD_SECRET:-}" ] || [ -n "$(secret_value "$administrator_keys")" ] || login_user=${login_user:-${WORKLOAD_USER:-}}
+        login_user=${PLAN_USER:-${login_user:-$administrator}}
+        [ "$login_user" != "$administrator" ] || login_keys=$administrator_keys$login_keys
+        login_keys=${PLAN_PASSWORD_KEY:-$login_keys}
+      }
+
+      # Switches to the workload's Secret. The workload's own key applies unless the Plan names another key or user.
+      choose_workload_login() { # ENGINE
+        SECRET=$WORKLOAD_SECRET SECRET_DIRECTORY=$WORKLOAD_DIRECTORY
+        choose_login "$1"
+        # The Secret may also be that of another server, whose user does not apply.
+        [ "$1" != redis ] || login_user=${PLAN_USER:-}
+        [ -n "${WORKLOAD_PASSWORD_KEY:-}" ] && [ -z "${PLAN_PASSWORD_KEY:-}" ] || return 0
+        set -- "${WORKLOAD_USER:-$administrator}"
+        if [ -z "$1" ] || [ "${PLAN_USER:-$1}" = "$1" ]; then login_user=${PLAN_USER:-$1} login_keys=$WORKLOAD_PASSWORD_KEY; fi
+      }
+
+      # Whether the usual keys lead to no password, or the workload itself names the key for the same Secret and user.
+      needs_workload_login() {
+        [ -n "${WORKLOAD_SECRET:-}" ] || return 1
+        [ -z "$(secret_value "$login_keys")" ] || [ "$SECRET $login_user" = "$WORKLOAD_SECRET ${WORKLOAD_USER:-$administrator}" ]
+      }
+
+      read_address() {
+        : "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_PORT:=$(secret_value port,PGPORT)}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
+      }
+
+      # Sets DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME, unless the restore Secret has.
+      find_login() { # postgres|redis|mysql|other
+        # A Plan can name only a Service of its own namespace.
         case ${PLAN_SERVICE:-} in *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;; esac
         case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
         case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
-        keys=$(cd "$SECRET_DIRECTORY" && echo *)
-        [ "$keys" != '*' ] || [ -z "${PLAN_SECRET:-}" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
-        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_HOST:=$SERVICE.$NAMESPACE.svc}"
-        : "${DB_PORT:=${PLAN_PORT:-$(secret_value port,PGPORT)}}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
-        : "${DB_USER:=${PLAN_USER:-$(secret_value username,user,POSTGRES_USER,PGUSER)}}" "${DB_USER:=$1}"
+        [ -z "${PLAN_SECRET:-}" ] || [ -n "$(secret_keys)" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+        : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
+        read_address
+        choose_login "$1"
+        if needs_workload_login; then
+          choose_workload_login "$1"
+          [ -z "$(secret_value "$login_keys")" ] || read_address
+        fi
+        # A StatefulSet need not have a Service of its own name.
+        if [ -z "$DB_HOST" ] && [ -n "${FIRST_POD:-}" ] && ! getent hosts "$SERVICE.$NAMESPACE.svc" && getent hosts "$FIRST_POD.$NAMESPACE.svc"; then
+          SERVICE=$FIRST_POD
+        fi >/dev/null 2>&1
+        : "${DB_HOST:=$SERVICE.$NAMESPACE.svc}" "${DB_USER:=$login_user}" "${DB_PASSWORD:=$(secret_value "$login_keys")}"
+        # An engine without an administrator can run without a password.
+        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}$administrator" ] || return 0
+        [ -n "$(secret_keys)" ] || fail "$(login_advice)"
+        fail "Secret $SECRET has no key $login_keys. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
       }
+    contents.awk: |
+      # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
+      function quoted(text,    out, i, c) {
+        # Cut at a space, so that no character is split.
+        if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
+        for (i = 1; i <= length(text); i++) {
+          c = substr(text, i, 1)
+          out = out (c == "\\" || c == "\"" ? "\\" c : c ~ /[[:cntrl:]]/ ? " " : c)
+        }
+        return "\"" out "\""
+      }
+      function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
 
-      # Sets DB_PASSWORD. It must exist if the Plan names its key, or if a second argument is given.
-      read_password() { # DEFAULT_KEYS [required]
-        : "${DB_PASSWORD:=$(secret_value "${PLAN_PASSWORD_KEY:-$1}")}"
-        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}${2:-}" ] || return 0
-        [ "$keys" != '*' ] || fail "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret, or create the Secret <application>-backup."
-        fail "Secret $SECRET has no key ${PLAN_PASSWORD_KEY:-$1}. Set the Plan's annotation $ANNOTATION.passwordKey to one of: $keys."
+      seen[$0]++ { next }
+      $1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
+      { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
+      END {
+        kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
+        # The kinds take turns, so that a long list cannot hide another.
+        for (i = 1; i <= NR; i++)
+          for (k = 1; k < kinds; k++) {
+            kind = names[k]
+            if (i > count[kind] + 0) continue
+            if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+            else if (!cut[kind]++) add("truncated", quoted(kind))
+          }
+        for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
+        if (lag != "") json = json ",\"lagSeconds\":" lag
+        print "{" substr(json, 2) "}"
       }
+    contents.sh: |
+      #!/bin/sh
+      # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
+      export CONTENTS="${CONTENTS:-$PWD/contents}"
+
+      # KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
+      record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
     delete.sh: |
       #!/bin/sh
       # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
@@ -488,13 +611,18 @@ spec:
       unset VALKEYCLI_AUTH
       [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
       log=${TERMINATION_LOG:-/dev/termination-log}
-      outcome=
+      outcome='' undo=:
       probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
+      # A database with this key holds only a restore's working copy.
+      SCRATCH=minutehand-restore-scratch
 
       one_line() { printf %s "$1" | tr '\n' ' '; }
-      fail() {
+      fail() { # MESSAGE [EXIT_CODE]
+        local action="$undo"
+        undo=:
+        $action || true
         printf '%.500s%s\n' "$(one_line "$1")" "$outcome" | tee "$log" >&2
-        exit 1
+        exit "${2:-1}"
       }
       warn() { printf 'warning: %s\n' "$(one_line "$1")" | tee -a "$log" >&2; }
       cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
@@ -507,8 +635,7 @@ spec:
       # Variables from the restore Secret win.
       find_server() {
         ! has_own_secret || return 0
-        read_server ''
-        read_password redis-password,valkey-password,password,REDIS_PASSWORD
+        find_login redis
         REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
         [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
       }
@@ -518,6 +645,14 @@ spec:
       field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
       number() { field "$@" | grep . || echo 0; }
       databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
+      scratch_databases() { # SERVER
+        local each
+        for each in $(databases "$1"); do [ "$("$1" -n "$each" exists $SCRATCH 2>&1)" != 1 ] || echo "$each"; done
+      }
+      # Filters lines of names and values, and prints the server options that decide how much memory the data needs.
+      encodings() { sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth'"$1"')$/{s/^/--/; N; /\n[-a-z0-9]+$/p;}'; } # |OTHER_NAME...
+      setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+      advice() { if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then login_advice; else echo "$1"; fi; } # UNLESS_LOGIN_FAILED
       libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
       # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
       modules_only_in() { # FILE OTHER_FILE
@@ -679,6 +814,7 @@ spec:
       # Writes the server's snapshot to ./dump, and warns if the same server could not take it back.
       # shellcheck shell=dash
       . "${0%/*}/redis-common.sh"
+      . "${0%/*}/contents.sh"
 
       find_server
       [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
@@ -688,7 +824,7 @@ spec:
             advice="See the server's log. Valkey 9 with hash field expiry needs REPLCONF, and its own image in the BackupClass parameter image."
             ;;
           *NOMASTERLINK*) advice="The server is a replica that has lost its primary. Repair the replication, or back up the primary." ;;
-          *) advice="Check the application's backup Secret, and that SYNC is allowed." ;;
+          *) advice=$(advice "Check the server's address, and that SYNC is allowed.") ;;
         esac
         fail "Cannot get a snapshot from $REDIS_HOST: $(cause). $advice"
       fi
@@ -698,15 +834,37 @@ spec:
         fail "$product $version cannot read the snapshot: $(cause). $(use_image "the server's image")"
       fi
 
+      sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do record databases "$database"; done
+
       if ! remote INFO >info 2>errors || [ -z "$(field role)" ]; then
-        warn "A restore into this server would fail. It rejects INFO."
+        record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, and a restore into it would fail. Allow INFO."
         exit 0
       fi
+      [ "$(field cluster_enabled)" != 1 ] ||
+        record missing "The server is a node of a Redis Cluster, so the keys of the other nodes are missing. Use a tool for clusters."
+      if [ "$(field role)" != master ]; then
+        # Even an idle primary pings its replicas.
+        period=$(setting repl-ping-replica-period) || period=10
+        lag=$(field master_link_down_since_seconds | grep .) || lag=$(number master_last_io_seconds_ago)
+        [ "$lag" -lt 0 ] || record lagSeconds "$lag"
+        if [ "$(field master_link_status)" != up ] || [ "$lag" -gt $((3 * period)) ]; then
+          record stale "The server is a replica that has not heard from its primary for $lag seconds. Repair the replication, or back up the primary."
+        fi
+      fi
+      left=$(scratch_databases remote | xargs)
+      [ -z "$left" ] || warn "An unfinished restore has left its working copy in the databases $left, which a restore skips. Empty them, or restore again."
+
       start temporary none
       size=$(($(number used_memory) - $(number used_memory_startup) - $(number mem_replication_backlog)))
       [ $size -le 0 ] || echo $size >data-bytes
       reason=$(obstacle $size)
       [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
+      # A restore test applies the limits that no other login or primary would lift.
+      {
+        printf 'maxmemory\n%s\nmaxmemory-policy\n%s\n' "$(number maxmemory)" "$(field maxmemory_policy | grep . || echo noeviction)"
+        remote config get '*' 2>/dev/null | encodings '|proto-max-bulk-len' | sed 's/^--//'
+        case $reason in *Cluster* | *"does not accept"* | *"unknown command"*) echo "refuses-$program-$(minor "$version"):$reason" ;; esac
+      } >roles
       if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
         warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
       fi
@@ -720,20 +878,20 @@ spec:
       temporary info modules >own
       missing=$(modules_only_in info own)
       if [ -n "$missing" ] && [ $((size * 3 / 2)) -gt "$(memory | sort -n | head -n 1)" ]; then
-        warn "The image lacks the server's modules $missing, and the pod has too little memory to check whether the Backup needs them. $(use_image "the server's image")"
+        record uncertain "The image lacks the server's modules $missing, and the pod has too little memory to check whether the Backup needs them. $(use_image "the server's image")"
       elif [ -n "$missing" ] && ! try_start loaded dump; then
         warn "A restore would fail. The image lacks the server's modules $missing: $(cause). $(use_image "the server's image")"
       else
         stop loaded
         state=$(outside_keys)
         [ -z "$state" ] ||
-          warn "A restore would not copy the module data outside keys ($state), such as search indexes. The application must be able to create it again."
+          record uncertain "A restore would not copy the module data outside keys ($state), such as search indexes. The application must be able to create it again."
       fi
     redis-load.sh: |
       #!/bin/sh
-      # Defines "restore", which replaces the data of the remote server with ./dump.
+      # Prepares ./dump for the remote server, and compares the result. Shared by restores and their tests.
       # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-      # shellcheck shell=dash
+      # shellcheck shell=dash disable=SC2034
       . "${0%/*}/redis-common.sh"
       image_flag=", and run again with --parameter image=IMAGE"
 
@@ -745,9 +903,9 @@ spec:
       end'
 
       # Runs Lua for each key, a page at a time, and prints the lines that it emits.
-      each_key() { # SERVER LUA
-        local all database cursor
-        all=$(databases "$1") || return
+      each_key() { # SERVER LUA [DATABASES]
+        local all="${3:-}" database cursor
+        [ -n "$all" ] || all=$(databases "$1") || return
         for database in $all; do
           cursor=0
           while :; do
@@ -770,8 +928,8 @@ spec:
               call("SELECT", database)
               local page = call("SCAN", ARGV[2], "COUNT", 1000)
               emit(page[1])
-              for _, key in ipairs(page[2]) do '"$2"' end
-              return out' 0 "$database" "$cursor" "$probe" >page || return
+              for _, key in ipairs(page[2]) do if key ~= ARGV[4] then '"$2"' end end
+              return out' 0 "$database" "$cursor" "$probe" $SCRATCH >page || return
             read -r cursor <page && tail -n +2 page || return
             [ "$cursor" != 0 ] || break
           done
@@ -856,16 +1014,23 @@ spec:
             local reply = redis.pcall(unpack(words))
             if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
           end' 1 "$probe" \
-          'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
+          'TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
       }
 
-      throwaway=false
       # The message stays in the termination log if the container is killed.
       stage() {
-        $throwaway || outcome=" $1"
-        echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
+        outcome=${1:+ $1}
+        echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
       }
-      setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+      data_memory() { echo $(($(number used_memory "$1") - $(number used_memory_startup "$1"))); } # INFO_FILE
+      send() { remote --pipe --pipe-timeout 0 2>errors; }
+      # Prints the command that gives a server the functions of this one.
+      copy_functions() { # SERVER POLICY
+        "$1" -D '' function dump >payload || return
+        printf '*4\r\n' && bulk function && bulk restore
+        printf '$%d\r\n' "$(wc -c <payload)" && cat payload && printf '\r\n'
+        bulk "$2"
+      }
 
       # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
       prepare_modules() {
@@ -873,7 +1038,7 @@ spec:
         [ -n "$(modules_only_in loaded /dev/null)" ] || return 0
         { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
           fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
-        if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
+        if [ -s samples ] && ! send <samples >/dev/null; then
           missing=$(modules_only_in loaded info)
           # A full server does not look at the payload.
           if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
@@ -881,32 +1046,34 @@ spec:
         fi
       }
 
-      # Checks the target, and writes the files "commands", "expected" and "functions".
-      prepare() {
-        local options reason last limit
-        case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
+      # Loads the dump into the temporary server, checks the target, and writes the file "functions".
+      # Sets "state" to the names of the module data that cannot be copied.
+      check_target() {
+        local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy options reason last database
+        case $mode in merge) policy=replace ;; exact) policy=flush ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
         [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
         remote INFO >info 2>errors || true
         if [ -z "$(field role)" ]; then
           cat info >>errors
-          fail "Cannot read INFO from the target: $(cause). Check the application's Secret, and that INFO is allowed."
+          fail "Cannot read INFO from the target: $(cause). $(advice "Check the server's address, and that INFO is allowed.")"
         fi
         # With the target's encodings, the temporary server needs as much memory as the target will.
-        options=$(remote config get '*' 2>/dev/null |
-          sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
+        options=$(remote config get '*' 2>/dev/null | encodings '')
         # shellcheck disable=SC2086
         start temporary dump $options
+        for database in $(scratch_databases temporary); do temporary -n "$database" flushdb sync >/dev/null; done
         temporary info >loaded
-        reason=$(obstacle $(($(number used_memory loaded) - $(number used_memory_startup loaded))))
+        reason=$(obstacle "$(data_memory loaded)")
         [ -z "$reason" ] || fail "$reason"
         last=$(databases temporary | tail -n 1)
         remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $(cause). Raise the setting databases."
 
+        : >functions
         if [ -n "$(field number_of_libraries loaded)" ]; then
           libraries temporary >libraries.expected
           if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$(number number_of_libraries)" -gt 0 ]; }; then
             accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-            temporary -D '' function dump >functions
+            copy_functions temporary $policy >functions
           fi
         fi
 
@@ -918,98 +1085,249 @@ spec:
             fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
           rm snapshot
         fi
-        limit=$(setting proto-max-bulk-len) || limit=
-        { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
-          fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
-        prepare_modules
+        create_probe 0 | sed "s/$probe/$SCRATCH/" >mark-scratch
         create_probe 60000 >marker
-        stop temporary
+        state=
         if [ -n "$bundled" ]; then
           $program-check-rdb dump >report
           state=$(outside_keys)
         fi
       }
 
-      # Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
-      delete_keys() {
-        local all database
-        all=$(databases remote) || return
-        for database in $all; do
-          remote -n "$database" --no-raw --scan >names || return
-          awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
-          awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+      # Turns the temporary server's keys into the files "commands" and "expected".
+      prepare() {
+        local limit
+        limit=$(setting proto-max-bulk-len) || limit=
+        as_command="local limit = ${limit:-536870912} $as_command"
+        { each_key temporary "$as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
+          fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
+        prepare_modules
+        stop temporary
+      }
+
+      # Makes the target's keys readable through "$reader".
+      open_target() { stop temporary && { [ "$reader" = remote ] || { snapshot snapshot && try_start temporary snapshot; }; }; }
+
+      # These two set "difference" when they fail.
+      has_keys() { # DIGEST_FILE [DATABASES]
+        local now file missing extra
+        if ! open_target || ! { each_key "$reader" "$as_digest" "${2:-}" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors; then
+          difference="The result cannot be read: $(cause). Restore again."
+          return 1
+        fi
+        stop temporary
+        difference="The result cannot be compared. Check the pod's disk."
+        # Keys that have expired by now may be missing on either side.
+        now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
+        for file in "$1" arrived; do
+          awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live && sort -u -T . live >"$file" || return
+        done
+        sort -u -T . "$1" arrived >both || return
+        missing=$(($(wc -l <both) - $(wc -l <arrived)))
+        extra=$(($(wc -l <both) - $(wc -l <"$1")))
+        difference="The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+        [ $missing = 0 ] ||
+          difference="$missing of $(wc -l <"$1") keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
+        [ $((missing + extra)) = 0 ]
+      }
+      has_functions() {
+        [ -s functions ] || return 0
+        difference="The target did not take the functions. If another library uses their names, restore with restoreMode exact."
+        libraries remote >libraries.arrived && [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
+      }
+    redis-replace.sh: |
+      #!/bin/sh
+      # Defines "restore", which replaces the data of the remote server with ./dump, in the safest way that the server allows.
+      # shellcheck shell=dash disable=SC2034
+      . "${0%/*}/redis-load.sh"
+      . "${0%/*}/capacity.sh"
+      UNCHANGED='The target was not changed.'
+      EITHER='The target has either all of its previous keys or all of the Backup. Restore again.'
+      MIB=1048576
+      trap 'fail "The restore was interrupted." 143' TERM
+
+      # A permitted command gets as far as rejecting its arguments.
+      allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAND INVALID_ARGUMENT...
+      has_transactions() { printf 'MULTI\nEXEC\n' | send >/dev/null; }
+      transaction() { { echo MULTI && cat "$@" && echo EXEC; } | send; } # FILE...
+      key_count() { cat "$@" | awk -F '[=,]' '/^db[0-9]+:/ { sum += $2 } END { printf "%.0f\n", sum }'; } # INFO_FILE...
+
+      # Whether the server can hold this much data without an eviction or a kill.
+      fits_memory() { # BYTES
+        local limit
+        for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
+          [ "$limit" = 0 ] || [ $(($1 * 11 / 10 + $(number used_memory_startup) + MIB)) -le "$limit" ] || return
         done
       }
 
-      # Also sets "snapshots" to on, off or unknown.
-      erase() {
-        local rules
-        if rules=$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
-        : "${snapshots:=off}"
-        remote info modules >before && remote info persistence >>before || return
-        # FLUSHALL also drops search indexes, which a restore cannot create again.
-        if [ -n "$state" ] || [ "$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
-          delete_keys || return
-        elif [ "$snapshots" = unknown ]; then
-          # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
-          remote info persistence >after || return
-          [ "$(field rdb_last_save_time after)" = "$(field rdb_last_save_time before)" ] || snapshots=on
-        fi
+      # Sets "lacking" to the bytes that the volume lacks. A snapshot or rewrite is written beside the file that it replaces,
+      # and can start at any time.
+      fits_volume() { # swap|in-place
+        local new peak needed=0
+        [ -n "$capacity" ] || return 0
+        new=$(wc -c <dump)
+        if [ "$1" = swap ]; then peak=$((old + new)); else peak=$new; fi
+        [ "$snapshots" = off ] || needed=$(((old > peak ? old : peak) + peak))
+        [ "$(field aof_enabled)" != 1 ] || needed=$((needed + $(number aof_current_size) + new + 100 * $(key_count loaded info) + peak))
+        lacking=$((needed * 11 / 10 - capacity))
+        [ $lacking -le 0 ]
+      }
+      check_volume() {
+        capacity=${stated_capacity:-$declared_capacity}
+        [ -n "$capacity" ] || echo "$UNKNOWN_CAPACITY" >&2
+        # The server does not tell the size of its snapshot, which is smaller than the data in memory.
+        old=$(data_memory info)
+        if ! fits_volume swap && snapshot snapshot; then old=$(wc -c <snapshot) && rm snapshot; fi
+        fits_volume in-place ||
+          fail "The server's volume of $((capacity / MIB)) MiB cannot hold its files during the restore: $((lacking / MIB + 1)) MiB are missing. Enlarge the volume. If it is larger, state its size with --parameter capacity=SIZE."
+      }
+
+      # Prints the commands that empty these databases.
+      erasure() { # SYNC|ASYNC DATABASES
+        local database
+        for database in $2; do
+          echo "SELECT $database"
+          # Flushing also drops search indexes, which a restore cannot create again.
+          if ! $indexed && allows flushdb invalid; then echo "FLUSHDB $1" && continue; fi
+          remote -n "$database" --no-raw --scan >names || return
+          awk -v last="\"$SCRATCH\"" 'length($0) < 60000 && $0 != last { print "DEL " $0 } END { print "DEL " last }' names || return
+          # The server accepts only 64 KiB in a quoted command, so these keys go at once.
+          awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+        done
+      } 2>errors
+      erase() { # DATABASES
+        erasure ASYNC "$1" >deletions && send <deletions || return
         # Memory that is still being freed counts towards maxmemory.
         while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
       }
+      discard_scratch() { remote echo 1 >/dev/null 2>errors && erase "$(scratch_databases remote)"; }
 
-      compare() {
-        local now file missing extra
-        if [ "$reader" = temporary ]; then
-          snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
-          start temporary snapshot
+      # Pairs each database of the Backup or the target with an unused one, in ./pairs.
+      find_spares() {
+        local used database
+        used=$({ echo 0 && databases temporary && sed -n 's/^db\([0-9]*\):.*/\1/p' info; } | sort -un)
+        # shellcheck disable=SC2046
+        set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
+        spares=
+        for database in $used; do
+          while [ "${1:-16}" -lt 16 ] && ! remote select "$1" >/dev/null 2>&1; do shift; done
+          [ "$database" -lt 1024 ] && remote select "${1:-none}" >/dev/null 2>&1 || return
+          echo "$database $1"
+          spares="${spares:+$spares }$1"
+          shift
+        done >pairs
+      }
+      # Sets "hindrance" when it fails.
+      can_swap() {
+        if ! fits_memory $(($(data_memory info) + $(data_memory loaded))); then hindrance='has no memory for both copies'
+        elif ! fits_volume swap; then hindrance='has no disk space for both copies'
+        elif $indexed; then hindrance='has search indexes'
+        elif $flushes_all; then hindrance='rejects CONFIG GET'
+        elif ! { allows swapdb x x && has_transactions && remote exists $SCRATCH >/dev/null 2>&1; }; then hindrance='rejects SWAPDB, MULTI or EXISTS'
+        elif ! find_spares; then hindrance='has too few unused databases'
+        else return 0; fi
+        return 1
+      }
+
+      # Loads and compares the keys in unused databases, and then swaps those in.
+      restore_by_swap() {
+        local database spare leftover="The databases $spares may hold a working copy, which the next restore removes."
+        : >marks
+        while read -r database spare; do
+          temporary swapdb "$database" "$spare" >/dev/null
+          echo "SELECT $spare" | cat - mark-scratch >>marks
+          printf 'SELECT %s\nDEL %s\nSWAPDB %s %s\n' "$spare" $SCRATCH "$database" "$spare"
+        done <pairs >swaps
+        prepare
+        stage "The target's keys were not changed. $leftover"
+        undo=abandon_swap
+        { send <marks && send <commands; } || fail "Copying the keys failed: $(cause). Fix that and restore again."
+        has_keys expected "$spares" || fail "$difference"
+        undo=:
+        stage "$EITHER $leftover"
+        if ! transaction swaps marks functions; then
+          ! grep -q ^EXECABORT errors || undo=abandon_swap
+          fail "Swapping the keys in failed: $(cause)."
+        elif ! has_functions; then
+          ! transaction swaps marks || undo=abandon_swap
+          fail "$difference"
         fi
-        { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
-          fail "The result cannot be read: $(cause). Restore again."
+        discard_scratch || remark="warning: The previous keys remain in the databases $spares: $(cause). Empty them."
+      }
+      abandon_swap() { discard_scratch && stage "$UNCHANGED"; }
+
+      # Replaces all keys, in one transaction if the server can queue it. A larger one would block the server for too long.
+      overwrite() { # COMMAND_FILE...
+        local all size before after
+        all=$(databases remote 2>errors) || return
+        size=$(($(cat "$@" | wc -c) * 2 + 400 * $(key_count info loaded))) before=$(data_memory info) after=$(data_memory loaded)
+        if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
+        if [ $size -lt $((1024 * MIB)) ] && fits_memory $(((before > after ? before : after) + size)) && has_transactions; then
+          stage "$EITHER"
+          erasure SYNC "$all" >deletions && transaction deletions flush "$@"
+        else
+          [ -z "$all" ] || remark="note: The restore was not atomic, because the server $hindrance."
+          echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
+          stage "The target was changed in place, because it $hindrance. Restore again to finish, or restore the latest Backup of its previous keys."
+          erase "$all" && cat flush "$@" | send
+        fi
+      }
+      restore_in_place() {
+        prepare
+        { open_target && {
+          each_key "$reader" "$as_command" && each_key "$reader" "$as_rules" && each_key "$reader" "$as_digest" >previous.digests &&
+            { [ ! -s functions ] || copy_functions "$reader" flush; } >previous.functions
+        } >previous 2>errors; } ||
+          fail "The server $hindrance, and its keys cannot be saved in the pod: $(cause). Fix that, or empty the server."
         stop temporary
-        # Keys that have expired by now may be missing on either side.
-        now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
-        for file in expected arrived; do
-          awk -v now="$now" '$1 == 0 || $1 > now' $file >live
-          sort -u -T . live >$file
-        done
-        sort -u -T . expected arrived >both
-        missing=$(($(wc -l <both) - $(wc -l <arrived)))
-        extra=$(($(wc -l <both) - $(wc -l <expected)))
-        [ $missing = 0 ] ||
-          fail "$missing of $(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
-        [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
-        if [ -f functions ]; then
-          libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $(cause). Restore again."
-          [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
+        undo=put_back
+        # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
+        ! $flushes_all || sleep 1
+        overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
+        { has_keys expected && has_functions; } || fail "$difference"
+        undo=:
+        if $flushes_all && remote info persistence >after && [ "$(field rdb_last_save_time after)" != "$(field rdb_last_save_time)" ]; then snapshots=on; fi
+      }
+      put_back() {
+        if grep -q ^EXECABORT errors || { has_keys previous.digests && send <previous.functions; }; then
+          stage "$UNCHANGED"
+        elif overwrite previous previous.functions; then
+          if has_keys previous.digests; then stage "Its previous keys were put back. $UNCHANGED"; else stage 'Its previous keys were put back, but some may have changed since.'; fi
+          if [ "$snapshots" = on ] || $flushes_all; then remote bgsave schedule; fi
+        else
+          outcome=" Putting the previous keys back failed.$outcome"
         fi
       }
 
-      # Sets "state" to the names of the module data that it did not copy.
+      # Sets "snapshots" to on, off or unknown, and "remark" to a line for the result.
       restore() {
-        local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
-        [ "$mode" != exact ] || policy=flush
-        state=
-        stage "The target was not changed."
-        prepare
-        stage "The target was changed: its previous data is gone."
-        erase 2>errors || fail "Erasing the target failed: $(cause). Fix that and restore again."
-        remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $(cause). Fix that and restore again."
-        if [ -f functions ]; then
-          {
-            printf '*4\r\n' && bulk function && bulk restore
-            printf '$%d\r\n' "$(wc -c <functions)" && cat functions && printf '\r\n'
-            bulk $policy
-          } | remote --pipe 2>errors || fail "Copying the functions failed: $(cause). Fix that and restore again."
+        local rules
+        remark='' indexed=false flushes_all=false
+        read_capacity
+        memory_limit=${SERVER_MEMORY:-0}
+        # The application's sizes say nothing about another server that the restore Secret names.
+        [ "$REDIS_HOST" = "${OWN_REDIS_HOST:-${DB_HOST:-}}" ] || memory_limit=0 declared_capacity=''
+        check_target
+        [ "$memory_limit" = 0 ] || [ "$(number used_memory loaded)" -lt "$memory_limit" ] ||
+          fail "The data needs more than $(($(number used_memory loaded) / MIB)) MiB, but the server's container is limited to $((memory_limit / MIB)) MiB. Raise its memory limit."
+        if [ -n "$state" ] || remote info modules | grep -q '^search_number_of_indexes:[1-9]'; then indexed=true; fi
+        { discard_scratch && remote INFO >info 2>errors; } || fail "The working copy of an earlier restore cannot be removed: $(cause). Fix that and restore again."
+        if rules=$(setting save); then
+          if [ -n "$rules" ]; then snapshots=on; else snapshots=off; fi
+        elif [ "$(number rdb_saves)" -gt 0 ]; then
+          snapshots=on
+        else
+          snapshots=unknown
+          if [ "$(field aof_enabled)" != 1 ] && ! $indexed && allows flushall invalid; then flushes_all=true; fi
         fi
-        compare
+        check_volume
+        if can_swap; then restore_by_swap; else restore_in_place; fi
       }
     redis-restore.sh: |
       #!/bin/sh
       # Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
       # shellcheck shell=dash
-      . "${0%/*}/redis-load.sh"
+      . "${0%/*}/redis-replace.sh"
 
       # Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
       refresh() {
@@ -1068,13 +1386,15 @@ spec:
         fi
       }
 
+      stage "$UNCHANGED"
       find_server
-      [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
+      [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
       restore
       stage "The target was changed, and the restored keys may not be on disk."
       problem=
       persist
       : >"$log"
+      [ -z "$remark" ] || echo "$remark" | tee -a "$log" >&2
       [ -z "$problem" ] || warn "$problem"
       [ -z "$state" ] ||
         warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
@@ -1087,11 +1407,19 @@ spec:
       . "${0%/*}/redis-load.sh"
 
       unset REDISCLI_AUTH
-      throwaway=true
       remote() { in_pod throwaway.sock "$@"; }
-      start throwaway none
+      stage ''
+      # The dump records the limits of its server in ./roles. Older Backups have none.
+      [ -f roles ] || : >roles
+      reason=$(field "refuses-$program-$(minor "$version")" roles)
+      [ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
+      # shellcheck disable=SC2046
+      start throwaway none $(encodings '|maxmemory|maxmemory-policy|proto-max-bulk-len' <roles)
       began=$(date +%s)
-      restore
+      check_target
+      prepare
+      cat commands functions | send || fail "Copying the keys failed: $(cause). Check the pod's memory."
+      { has_keys expected && has_functions; } || fail "$difference"
       seconds=$(($(date +%s) - began))
 
       if [ -n "${CHECK:-}" ]; then
@@ -1176,7 +1504,8 @@ spec:
 
       warning=
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
-      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
+      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
       # Compares the dump with its checksum, and the small files with their originals.
       read_back() { # SUFFIX [FILE]
         rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
@@ -1237,7 +1566,7 @@ spec:
       roles=
       [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
       printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-        "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+        "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
       # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
       discard() {

@@ -10,6 +10,7 @@ import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { KubeConfigLike, LeaseLock, Store, WriteResult } from '#store/port.ts';
 import type { LeaseName } from './config/parsers.ts';
+import type { Notice } from './result.ts';
 
 /** The schedule kinds and drivers that the application knows. */
 export interface Registry {
@@ -105,6 +106,8 @@ export interface Ports extends Registry {
     readonly update: (done: number, total: number) => void;
     readonly clear: () => void;
   };
+  /** Shows a notice at once, instead of with the result. */
+  readonly announce?: (notice: Notice) => void;
   /** Milliseconds since the epoch. */
   readonly clock: () => number;
   /** Whether the caller asked to stop. Checked between writes. */

@@ -15,7 +15,7 @@ import { type Context, type Invocation, SHORT_FLAGS } from './define-command.ts'
 import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Io } from './io.ts';
 import { startProgress } from './output/progress.ts';
-import { retryReporter } from './output/stderr.ts';
+import { printNotice, retryReporter } from './output/stderr.ts';
 
 function takesFiles(command: Command<Context> | undefined): boolean {
   return command !== undefined && Object.hasOwn(command.parameters.flags ?? {}, 'filename');
@@ -107,6 +107,7 @@ function withTerminalFeedback(io: Io): Io {
     },
     renderProgress: () =>
       startProgress(io, (done, total) => `rendered ${done} of ${total} builds found so far`),
+    announce: (notice) => printNotice(io, notice),
     consumedStdin: () => stdin,
     openCluster: (request) => io.openCluster({ onUnanswered: retryReporter(io), ...request }),
   };

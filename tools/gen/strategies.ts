@@ -1,20 +1,22 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Document, isCollection, visit } from 'yaml';
+import { CONNECTION_PARAMETERS } from '#api/backups/target/target.ts';
 import { scriptsNamedIn } from '#drivers/job/scripts.ts';
 import type { Generated } from './generated.ts';
 import {
-  CONNECTION_PARAMETERS,
-  connection,
+  CONNECTION,
   DATA_CLAIM,
   joined,
+  json,
   literal,
   type PodPart,
   parameter,
   sized,
+  target,
 } from './strategy-parts.ts';
 
-export const SCRIPTS = join(import.meta.dirname, '../../examples/strategies/scripts');
+export const SCRIPTS = join(import.meta.dirname, '../../charts/minutehand/scripts');
 
 type Step = 'dump' | 'restore' | 'verify';
 
@@ -23,7 +25,9 @@ interface Database {
   readonly subject: string;
   readonly image: string;
   readonly extension: string;
-  readonly command: (step: Step) => readonly string[];
+  readonly command: (step: Step) => readonly (string | object)[];
+  /** The scripts that the command selects when it is rendered. */
+  readonly formatScripts?: RegExp;
   readonly overridable: readonly string[];
   readonly planParameters: readonly string[];
   readonly steps: Readonly<Record<Step, PodPart>>;
@@ -33,7 +37,24 @@ interface Database {
 const requested = (name: string): string => literal(`RestoreJob.Parameters.${name} | default: ""`);
 const RESTORE_SECRET = { secretRef: { name: '{{ Release.Name }}-restore', optional: true } };
 const MODE = { env: { DEFAULT_RESTORE_MODE: '{{ Parameters.restoreMode | default: "" }}' } };
-const RESTORING = { envFrom: [RESTORE_SECRET], env: { REQUESTED_RESTORE_MODE: requested('restoreMode') } };
+const RESTORING = {
+  envFrom: [RESTORE_SECRET],
+  env: {
+    REQUESTED_CAPACITY: requested('capacity'),
+    PLAN_CAPACITY: parameter('capacity'),
+    DECLARED_CAPACITY: target('CapacityBytes'),
+    DECLARED_LOG_CAPACITY: target('LogCapacityBytes'),
+  },
+};
+const REQUESTED_MODE = { env: { REQUESTED_RESTORE_MODE: requested('restoreMode') } };
+
+/** A class's own command for a step. The script of a shipped format replaces it. */
+const commandOf = (name: string): PodPart => ({
+  env: {
+    FORMAT: `{% if Format %}{{ Format }}{% else %}${parameter('format')}{% endif %}`,
+    COMMAND: `{% unless Format %}${parameter(name)}{% endunless %}`,
+  },
+});
 
 /** initdb needs a name for its user, and CloudNativePG's images have neither user 999 nor nss_wrapper. */
 export const PASSWD = 'root:x:0:0::/root:/bin/false\npostgres:x:999:999::/tmp:/bin/false\n';
@@ -66,10 +87,10 @@ const DATABASES: readonly Database[] = [
     image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}',
     extension: 'pgdump',
     command: (step) => ['bash', '/scripts/postgres-databases.sh', `/scripts/postgres-${step}.sh`],
-    overridable: ['restoreMode', 'capacity', 'preloadLibraries', 'database', 'into', 'discardExcluded'],
+    overridable: ['restoreMode', 'preloadLibraries', 'database', 'into', 'discardExcluded'],
     planParameters: ['databases', 'excludeDatabases', 'excludeTables', 'excludeRows'],
     steps: {
-      dump: joined(connection(true), MODE, {
+      dump: joined(MODE, {
         env: {
           DATABASES: parameter('databases'),
           EXCLUDE_DATABASES: parameter('excludeDatabases'),
@@ -80,9 +101,8 @@ const DATABASES: readonly Database[] = [
           RESTORE_MODE: { secretKeyRef: { ...RESTORE_SECRET.secretRef, key: 'RESTORE_MODE' } },
         },
       }),
-      restore: joined(connection(true), MODE, RESTORING, {
+      restore: joined(MODE, REQUESTED_MODE, {
         env: {
-          REQUESTED_CAPACITY: requested('capacity'),
           DATABASE: parameter('database'),
           INTO: parameter('into'),
           DISCARD_EXCLUDED: parameter('discardExcluded'),
@@ -103,8 +123,8 @@ const DATABASES: readonly Database[] = [
     overridable: ['restoreMode'],
     planParameters: [],
     steps: {
-      dump: joined(connection(false), MODE),
-      restore: joined(connection(false), MODE, RESTORING, REDIS_MEMORY),
+      dump: MODE,
+      restore: joined(MODE, REQUESTED_MODE, REDIS_MEMORY, { env: { SERVER_MEMORY: target('MemoryBytes') } }),
       verify: joined(MODE, REDIS_MEMORY),
     },
   },
@@ -113,18 +133,22 @@ const DATABASES: readonly Database[] = [
     subject: "the output of the BackupClass's dump command",
     image: '{{ Parameters.image }}',
     extension: 'dump',
-    command: (step) => ['sh', '/scripts/command.sh', step === 'verify' ? 'test' : step],
+    command: (step) => {
+      const name = step === 'verify' ? 'test' : step;
+      const script = `/scripts/{{ Format | replace: 'mariadb', 'mysql' }}-${name}.sh`;
+      return ['sh', '/scripts/command.sh', name, json(`{% if Format %}"${script}"{% endif %}`)];
+    },
+    formatScripts: /^(mysql|sqlite)-/,
     overridable: ['database'],
     planParameters: ['databases', 'dataClaim', 'path'],
     steps: {
-      dump: joined(connection(false), DATA_CLAIM, {
-        env: { COMMAND: parameter('dump'), ATOMIC: parameter('atomic'), DATABASES: parameter('databases') },
+      dump: joined(DATA_CLAIM, commandOf('dump'), {
+        env: { ATOMIC: parameter('atomic'), DATABASES: parameter('databases') },
       }),
-      restore: joined(connection(false), DATA_CLAIM, {
-        envFrom: [RESTORE_SECRET],
-        env: { COMMAND: parameter('restore'), ATOMIC: parameter('atomic'), DATABASE: parameter('database') },
+      restore: joined(DATA_CLAIM, commandOf('restore'), {
+        env: { ATOMIC: parameter('atomic'), DATABASE: parameter('database') },
       }),
-      verify: joined(PASSWD_FILE, { env: { COMMAND: parameter('test') }, resources: disk('Backup', 384, 2) }),
+      verify: joined(PASSWD_FILE, commandOf('test'), { resources: disk('Backup', 384, 2) }),
     },
   },
 ];
@@ -149,7 +173,12 @@ const passphrases = (name: string): object[] => [
   passphrase(DEFAULT_KEY_SECRET, 'DEFAULT_ENCRYPTION_'),
 ];
 
-function container(name: string, image: string, command: readonly string[], part: PodPart): object {
+function container(
+  name: string,
+  image: string,
+  command: readonly (string | object)[],
+  part: PodPart,
+): object {
   const { envFrom = [], env = {}, mounts = [], resources } = part;
   return {
     name,
@@ -158,10 +187,10 @@ function container(name: string, image: string, command: readonly string[], part
     ...(resources && { resources }),
     ...(mounts.length > 0 && { volumeMounts: mounts }),
     ...(envFrom.length > 0 && { envFrom }),
-    env: Object.entries(env).map(([key, value]) => ({
-      name: key,
-      ...(typeof value === 'string' ? { value } : { valueFrom: value }),
-    })),
+    env: Object.entries(env).map(([key, value]) => {
+      if (typeof value === 'string') return { name: key, value };
+      return '$json' in value ? value : { name: key, valueFrom: value };
+    }),
   };
 }
 
@@ -217,7 +246,11 @@ function defaults(onVolume: boolean): object {
 
 function specOf(database: Database, destination: Destination): object {
   const onVolume = destination.name === 'volume';
-  const { steps } = database;
+  const steps = {
+    dump: joined(CONNECTION, database.steps.dump),
+    restore: joined(CONNECTION, RESTORING, database.steps.restore),
+    verify: database.steps.verify,
+  };
   const client = (step: Step, more: PodPart): object =>
     container(step, database.image, database.command(step), joined(more, steps[step]));
   const storage = (name: string, { envFrom = [], env }: PodPart): object =>
@@ -270,7 +303,7 @@ function specOf(database: Database, destination: Destination): object {
   });
   return {
     activeDeadlineSeconds: 14400,
-    planParameters: [...CONNECTION_PARAMETERS, ...database.planParameters],
+    planParameters: [...CONNECTION_PARAMETERS, 'capacity', ...database.planParameters],
     overridableParameters: ['encryptionSecret', ...database.overridable],
     artifact: { uri },
     defaults: defaults(onVolume),
@@ -285,7 +318,7 @@ function specOf(database: Database, destination: Destination): object {
   };
 }
 
-export function allScripts(): Record<string, string> {
+function allScripts(): Record<string, string> {
   const names = readdirSync(SCRIPTS).sort();
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(SCRIPTS, name), 'utf8')]));
 }
@@ -297,6 +330,9 @@ interface Strategy {
 
 function strategyOf(database: Database, destination: Destination): Strategy {
   const spec = specOf(database, destination);
+  const scripts = allScripts();
+  const selected = Object.keys(scripts).filter((name) => database.formatScripts?.test(name));
+  const paths = JSON.stringify([spec, selected.map((name) => `/scripts/${name}`)]);
   const strategy = {
     apiVersion: 'jobdriver.backups.cozystack.io/v1alpha1',
     kind: 'JobBackupStrategy',
@@ -305,7 +341,7 @@ function strategyOf(database: Database, destination: Destination): Strategy {
       // Flux would read the scripts' variables as its own.
       annotations: { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' },
     },
-    spec: { ...spec, scripts: scriptsNamedIn(JSON.stringify(spec), allScripts()) },
+    spec: { ...spec, scripts: scriptsNamedIn(paths, scripts) },
   };
   return strategy;
 }
@@ -313,14 +349,22 @@ function strategyOf(database: Database, destination: Destination): Strategy {
 const PAIRS = DATABASES.flatMap((database) => DESTINATIONS.map((one) => [database, one] as const));
 export const shippedStrategies = (): readonly Strategy[] => PAIRS.map((pair) => strategyOf(...pair));
 
-function manifest(database: Database, destination: Destination): string {
-  const document = new Document(strategyOf(database, destination), { aliasDuplicateObjects: false });
+export const shippedStrategy = (name: string): Strategy['spec'] | undefined =>
+  shippedStrategies().find(({ metadata }) => metadata.name === name)?.spec;
+
+/** Writes short collections on one line. */
+export function compactYaml(value: object): string {
+  const document = new Document(value, { aliasDuplicateObjects: false });
   visit(document, (_, node) => {
     if (isCollection(node) && JSON.stringify(node).length < 90) node.flow = true;
   });
-  return `# Generated from scripts/ by "npm run gen".
+  return document.toString({ lineWidth: 0, blockQuote: 'literal' });
+}
+
+function manifest(database: Database, destination: Destination): string {
+  return `# Generated from charts/minutehand/scripts by "npm run gen".
 # Backs up ${database.subject} to ${destination.subject}. See docs/backups/backups.md.
-${document.toString({ lineWidth: 0, blockQuote: 'literal' })}`;
+${compactYaml(strategyOf(database, destination))}`;
 }
 
 export const STRATEGIES: readonly Generated[] = PAIRS.map(([database, destination]) => ({

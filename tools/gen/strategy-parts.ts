@@ -1,9 +1,10 @@
 /** The parts of the shipped strategies that say how a pod finds its server and how much it may use. */
+import { CONNECTION_PARAMETERS } from '#api/backups/target/target.ts';
 
 /** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
 export const literal = (value: string): string => `{{ ${value} | replace: "$", "$$" }}`;
 export const parameter = (name: string): string => literal(`Parameters.${name} | default: ""`);
-const json = (template: string): object => ({ $json: template });
+export const json = (template: string): object => ({ $json: template });
 
 /** What a pod template adds for its database container. */
 export interface PodPart {
@@ -28,60 +29,53 @@ export function joined(...parts: readonly PodPart[]): PodPart {
   });
 }
 
-export const CONNECTION_PARAMETERS = ['secret', 'passwordKey', 'user', 'service', 'port'];
-const IS_CNPG = 'Application.apiVersion == "postgresql.cnpg.io/v1"';
-const CNPG_SECRET = `{% liquid
-  assign spec = Application.spec | default: nil
-  if Parameters.secret
-    echo Parameters.secret
-  elsif Application.apiVersion != "postgresql.cnpg.io/v1"
-    echo Release.Name
-  elsif spec.enableSuperuserAccess
-    assign name = Release.Name | append: "-superuser"
-    echo spec.superuserSecret.name | default: name
-  elsif spec.bootstrap.recovery.secret.name
-    echo spec.bootstrap.recovery.secret.name
-  elsif spec.bootstrap.pg_basebackup.secret.name
-    echo spec.bootstrap.pg_basebackup.secret.name
-  else
-    assign name = Release.Name | append: "-app"
-    echo spec.bootstrap.initdb.secret.name | default: name
-  endif
-%}`;
+export const target = (field: string): string => `{{ Target.${field} | default: "" }}`;
+const ifTarget = (field: string, value: object): object =>
+  json(`{% if Target.${field} %}${JSON.stringify(value)}{% endif %}`);
+const BACKUP_SECRET = { secretRef: { name: '{{ Target.BackupSecret }}', optional: true } };
 
-/** The inputs of connection.sh. The Secret `<application>-backup` is read only if the Plan says nothing else. */
-export function connection(isPostgres: boolean): PodPart {
-  const secretName = isPostgres ? CNPG_SECRET : '{{ Parameters.secret | default: Release.Name }}';
-  const own = (prefix: string): object =>
-    json(
-      `{% unless ${CONNECTION_PARAMETERS.map((name) => `Parameters.${name}`).join(' or ')} %}\n` +
-        `{ ${prefix}"secretRef": { "name": "{{ Release.Name }}-backup", "optional": true } }\n{% endunless %}`,
-    );
-  return {
-    envFrom: [own(''), own('"prefix": "OWN_", ')],
-    volumes: [{ name: 'secret', secret: { secretName, optional: true } }],
-    mounts: [{ name: 'secret', mountPath: '/secret', readOnly: true }],
-    env: {
-      SECRET_DIRECTORY: '/secret',
-      SECRET: secretName,
-      NAMESPACE: '{{ Release.Namespace }}',
-      SERVICE: `{{ Release.Name }}${isPostgres ? `{% if ${IS_CNPG} %}-rw{% endif %}` : ''}`,
-      ...Object.fromEntries(
-        CONNECTION_PARAMETERS.map((name) => [
-          `PLAN_${name.replace(/[A-Z]/, '_$&').toUpperCase()}`,
-          parameter(name),
-        ]),
-      ),
-    },
-  };
-}
+/** The inputs of connection.sh. */
+export const CONNECTION: PodPart = {
+  envFrom: [
+    ifTarget('BackupSecret', BACKUP_SECRET),
+    ifTarget('BackupSecret', { prefix: 'OWN_', ...BACKUP_SECRET }),
+  ],
+  volumes: [
+    { name: 'secret', secret: { secretName: '{{ Target.Secret }}', optional: true } },
+    ifTarget('WorkloadSecret', {
+      name: 'workload',
+      secret: { secretName: '{{ Target.WorkloadSecret }}', optional: true },
+    }),
+  ],
+  mounts: [
+    { name: 'secret', mountPath: '/secret', readOnly: true },
+    ifTarget('WorkloadSecret', { name: 'workload', mountPath: '/workload', readOnly: true }),
+  ],
+  env: {
+    SECRET: '{{ Target.Secret }}',
+    SECRET_DIRECTORY: '/secret',
+    WORKLOAD_SECRET: target('WorkloadSecret'),
+    WORKLOAD_DIRECTORY: '/workload',
+    WORKLOAD_PASSWORD_KEY: target('WorkloadPasswordKey'),
+    WORKLOAD_USER: json('{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}'),
+    NAMESPACE: '{{ Release.Namespace }}',
+    SERVICE: '{{ Target.Service }}',
+    FIRST_POD: target('FirstPod'),
+    ...Object.fromEntries(
+      CONNECTION_PARAMETERS.map((name) => [
+        `PLAN_${name.replace(/[A-Z]/, '_$&').toUpperCase()}`,
+        parameter(name),
+      ]),
+    ),
+  },
+};
 
 const ifClaim = (template: string): object => json(`{% if Parameters.dataClaim %}\n${template}\n{% endif %}`);
 const POD = 'Application.spec.template.spec';
-const identity = (field: string, fallback: string): object =>
+const identity = (field: string, fallback: string, output = '{{ id | json }}'): object =>
   ifClaim(
     `{% assign ofPod = ${POD}.securityContext.${field} | default: ${fallback} %}\n` +
-      `{{ ${POD}.containers[0].securityContext.${field} | default: ofPod | json }}`,
+      `{% assign id = ${POD}.containers[0].securityContext.${field} | default: ofPod %}${output}`,
   );
 
 /** Mounts the application's claim on its node, and as its user. Another fsGroup would change the files' group. */
@@ -96,6 +90,7 @@ export const DATA_CLAIM: PodPart = {
   spec: {
     securityContext: {
       runAsUser: identity('runAsUser', '999'),
+      runAsNonRoot: identity('runAsUser', '999', '{% if id == 0 %}false{% endif %}'),
       runAsGroup: identity('runAsGroup', 'nil'),
       fsGroup: ifClaim(`{{ ${POD}.securityContext.fsGroup | default: nil | json }}`),
       fsGroupChangePolicy: 'OnRootMismatch',

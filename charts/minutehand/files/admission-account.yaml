@@ -284,12 +284,12 @@ spec:
         (owner.kind == 'CronJob' && owner.apiVersion.startsWith('batch/')) ||
         (owner.kind == 'Backup' && owner.apiVersion.startsWith('backups.cozystack.io/')) ||
         (owner.kind == 'Snapshot' && owner.apiVersion.startsWith('kopiur.home-operations.com/'))) ||
-        (has(oldObject.spec.managedBy) && oldObject.spec.managedBy == 'minutehand.dev/job' &&
-        has(oldObject.spec.ttlSecondsAfterFinished) && has(oldObject.status) && has(oldObject.status.conditions) &&
+        ((variables.ordered || (has(oldObject.spec.managedBy) && oldObject.spec.managedBy == 'minutehand.dev/job' &&
+        has(oldObject.spec.ttlSecondsAfterFinished))) && has(oldObject.status) && has(oldObject.status.conditions) &&
         oldObject.status.conditions.exists(one, one.type in ['Complete', 'Failed'] && one.status == 'True'))
       message: >-
-        only Jobs of a CronJob, Snapshot or Backup, and finished managed Jobs with a time to live, may be
-        deleted; use another account
+        only Jobs of a CronJob, Snapshot or Backup, finished Jobs of a backup or restore, and finished managed Jobs
+        with a time to live may be deleted; use another account
     - expression: >-
         !(request.resource.resource in ['backupjobs', 'restorejobs']) || variables.phase in ['Succeeded', 'Failed']
       message: only finished BackupJobs and RestoreJobs may be deleted; wait for it to finish, or use another account

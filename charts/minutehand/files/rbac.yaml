@@ -915,6 +915,8 @@ rules:
       - snapshotSchedule=manage
       - snapshotSchedule=handover
       - snapshotSchedule=observe
+      - jobDriver=manage
+      - jobDriver=observe
   - apiGroups:
       - batch
     resources:

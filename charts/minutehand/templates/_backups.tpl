@@ -33,6 +33,9 @@ its CRD, so a hook creates it the first time, marked so that the next upgrade ad
 {{- $_ := set $container "env" (append ($container.env | default list) (dict "name" "RCLONE_CA_CERT" "value" "/ca/ca.crt")) }}
 {{- end }}
 {{- if $volumes }}{{ $_ := set $pod "volumes" $volumes }}{{ end }}
+{{- if and (eq (toString (.securityContext).runAsUser) "0") (not (hasKey .securityContext "runAsNonRoot")) }}
+{{- $_ := set .securityContext "runAsNonRoot" false }}
+{{- end }}
 {{- with (.securityContext).runAsUser }}
 {{- /* A restore test's server needs a name for its user. */}}
 {{- $passwd := printf "root:x:0:0::/root:/bin/false\npostgres:x:%d:%d::/tmp:/bin/false\n" (int64 .) (int64 .) }}

@@ -26,7 +26,7 @@ spec:
 {{- /* Older Backups need their strategy also after a change of the classes or the destination. */}}
 {{- range $name, $spec := $source.strategies }}
 {{- $scripts := dict }}
-{{- range $spec.scripts }}{{ $_ := set $scripts . (get $source.scripts .) }}{{ end }}
+{{- range $spec.scripts }}{{ $_ := set $scripts . ($.Files.Get (print "scripts/" .)) }}{{ end }}
 ---
 apiVersion: jobdriver.backups.cozystack.io/v1alpha1
 kind: JobBackupStrategy

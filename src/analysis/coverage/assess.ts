@@ -10,7 +10,7 @@ import { toUnresolved } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { backupSettings, CRON_JOB } from './annotations.ts';
 import {
   type Coverage,
@@ -19,7 +19,7 @@ import {
   isCertainBackup,
   worstCoverageFirst,
 } from './coverage.ts';
-import { type DataStore, fromTemplate, isScratchClaim, itemsAt } from './data.ts';
+import { type DataStore, fromTemplate, isScratchClaim } from './data.ts';
 import { type Assessment, assessDataStore } from './judge.ts';
 import { unknownBackupFinder, whyUnread } from './links.ts';
 import { type GapMeter, longestGapFinder } from './longest-gap.ts';

@@ -5,7 +5,7 @@ import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
-import { memberAt, valueAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, valueAt } from '#core/object/value-at.ts';
 
 /** A claim, a claim template or a database. */
 export interface DataStore {
@@ -23,11 +23,6 @@ export interface DataStore {
 
 /** Caps the number of generated claims, in case `replicas` is mistyped. */
 const MAX_REPLICAS = 1000;
-
-export function itemsAt(root: Json | undefined, ...path: string[]): readonly Json[] {
-  const value = valueAt(root ?? null, path);
-  return Array.isArray(value) ? value : [];
-}
 
 /** Builds an object from a claim template or a pod template. */
 export function fromTemplate(

@@ -5,9 +5,9 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { CRON_JOB } from './annotations.ts';
-import { claimTemplatesOf, type DataStore, fromTemplate, itemsAt, podNamesOf } from './data.ts';
+import { claimTemplatesOf, type DataStore, fromTemplate, podNamesOf } from './data.ts';
 import type { UnrenderedInput } from './unrendered.ts';
 
 const POD = resourceType('', 'v1', 'Pod', 'pods');

@@ -37,6 +37,8 @@ export const STATE_BY_REASON = {
   VerificationFailed: 'failing',
   NoBackup: 'failing',
   BackupLost: 'failing',
+  BackupIncomplete: 'failing',
+  BackupStale: 'failing',
   StorageCheckFailed: 'failing',
   RetentionBlocked: 'failing',
   RestoreFailed: 'failing',

@@ -18,6 +18,8 @@ export const IMPORTED_ANNOTATION = 'minutehand.dev/imported';
 export const WARNINGS_ANNOTATION = 'minutehand.dev/warnings';
 /** Facts that the pod of a Backup has reported, such as the space that a restore needs. */
 export const NOTES_ANNOTATION = 'minutehand.dev/notes';
+/** What a Backup holds and what it left out, as JSON. */
+export const CONTENTS_ANNOTATION = 'minutehand.dev/contents';
 /** The size of a Backup's data once it is loaded, as its pod has reported it. */
 export const DATA_BYTES_ANNOTATION = 'minutehand.dev/data-bytes';
 /** The state in which a Backup's artifact was found, as JSON. It is written when the state changes. */

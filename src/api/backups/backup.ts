@@ -3,7 +3,14 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { ARTIFACT_ANNOTATION } from './annotations.ts';
+import {
+  ARTIFACT_ANNOTATION,
+  CONTENTS_ANNOTATION,
+  DATA_BYTES_ANNOTATION,
+  NOTES_ANNOTATION,
+  WARNINGS_ANNOTATION,
+} from './annotations.ts';
+import type { Contents } from './contents.ts';
 import { provenanceOf } from './provenance.ts';
 import { applicationOf, LocalReference, TypedReference } from './reference.ts';
 import { BACKUP, BACKUP_JOB_LABEL, PARAMETER_PREFIX } from './resources.ts';
@@ -24,18 +31,29 @@ export const BackupArtifact = z.object({
 });
 export type BackupArtifact = z.infer<typeof BackupArtifact>;
 
-export interface BackupFields extends Pick<BackupSpec, 'applicationRef' | 'planRef' | 'strategyRef'> {
+/** What the pod of a backup has reported. */
+export interface BackupReport {
+  readonly artifact: BackupArtifact | undefined;
+  readonly warnings: string;
+  readonly notes?: string;
+  readonly dataBytes: number | undefined;
+  readonly contents: Contents | undefined;
+}
+
+export interface BackupFields
+  extends BackupReport,
+    Pick<BackupSpec, 'applicationRef' | 'planRef' | 'strategyRef'> {
   readonly name: string;
   readonly namespace: string;
   readonly takenAt: Instant;
   readonly parameters: Readonly<Record<string, string>>;
-  readonly artifact: BackupArtifact | undefined;
   readonly annotations: Readonly<Record<string, string>>;
 }
 
 /** Builds a Ready Backup of the Job driver. It has no owner reference, because it must outlive its BackupJob. */
 export function newBackup(fields: BackupFields): KubeObject {
-  const { name, namespace, applicationRef, planRef, strategyRef, artifact } = fields;
+  const { name, namespace, applicationRef, planRef, strategyRef } = fields;
+  const { artifact, warnings, notes, dataBytes, contents } = fields;
   const { labels, annotations } = provenanceOf({
     plan: planRef?.name,
     application: applicationOf(applicationRef),
@@ -51,6 +69,10 @@ export function newBackup(fields: BackupFields): KubeObject {
       annotations: {
         ...annotations,
         ...fields.annotations,
+        ...(warnings && { [WARNINGS_ANNOTATION]: warnings }),
+        ...(notes && { [NOTES_ANNOTATION]: notes }),
+        ...(dataBytes && { [DATA_BYTES_ANNOTATION]: `${dataBytes}` }),
+        ...(contents && { [CONTENTS_ANNOTATION]: canonicalJson(contents) }),
         [ARTIFACT_ANNOTATION]: canonicalJson(artifact ?? {}),
       },
     },

@@ -8,6 +8,7 @@ import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { resolveBackupClass } from './backup-class.ts';
 import { strategyRefOf } from './backup-status.ts';
+import { formatOf, readersOf } from './formats.ts';
 import { isOfSameApplication } from './plan-backups.ts';
 import { looseReference } from './reference.ts';
 import { JOB_DRIVER_GROUP, PARAMETER_PREFIX } from './resources.ts';
@@ -89,14 +90,21 @@ function parametersByClass({ backup, classes }: ParameterSources): ReadonlyMap<s
   );
 }
 
-/**
- * Returns the parameters of the Plan's BackupClass. Without that class, it returns those that all matching classes
- * share.
- */
-function classParameters(sources: ParameterSources): Parameters {
+/** The Plan's BackupClass. Without that class, all that could have taken the Backup. */
+function likelyClasses(
+  sources: ParameterSources,
+  isEligible: (one: Parameters) => boolean,
+): readonly Parameters[] {
   const byClass = parametersByClass(sources);
   const own = byClass.get(textMember(sources.plan?.spec, 'backupClassName') ?? '');
-  const [first = {}, ...others] = own ? [own] : byClass.values();
+  return own && isEligible(own) ? [own] : [...byClass.values()].filter(isEligible);
+}
+
+/** Returns the parameters that these classes share. */
+function sharedParameters(
+  sources: ParameterSources,
+  [first = {}, ...others]: readonly Parameters[],
+): Parameters {
   const overridable = overridableIn(sources.strategy);
   return Object.fromEntries(
     Object.entries(first).filter(
@@ -111,7 +119,8 @@ function classParameters(sources: ParameterSources): Parameters {
 
 /**
  * An override wins over a recorded parameter, and that wins over the BackupClass. A Plan's parameters say how to reach
- * its application, so they come from the Plan as it is today, and never apply to another application.
+ * its application, so they come from the Plan as it is today, and never apply to another application. The commands
+ * that read a dump come from today's class too, if that still writes the same format.
  * @param isOtherTarget the Job restores into another application than the Backup's
  */
 export function effectiveParameters(
@@ -121,12 +130,16 @@ export function effectiveParameters(
 ): Parameters {
   const { backup, plan, strategy } = sources;
   const names = namesIn(strategy, 'planParameters');
-  const recorded = Object.entries(recordedParameters(backup));
+  const stored = recordedParameters(backup);
+  const recorded = Object.entries({ ...readersOf(stored), ...stored });
+  const ofFormat = likelyClasses(sources, (one) => formatOf(one) === formatOf(stored));
+  const classes = ofFormat.length > 0 ? ofFormat : likelyClasses(sources, () => true);
   const current =
     plan && isOfSameApplication(plan, backup) ? Object.entries(annotatedParameters(plan)) : recorded;
   return Object.fromEntries([
-    ...Object.entries(classParameters(sources)),
+    ...Object.entries(sharedParameters(sources, classes)),
     ...recorded.filter(([name]) => !names.includes(name)),
+    ...Object.entries(sharedParameters(sources, ofFormat.map(readersOf))),
     ...current.filter(([name]) => names.includes(name) && !isOtherTarget),
     ...Object.entries(overrides),
   ]);

@@ -7,6 +7,7 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { IMPORTED_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from './annotations.ts';
 import { isLost, type StorageState, storageStateOf } from './artifact-state.ts';
 import { backupStatus } from './backup-status.ts';
+import { type Contents, contentsOf } from './contents.ts';
 import { PLAN_LABEL } from './provenance.ts';
 import { applicationOf, looseReference, type TypedReference } from './reference.ts';
 import { type VerificationState, verificationOf } from './verification.ts';
@@ -34,6 +35,7 @@ export interface RestorePoint extends VerificationState, StorageState {
   readonly imported: boolean;
   readonly warnings: string | undefined;
   readonly notes: string | undefined;
+  readonly contents: Contents | undefined;
 }
 
 function named({ apiGroup = '', kind, name }: TypedReference): Named {
@@ -60,6 +62,7 @@ export function restorePointOf(object: KubeObject): RestorePoint {
     imported: object.metadata.annotations?.[IMPORTED_ANNOTATION] !== undefined,
     warnings: object.metadata.annotations?.[WARNINGS_ANNOTATION],
     notes: object.metadata.annotations?.[NOTES_ANNOTATION],
+    contents: contentsOf(object),
     ...verificationOf(object),
     ...storageStateOf(object),
   };
@@ -75,7 +78,7 @@ export function compareRestorePoints(a: RestorePoint, b: RestorePoint): number {
 
 export function toRestorePointDocument(point: RestorePoint): object {
   const { key, application, plan, strategy, takenAt, phase, uri, sizeBytes, checksum } = point;
-  const { imported, warnings, notes, observation, verification, verifyingSince } = point;
+  const { imported, warnings, notes, contents, observation, verification, verifyingSince } = point;
   return {
     namespace: key.namespace,
     name: key.name,
@@ -90,6 +93,7 @@ export function toRestorePointDocument(point: RestorePoint): object {
     ...(imported && { imported }),
     ...(warnings && { warnings }),
     ...(notes && { notes }),
+    ...(contents && { contents }),
     ...(observation &&
       isLost(point) && { lost: { reason: observation.state, since: formatInstant(observation.at) } }),
     ...(verification && { verification: toVerificationDocument(verification) }),

@@ -132,7 +132,7 @@ function applyStep(
       return applyEnd(order, change, change.precondition);
     case 'delete':
       // The precondition prevents deleting an order that has changed since it was read.
-      return applyEnd(order, change, order.version);
+      return applyEnd(order, change, order.version, step?.verb === 'delete' && step.optional);
   }
 }
 
@@ -145,6 +145,25 @@ function adjustedStatus(
   const missing = parts.missing.length;
   if (missing === 0 || step?.verb !== 'apply' || step.without === undefined) return change;
   return { ...change, fields: step.without(missing) };
+}
+
+/** Warns about an optional write that an earlier release's roles or policies deny. Returns whether it was denied. */
+function skipIfDenied(
+  progress: Progress<OrderChanges>,
+  change: OrderChange,
+  { kind, message }: WriteFailure,
+  what: string,
+): boolean {
+  if (kind !== 'forbidden' && kind !== 'invalid') return false;
+  recordChange(progress, change, 'unnecessary', 'denied; continuing without it');
+  progress.diagnostics.push({
+    code: 'WriteFailed',
+    severity: 'warning',
+    object: change.key,
+    what: `${what}: ${message}`,
+    fix: "apply this version's roles and admission policies",
+  });
+  return true;
 }
 
 async function applyAnnotation(
@@ -162,18 +181,11 @@ async function applyAnnotation(
       result = await store.annotate(type, key, preconditionOf(read.object), annotations);
   }
   if (!result.ok) {
-    const { kind, message } = result.failure;
-    if (!optional || (kind !== 'forbidden' && kind !== 'invalid'))
-      return fail(progress, change, result.failure);
-    recordChange(progress, change, 'unnecessary', 'denied; continuing without it');
-    progress.diagnostics.push({
-      code: 'WriteFailed',
-      severity: 'warning',
-      object: key,
-      what: `${Object.keys(annotations).join(', ')} was not written: ${message}`,
-      fix: "apply this version's roles and admission policies",
-    });
-    return true;
+    const what = `${Object.keys(annotations).join(', ')} was not written`;
+    return (
+      (optional && skipIfDenied(progress, change, result.failure, what)) ||
+      fail(progress, change, result.failure)
+    );
   }
   if (isOwn) order.version = preconditionOf(result.object);
   recordChange(progress, change, 'done');
@@ -229,8 +241,11 @@ async function applyEnd(
   { progress }: OrderProgress,
   change: OrderRelease | OrderDelete,
   precondition: Precondition,
+  optional = false,
 ): Promise<boolean> {
   const result = await removeFinalizersOrDelete(progress.store, change, precondition);
+  if (optional && !result.ok && skipIfDenied(progress, change, result.failure, 'it was not deleted'))
+    return true;
   return recordWrite(progress, change, result) === undefined;
 }
 

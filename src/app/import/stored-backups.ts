@@ -1,6 +1,8 @@
 import * as z from 'zod/mini';
 import { IMPORTED_ANNOTATION } from '#api/backups/annotations.ts';
 import { newBackup } from '#api/backups/backup.ts';
+import { Contents, shortcomingsOf } from '#api/backups/contents.ts';
+import { formatOf } from '#api/backups/formats.ts';
 import { MAX_BACKUP_JOB_NAME } from '#api/backups/name-limits.ts';
 import { LocalReference, TypedReference } from '#api/backups/reference.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -23,6 +25,8 @@ const StoredRecord = z.object({
   takenAt: z.string(),
   sizeBytes: z.int(),
   checksum: z.string(),
+  dataBytes: z.optional(z.int()),
+  contents: z.optional(Contents),
 });
 type StoredRecord = z.infer<typeof StoredRecord>;
 
@@ -77,7 +81,7 @@ function storedBackup(
       : 'it has no checksum file, so its upload may be incomplete';
     return { uri, state: 'no-record', message };
   }
-  const { sizeBytes, checksum } = record;
+  const { sizeBytes, checksum, dataBytes, contents } = record;
   if (sizeBytes !== artifact.sizeBytes)
     return {
       uri,
@@ -88,8 +92,8 @@ function storedBackup(
   const destination =
     destinations.find(({ plan }) => plan === record.backup.planRef?.name) ??
     destinations.find(({ className }) => className === record.backup.backupClassName) ??
-    // A class with its own dump command cannot read the dumps of another.
-    destinations.find(({ parameters }) => parameters['dump'] === undefined);
+    // A command class cannot read the dumps of another.
+    destinations.find(({ parameters }) => formatOf(parameters) === undefined);
   if (destination === undefined)
     return { uri, state: 'no-plan', message: 'no Plan stores this type of file here; apply its Plan first' };
   if (record.backup.namespace !== destination.namespace)
@@ -99,6 +103,9 @@ function storedBackup(
     ...record.backup,
     takenAt,
     artifact: { uri, sizeBytes, checksum },
+    dataBytes,
+    contents,
+    warnings: shortcomingsOf(contents).join(' '),
     annotations: { [IMPORTED_ANNOTATION]: formatInstant(now) },
   });
   const stem = file.slice(0, -destination.extension.length);

@@ -1,8 +1,12 @@
+import { shippedFormat } from '#api/backups/formats.ts';
+import { type Parameters, recordedParameters } from '#api/backups/parameters.ts';
 import { referenceText } from '#api/backups/reference.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
+import { capacityOf } from '#api/backups/target/capacity.ts';
 import type { Session } from '#app/load/session.ts';
 import type { ApplicationRef } from '#app/query/application-ref.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
+import { CLAIM } from '#core/kind/backup-rules.ts';
 import type { LiveObject, LiveReference } from '#core/kind/driver.ts';
 import { groupOf } from '#core/object/resource.ts';
 
@@ -46,6 +50,25 @@ function existenceProblem(found: LiveObject, reference: LiveReference, session: 
   }
 }
 
+/** Warns before a shipped class restores into a server whose volume has no known size. */
+async function warnOfUnknownCapacity(
+  { store, notices }: Session,
+  { object, key: { namespace }, strategy }: RestorePoint,
+  found: LiveObject,
+  overrides: Parameters,
+): Promise<void> {
+  if (found.state !== 'found') return;
+  const application = found.object;
+  const parameters = { ...recordedParameters(object), ...overrides };
+  const engine = shippedFormat(parameters, 'restore') ?? strategy.name;
+  if (parameters['capacity'] || !/^(mariadb|mysql|(postgres|redis)-(s3|volume))$/.test(engine)) return;
+  const listing = await store.listLabelled({ type: CLAIM, namespace, labels: {} });
+  const claims = listing.state === 'read' ? listing.objects.map((one) => one.object) : [];
+  if (capacityOf(application, claims).data !== undefined) return;
+  const what = `the capacity of ${application.kind} ${application.metadata.name} is unknown, so the restore may fill its volume`;
+  notices.unshift(notice(`${what}; to have the room checked, pass --parameter capacity=SIZE`, 'warning'));
+}
+
 /**
  * Checks the restore target. An explicit target that is missing from a cluster is an error. Otherwise it is a
  * warning, because manifests may be incomplete and the original application may be about to be recreated.
@@ -54,6 +77,7 @@ export async function checkRestoreTarget(
   session: Session,
   backup: RestorePoint,
   typed: ApplicationRef | undefined,
+  overrides: Parameters = {},
 ): Promise<ApplicationRef | undefined> {
   const { application, key } = backup;
   // Backups from other drivers may not record their application.
@@ -74,6 +98,7 @@ export async function checkRestoreTarget(
     name: target?.name ?? application.name,
   };
   const found = await session.store.find(reference);
+  await warnOfUnknownCapacity(session, backup, found, overrides);
   const problem = existenceProblem(found, reference, session);
   if (problem === undefined) return target;
   const isCertain = found.state === 'unserved' || (found.state === 'missing' && session.origin === 'cluster');

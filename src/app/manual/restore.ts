@@ -1,5 +1,5 @@
 import { lossText } from '#api/backups/artifact-state.ts';
-import { lacksDatabase } from '#api/backups/listed-databases.ts';
+import { lacksDatabase } from '#api/backups/contents.ts';
 import { MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
 import { orderPhase } from '#api/backups/order-phase.ts';
 import type { Application } from '#api/backups/reference.ts';
@@ -24,7 +24,7 @@ import { assertOverridable, type OverrideOptions } from './overrides.ts';
 import { awaitRestore } from './restore-result.ts';
 import { checkRestoreTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
-import { assertCanWait, type WaitOptions } from './wait.ts';
+import { announceBeforeWait, assertCanWait, type WaitOptions } from './wait.ts';
 
 export type RestoreOptions = RunOptions &
   WaitOptions &
@@ -95,9 +95,8 @@ function noticesAbout(backup: RestorePoint, database: string | undefined): reado
     verification?.result === 'Failed' &&
       notice(`${key.name} failed its restore test: ${verification.message}`, 'warning'),
     warnings && notice(`${key.name} was taken with a warning: ${warnings}`, 'warning'),
-    notes &&
-      database &&
-      lacksDatabase(notes, database) &&
+    database &&
+      lacksDatabase(database, backup.contents) &&
       notice(`${key.name} does not list the database ${database}; check its spelling`, 'warning'),
     notes && notice(notes),
   ].filter((one) => typeof one === 'object');
@@ -124,9 +123,11 @@ export async function restore(
     await warnIfDriverIsDisabled(session, backup);
     await assertOverridable(session, backup, options.parameters ?? {});
     session.notices.push(...noticesAbout(backup, options.parameters?.['database']));
-    const job = restoreJob(backup, await checkRestoreTarget(session, backup, target), options, now);
+    const checked = await checkRestoreTarget(session, backup, target, options.parameters);
+    const job = restoreJob(backup, checked, options, now);
     if (options.dryRun !== 'client') await prepareStore(session);
     if (!options.despiteRunning) await assertNoConflictingOrder(store, job, [backup]);
+    announceBeforeWait(session, options);
     const written = options.dryRun === 'client' ? undefined : await store.create(RESTORE_JOB, job);
     if (written?.ok === false) {
       const { kind, message } = written.failure;

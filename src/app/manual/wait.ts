@@ -17,6 +17,11 @@ export function assertCanWait(ref: StoreRef, { waitSeconds, dryRun }: WaitOption
     throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
 }
 
+/** Shows the notices now, so that a wait does not hold them back until it is too late to act. */
+export function announceBeforeWait({ ports, notices }: Session, { waitSeconds }: WaitOptions): void {
+  if (waitSeconds !== undefined && ports.announce) notices.splice(0).forEach(ports.announce);
+}
+
 /** Returns the objects once none is open, or as they are when the time is up. A failed read is tried again. */
 export async function awaitObjects(
   { store, ports }: Session,

@@ -29,6 +29,8 @@ export interface LabelledReference {
   /** Empty means all selected namespaces. */
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>>;
+  /** Lets a store drop the fields that are not needed, page by page. */
+  readonly compact?: (object: KubeObject) => KubeObject;
 }
 
 /** `unserved`: the group has no such namespaced kind. `failed`: a permission error or a transient failure. */
@@ -144,8 +146,8 @@ export type OrderStep =
       readonly verb: 'release';
       readonly finalizers: readonly string[];
     }
-  /** Deletes the order after its TTL. */
-  | { readonly verb: 'delete'; readonly change: OrderDelete }
+  /** Deletes the order after its TTL. If it is `optional` and denied, the tick only warns. */
+  | { readonly verb: 'delete'; readonly change: OrderDelete; readonly optional?: boolean }
   | PartStep;
 
 /**

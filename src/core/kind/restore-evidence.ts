@@ -19,6 +19,8 @@ export interface BackupProblem {
     | 'NotVerified'
     | 'NoBackup'
     | 'BackupLost'
+    | 'BackupIncomplete'
+    | 'BackupStale'
     | 'StorageCheckFailed'
     | 'RetentionBlocked'
     | 'RestoreFailed'

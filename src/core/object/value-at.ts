@@ -10,3 +10,13 @@ export function memberAt(value: Json | undefined, key: string | number): Json | 
 export function valueAt(root: Json, path: FieldPath): Json | undefined {
   return path.reduce<Json | undefined>(memberAt, root);
 }
+
+export function itemsAt(root: Json | undefined, ...path: string[]): readonly Json[] {
+  const value = valueAt(root ?? null, path);
+  return Array.isArray(value) ? value : [];
+}
+
+export function textAt(root: Json | undefined, ...path: string[]): string | undefined {
+  const value = valueAt(root ?? null, path);
+  return typeof value === 'string' ? value : undefined;
+}

@@ -1,5 +1,4 @@
-import { DATA_BYTES_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from '#api/backups/annotations.ts';
-import { type BackupArtifact, newBackup } from '#api/backups/backup.ts';
+import { type BackupReport, newBackup } from '#api/backups/backup.ts';
 import type { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
@@ -20,23 +19,14 @@ export interface NewBackupInput {
   readonly spec: BackupJobSpec;
   readonly pinned: PinnedStrategy;
   readonly job: KubeObject;
-  readonly artifact: BackupArtifact | undefined;
-  readonly warnings: string;
-  readonly notes: string;
-  readonly dataBytes: number | undefined;
+  readonly report: BackupReport;
 }
 
-function buildBackup(source: NewBackupInput): KubeObject {
-  const { order, spec, pinned, job, artifact, warnings, notes, dataBytes } = source;
+function buildBackup({ order, spec, pinned, job, report }: NewBackupInput): KubeObject {
   const { name, namespace, uid = '' } = order;
   const takenAt = timeOf(readTime(job.status, 'completionTime')) ?? order.now;
-  const annotations = {
-    [OWNER_UID_ANNOTATION]: uid,
-    ...(warnings && { [WARNINGS_ANNOTATION]: warnings }),
-    ...(notes && { [NOTES_ANNOTATION]: notes }),
-    ...(dataBytes && { [DATA_BYTES_ANNOTATION]: `${dataBytes}` }),
-  };
-  return newBackup({ ...spec, ...pinned, name, namespace, takenAt, artifact, annotations });
+  const annotations = { [OWNER_UID_ANNOTATION]: uid };
+  return newBackup({ ...spec, ...pinned, ...report, name, namespace, takenAt, annotations });
 }
 
 function isOwnBackup(backup: KubeObject, { uid }: Order): boolean {

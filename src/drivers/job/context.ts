@@ -1,7 +1,9 @@
 import { DATA_BYTES_ANNOTATION } from '#api/backups/annotations.ts';
+import { shippedFormat } from '#api/backups/formats.ts';
 import { type Parameters, recordedParameters, withoutJobSettings } from '#api/backups/parameters.ts';
 import type { Application } from '#api/backups/reference.ts';
 import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
+import { resolveTarget, type TargetSource } from '#api/backups/target/target.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Order } from './order.ts';
@@ -36,9 +38,7 @@ export function sourceOf(backup: KubeObject): SourceBackup {
   return uri ? { ...source, artifact: { URI: uri, ...artifact } } : source;
 }
 
-export interface ContextSource {
-  readonly application: KubeObject;
-  readonly parameters: Parameters;
+export interface ContextSource extends TargetSource {
   /** The parameters that a RestoreJob sets. */
   readonly overrides?: Parameters | undefined;
   readonly backup: SourceBackup | undefined;
@@ -65,14 +65,14 @@ function recordText({ name, namespace, object }: Order): string {
 }
 
 /** Returns the template variables. Using any other variable is an error. */
-export function templateContext(
-  order: Order,
-  { application, parameters, overrides = {}, backup, previous }: ContextSource,
-): JsonObject {
+export function templateContext(order: Order, source: ContextSource): JsonObject {
+  const { application, parameters, overrides = {}, backup, previous } = source;
   return {
     Application: isObject(application) ? application : {},
     Parameters: withoutJobSettings(parameters),
     Release: { Name: application.metadata.name, Namespace: order.namespace },
+    Target: resolveTarget(source),
+    Format: shippedFormat(parameters, backup ? 'restore' : 'dump') ?? null,
     Mode: order.kindInfo.mode,
     [order.kindInfo.contextName]: {
       Name: order.name,
@@ -126,6 +126,7 @@ export function artifactContext(
   return {
     Parameters: withoutJobSettings(parameters),
     Release: { Name: backup.application.name, Namespace: backup.namespace },
+    Format: shippedFormat(parameters, 'test') ?? null,
     Mode: mode,
     Backup: backupContext(backup),
   };

@@ -49,7 +49,7 @@ function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFa
   const fields = isObject(spec) ? spec : {};
   const taken = textMember(fields, 'takenAt');
   const point = restorePointOf(backup);
-  const { uri, verification, warnings, notes, imported } = point;
+  const { uri, verification, warnings, notes, imported, contents } = point;
   const loss = lossText(point);
   return [
     {
@@ -61,6 +61,9 @@ function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFa
     ...(uri === undefined ? [] : [{ label: 'artifact', text: uri }]),
     ...(loss ? [{ label: 'lost', text: loss }] : []),
     ...(imported ? [{ label: 'imported', text: 'retention ignores it until import backups --own' }] : []),
+    ...(['databases', 'excluded', 'unchecked'] as const).flatMap((label) =>
+      contents?.[label] ? { label, text: contents[label].join(', ') } : [],
+    ),
     ...(warnings ? [{ label: 'warning', text: warnings }] : []),
     ...(notes ? [{ label: 'note', text: notes }] : []),
     ...(verification ? [{ label: 'restore test', text: verificationText(verification, now) }] : []),

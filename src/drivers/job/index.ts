@@ -10,6 +10,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { backupReads, needsWork, planBackups } from './backup-decisions.ts';
 import { evaluateBackupJob } from './backup-order.ts';
 import { checkObject } from './check.ts';
+import { finishedJobReads, isFinishedOrderJob, planFinishedJobs } from './cleanup/finished-jobs.ts';
 import { planFinishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
 import { checkReferences } from './follow.ts';
@@ -25,7 +26,7 @@ import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
 import { evaluateRestoreJob } from './restore-order.ts';
 import { hintedBackup } from './restore-test.ts';
 import { needsJobPods, planRunning } from './running.ts';
-import { applicationReference, planStart } from './start.ts';
+import { applicationReference, claimReads, planStart } from './start.ts';
 import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
 
 function evaluateOrders(input: DriverInput): readonly OrderEvaluation[] {
@@ -54,6 +55,13 @@ function openIn(observed: Observed): readonly string[] {
   return lookups(observed).flatMap(({ type, namespace }) => (type === JOB ? [namespace] : []));
 }
 
+/** Old Jobs are deleted where a new one starts, because the tick reads the Jobs of that namespace anyway. */
+function startingIn(evaluations: readonly OrderEvaluation[]): readonly string[] {
+  return [
+    ...new Set(evaluations.flatMap((one) => (one.at === 'start' ? one.start.order.namespace : []))),
+  ].sort();
+}
+
 function wants(input: DriverInput): Wants {
   const evaluations = evaluateOrders(input);
   const backups = backupReads(input);
@@ -64,6 +72,8 @@ function wants(input: DriverInput): Wants {
     ),
     labelled: [
       ...backups.first,
+      ...startingIn(evaluations).flatMap((namespace) => finishedJobReads(namespace, input)),
+      ...evaluations.flatMap((evaluation) => (evaluation.at === 'start' ? claimReads(evaluation.start) : [])),
       ...evaluations.flatMap((evaluation) =>
         evaluation.at === 'job' && needsJobPods(evaluation.running, input)
           ? [podsOf(evaluation.running.order)]
@@ -101,7 +111,8 @@ function works(input: OrderInput): readonly OrderPlan[] {
       .flatMap((one) => surplusRestores(one, input))
       .slice(0, input.settings.maxDeletes),
   );
-  const orders = evaluateOrders(input).map((evaluation) => {
+  const evaluations = evaluateOrders(input);
+  const orders = evaluations.map((evaluation) => {
     const work = finish(evaluation, input);
     const isRestore = work.type === RESTORE_JOB;
     const order = orderOf(isRestore ? RESTORE_ORDER : BACKUP_ORDER, work.source, input);
@@ -109,10 +120,14 @@ function works(input: OrderInput): readonly OrderPlan[] {
       ? planFinishedRestore(order, work, surplus.has(order.object), input)
       : withRecordSteps(order, work, input);
   });
-  return [...orders, ...planBackups(input)];
+  const oldJobs = startingIn(evaluations)
+    .flatMap((namespace) => planFinishedJobs(namespace, input))
+    .slice(0, (input.settings.maxDeletes ?? Infinity) - surplus.size);
+  return [...orders, ...planBackups(input), ...oldJobs];
 }
 
 function mayDelete(object: KubeObject, order: KubeObject): boolean {
+  if (order.kind === JOB.kind) return object === order && isFinishedOrderJob(order);
   if (order.kind === RESTORE_JOB.kind) return object === order && !isOpenOrder(order);
   return isJobBackup(order) && (object === order ? isMarkedDeleting(order) : jobPhase(object) === 'failed');
 }

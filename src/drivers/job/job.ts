@@ -8,10 +8,10 @@ import { textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, valueAt } from '#core/object/value-at.ts';
 import type { Order } from './order.ts';
 import { type PinnedStrategy, pinnedStrategyJson } from './pinned.ts';
-import { jobSettingsOf, withSettings } from './pod-settings.ts';
+import { containersOf, jobSettingsOf, withSettings } from './pod-settings.ts';
 import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
 import { withScripts } from './scripts.ts';
 import { DEFAULT_BACKOFF_LIMIT, type JobBackupStrategySpec } from './strategy.ts';
@@ -36,6 +36,28 @@ function podTemplate(template: Json, labels: Readonly<Record<string, string>>): 
   return withSettings(template, {}, { metadata: { labels }, pod: { restartPolicy } });
 }
 
+/** The exit codes after SIGKILL and SIGTERM. */
+const KILLED = [137, 143];
+
+/** Retries the container `restore` only if it was killed. After any other failure, a retry would repeat the harm. */
+function restoreFailurePolicy(template: JsonObject): JsonObject | undefined {
+  const containerName = 'restore';
+  const hasOne = containersOf(template).some((one) => textMember(one, 'name') === containerName);
+  if (!hasOne || textMember(template.spec, 'restartPolicy') !== 'Never') return undefined;
+  return {
+    rules: [{ action: 'FailJob', onExitCodes: { containerName, operator: 'NotIn', values: KILLED } }],
+  };
+}
+
+/** The API server accepts such a pod, but no kubelet starts it. */
+function forbidsItsUser(template: JsonObject): boolean {
+  return containersOf(template).some((container) => {
+    const setting = (name: string): Json | undefined =>
+      valueAt(container, ['securityContext', name]) ?? valueAt(template, ['spec', 'securityContext', name]);
+    return setting('runAsUser') === 0 && setting('runAsNonRoot') === true;
+  });
+}
+
 /** Renders one of a strategy's pod templates into a Job spec, with the settings of the BackupClass. */
 export function renderJobSpec(
   { strategy, parameters, render }: Pick<JobBuildInput, 'strategy' | 'parameters' | 'render'>,
@@ -48,14 +70,23 @@ export function renderJobSpec(
   if (!template.ok) return template;
   const defaults = renderValue((strategy.defaults ?? {}) as Json, ['spec', 'defaults'], render);
   if (!defaults.ok) return defaults;
-  const pod = withScripts(withSettings(template.value, defaults.value, settings as Json), strategy.scripts);
+  const merged = withSettings(template.value, defaults.value, settings as Json);
+  const pod = podTemplate(withScripts(merged, strategy.scripts), labels);
+  if (forbidsItsUser(pod)) {
+    const problem =
+      "the pod has runAsUser 0 and runAsNonRoot; change one in the BackupClass's securityContext";
+    return { ok: false, problem };
+  }
+  const podFailurePolicy =
+    field === 'restoreTemplate' && strategy.backoffLimit === undefined && restoreFailurePolicy(pod);
   const { backoffLimit = DEFAULT_BACKOFF_LIMIT, ttlSecondsAfterFinished } = strategy;
   const { activeDeadlineSeconds = strategy.activeDeadlineSeconds } = settings;
   const value = {
     backoffLimit,
     ...(activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds }),
     ...(ttlSecondsAfterFinished === undefined ? {} : { ttlSecondsAfterFinished }),
-    template: podTemplate(pod, labels),
+    ...(podFailurePolicy && { podFailurePolicy }),
+    template: pod,
   };
   return { ok: true, value };
 }

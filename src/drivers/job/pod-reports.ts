@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import type { BackupArtifact } from '#api/backups/backup.ts';
+import type { BackupArtifact, BackupReport } from '#api/backups/backup.ts';
+import { Contents, shortcomingsOf } from '#api/backups/contents.ts';
 import { POD } from '#api/resources.ts';
 import { causeText, excerpt, podCause, splitLogs } from '#core/decide/pod-cause.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
@@ -21,6 +22,7 @@ const RestoreReport = z.object({ restoreSeconds: z.number().check(z.minimum(0), 
 const CheckReport = z.object({ artifacts: z.string() });
 const SizeBytes = z.int().check(z.minimum(0));
 const DataReport = z.object({ dataBytes: SizeBytes });
+const ContentsReport = z.object({ contents: Contents });
 const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
 
 /** The exit code and termination message of a container. */
@@ -94,8 +96,19 @@ function firstReport<T>(
     .find(Boolean);
 }
 
-export function dataBytesOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
-  return firstReport(DataReport, pods, job)?.dataBytes;
+export function backupReportOf(
+  uri: string | undefined,
+  pods: readonly KubeObject[],
+  job: KubeObject,
+): BackupReport {
+  const contents = firstReport(ContentsReport, pods, job)?.contents;
+  return {
+    artifact: uri === undefined ? undefined : artifactOf(uri, pods, job),
+    warnings: [...shortcomingsOf(contents), reportedLines('warning', pods, job)].join(' ').trim(),
+    notes: reportedLines('note', pods, job),
+    dataBytes: firstReport(DataReport, pods, job)?.dataBytes,
+    contents,
+  };
 }
 
 export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {

@@ -14,7 +14,7 @@ import { isTerminating, jobEnd } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import type { PinnedStrategy } from './pinned.ts';
-import { artifactOf, dataBytesOf, podsOf, reportedLines, wasInterrupted } from './pod-reports.ts';
+import { backupReportOf, podsOf, reportedLines, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -179,20 +179,9 @@ function completeBackup(running: RunningOrder, spec: BackupJobSpec, input: Order
       const read = input.live.labelled(podsOf(order));
       if (pinned.artifact && read.state !== 'read')
         return planUnreadable(order, `pods: ${read.reason}`, facts);
-      const pods = knownPods(running, input);
-      const artifact = pinned.artifact && artifactOf(pinned.artifact.uri, pods, job);
-      const warnings = reportedLines('warning', pods, job);
-      const steps = createBackupSteps({
-        order,
-        spec,
-        pinned,
-        job,
-        artifact,
-        warnings,
-        notes: reportedLines('note', pods, job),
-        dataBytes: dataBytesOf(pods, job),
-      });
-      return succeeded(running, { steps, message, warnings, backup: name });
+      const report = backupReportOf(pinned.artifact?.uri, knownPods(running, input), job);
+      const steps = createBackupSteps({ order, spec, pinned, job, report });
+      return succeeded(running, { steps, message, warnings: report.warnings, backup: name });
     }
   }
 }

@@ -8,7 +8,15 @@ import { backupsIn, planNameOf, readyBackups } from '#api/backups/plan-backups.t
 import { referenceText } from '#api/backups/reference.ts';
 import { BACKUP, PLAN } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
-import type { DriverInput, LiveReference, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import { CLAIM } from '#core/kind/backup-rules.ts';
+import type {
+  DriverInput,
+  LabelledReference,
+  LiveReference,
+  OrderInput,
+  OrderPlan,
+  OrderStep,
+} from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -179,6 +187,13 @@ export function applicationReference({ order, application }: ResolvedOrder): Liv
   return { group, kind, namespace: order.namespace, name };
 }
 
+/** Requests the claims for a restore that uses the capacity. It starts even if they cannot be read. */
+export function claimReads({ order, restore, strategy }: StartableOrder): readonly LabelledReference[] {
+  return restore && JSON.stringify(strategy).includes('Target.CapacityBytes')
+    ? [{ type: CLAIM, namespace: order.namespace, labels: {} }]
+    : [];
+}
+
 /** Sets the phase to Running, creates the Job, then records that the Job exists. */
 function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
   const { jobName } = order;
@@ -237,7 +252,10 @@ export function planStart(start: StartableOrder, { live, render, referents }: Or
   if (render === undefined) return planUnreadable(order, 'the template engine is not loaded', facts);
   const overrides = start.restore?.overrides;
   const previous = previousBackup(order, referents);
+  const claims = claimReads(start).map(live.labelled);
   const context = templateContext(order, {
+    strategyName: strategyRef.name,
+    claims: claims.flatMap((one) => (one.state === 'read' ? one.objects : [])),
     application: found.object,
     parameters,
     overrides,

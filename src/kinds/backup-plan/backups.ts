@@ -1,18 +1,26 @@
 import { type Resolution, resolveBackupClass } from '#api/backups/backup-class.ts';
-import { annotatedParameters } from '#api/backups/parameters.ts';
+import { annotatedParameters, type Parameters } from '#api/backups/parameters.ts';
 import {
   APPLICATION_GROUP,
   type Application,
   applicationOf,
   looseReference,
 } from '#api/backups/reference.ts';
-import { BACKUP_CLASS } from '#api/backups/resources.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import { databasesBeyondSecret, POSTGRES_DATABASE } from '#api/backups/target/cloudnative-pg.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
-import { type BackupCaveat, type BackupRules, CLAIM, keyIn } from '#core/kind/backup-rules.ts';
+import {
+  type BackupCaveat,
+  type BackupRules,
+  CLAIM,
+  type Inventory,
+  keyIn,
+} from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { listed } from '#core/text/plural.ts';
 
 function classCaveat(name: string, application: Application, { state }: Resolution): BackupCaveat {
   if (state === 'matched' || state === 'missing') return {};
@@ -28,7 +36,19 @@ function belongsTo(
   return label('group') === apiGroup && label('kind') === kind && label('name') === name;
 }
 
-export const PLAN_BACKUP_RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
+/** On a cluster, the Backup's own record says what was left out, and it counts through the Plan's health. */
+function databaseCaveat(
+  cluster: KubeObject | undefined,
+  parameters: Parameters,
+  inventory: Inventory,
+): BackupCaveat {
+  if (cluster === undefined || inventory.isLive) return {};
+  const names = databasesBeyondSecret(cluster, inventory.declared(POSTGRES_DATABASE) ?? [], parameters);
+  const fix = 'set enableSuperuserAccess, or select databases with minutehand.dev/parameter.databases';
+  return names.length > 0 ? { doubt: `the owner's Secret leaves out ${listed(names, 8)}; ${fix}` } : {};
+}
+
+const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
   references: [
     {
       role: 'policy',
@@ -49,10 +69,11 @@ export const PLAN_BACKUP_RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
     const className = textMember(spec, 'backupClassName') ?? '';
     const entry = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', className), application);
     const shared = classCaveat(className, application, entry);
-    const { dataClaim } = {
+    const parameters = {
       ...(entry.state === 'matched' && entry.parameters),
       ...annotatedParameters(plan),
     };
+    const { dataClaim } = parameters;
     if (dataClaim) return [{ key: keyIn(CLAIM, namespace, dataClaim), isNamed: true, ...shared }];
     const type = inventory.dataTypes.find((one) => one.group === apiGroup && one.kind === kind);
     const labelled = inventory.dataTypes
@@ -66,10 +87,18 @@ export const PLAN_BACKUP_RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
           ? inventory.mountsOf(claim).some(({ pod }) => pod.metadata.name.replace(/-\d+$/, '') === name)
           : labelled.length === 0 && `-${claim.metadata.name}-`.includes(`-${name}-`),
       );
+    const isForeign = 'strategyRef' in entry && entry.strategyRef.apiGroup !== JOB_DRIVER_GROUP;
+    const partial =
+      !isForeign && databaseCaveat(type && inventory.find(type, namespace, name), parameters, inventory);
     return [
-      ...(type ? [{ key: keyIn(type, namespace, name), isNamed: true, ...shared }] : []),
+      ...(type ? [{ key: keyIn(type, namespace, name), isNamed: true, ...partial, ...shared }] : []),
       ...labelled.map((one) => ({ key: keyOf(one), ...shared })),
       ...similar.map((claim) => ({ key: keyOf(claim), doubt, ...shared })),
     ];
   },
 });
+
+export const PLAN_BACKUP_RULES: BackupRules = {
+  ...RULES,
+  referencedKinds: [...RULES.referencedKinds, POSTGRES_DATABASE.kind],
+};

@@ -49,6 +49,21 @@ function missingTest(
   return { reason: 'NotVerified', message };
 }
 
+/** Reports the data that the newest Backup lacks. Its warnings have the details. */
+function contentsProblem([newest]: readonly ReadyBackup[]): BackupProblem | undefined {
+  if (newest === undefined) return undefined;
+  const { key, contents, takenAt: since } = newest;
+  if (contents?.missing?.length)
+    return {
+      reason: 'BackupIncomplete',
+      message: `${key.name} lacks data that the Plan does not exclude`,
+      since,
+    };
+  if (contents?.stale?.length)
+    return { reason: 'BackupStale', message: `${key.name} is from a replica that was behind`, since };
+  return undefined;
+}
+
 export function restoreEvidence(
   plan: KubeObject,
   own: PlanSettings,
@@ -81,6 +96,7 @@ export function restoreEvidence(
     missingBackup(plan, context, inquiry),
     storageProblem(backups, context),
     test,
+    contentsProblem(backups),
     failedRestore(plan, verification, context, inquiry),
     blockedRetention(plan, own, context, inquiry),
   ].filter((one) => one !== undefined);

@@ -1,5 +1,6 @@
 import { type Verification, verificationText } from '#core/kind/restore-evidence.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { listed } from '#core/text/plural.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -18,6 +19,9 @@ export interface BackupRow {
   readonly sizeBytes: number | undefined;
   readonly imported?: boolean;
   readonly warnings?: string | undefined;
+  readonly contents?:
+    | Partial<Record<'databases' | 'missing' | 'stale', readonly string[] | undefined>>
+    | undefined;
   /** The state in which the artifact was last found. */
   readonly observation?: { readonly state: string } | undefined;
   readonly verification?: Verification | undefined;
@@ -40,7 +44,7 @@ function testText({ verification, verifyingSince }: BackupRow, now: Instant): st
 }
 
 function cells(backup: BackupRow, now: Instant): readonly string[] {
-  const { key, application, plan, takenAt, phase, uri, sizeBytes } = backup;
+  const { key, application, plan, takenAt, phase, uri, sizeBytes, contents } = backup;
   const state = backup.observation?.state;
   return [
     key.namespace,
@@ -49,12 +53,20 @@ function cells(backup: BackupRow, now: Instant): readonly string[] {
     plan ?? '-',
     takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, ''),
     takenAt === undefined ? '?' : distanceText(takenAt - now),
-    [phase || '-', backup.imported && 'Imported', state !== 'Present' && state, backup.warnings && 'Warning']
+    [
+      phase || '-',
+      backup.imported && 'Imported',
+      state !== 'Present' && state,
+      backup.warnings && 'Warning',
+      contents?.missing && 'Incomplete',
+      contents?.stale && 'Stale',
+    ]
       .filter(Boolean)
       .join(','),
     sizeText(sizeBytes),
     testText(backup, now),
     uri ?? '-',
+    listed(contents?.databases ?? [], 4) || '-',
   ].map(escapeText);
 }
 
@@ -73,6 +85,7 @@ export function backupsText(backups: readonly BackupRow[], now: Instant, { palet
       'SIZE',
       'RESTORE TEST',
       'ARTIFACT',
+      'DATABASES',
     ],
     backups.map((backup) => cells(backup, now)),
   );

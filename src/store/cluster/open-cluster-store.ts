@@ -204,9 +204,18 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     },
     get: (type, key) => getObject(session, type, key),
     find: (reference) => findObject(session, reference),
-    listLabelled: async ({ type, namespace, labels }) => {
+    listLabelled: async ({ type, namespace, labels, compact }) => {
       const own = namespace === '' ? reach : { namespaces: [namespace], fallback: [] };
-      const listing = await listType(client, { type, reach: own, server, labels, onLargeList, lastResort });
+      const narrowing = compact && { compact };
+      const listing = await listType(client, {
+        type,
+        reach: own,
+        server,
+        labels,
+        narrowing,
+        onLargeList,
+        lastResort,
+      });
       // Cache the objects for later writes.
       if (namespace === '') seen.note(type, listing);
       return listing;

@@ -10,7 +10,7 @@ const destinationOf = (className: string) => ({
   className,
   applicationRef,
   strategyRef: { kind: 'JobBackupStrategy', name: 'command-s3' },
-  parameters: { image: className, dump: `${className}-dump` },
+  parameters: { image: className, ...(className === 'tally' ? { dump: 'export' } : { format: className }) },
   directory: 's3://backups/shop/',
   extension: '.dump',
   secrets: [],
@@ -19,6 +19,7 @@ const destinationOf = (className: string) => ({
 test.each([
   [['mariadb', 'sqlite'], 'sqlite'],
   [['mariadb'], 'no-plan'],
+  [['tally'], 'no-plan'],
 ])(
   'a SQLite dump whose Plan is gone, next to Plans with the classes %j, is imported as %s',
   (classes, result) => {

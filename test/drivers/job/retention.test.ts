@@ -15,9 +15,9 @@ async function expiring(strategy: JsonObject = {}): Promise<BackupCluster> {
   return site;
 }
 
-test('retention deletes nothing by default', async () => {
+test('retention deletes no Backup or BackupJob by default', async () => {
   const site = await new BackupCluster().days(3);
-  expect(['Backup', 'BackupJob', 'Job'].map((kind) => site.all(kind).length)).toEqual([3, 3, 3]);
+  expect(['Backup', 'BackupJob'].map((kind) => site.all(kind).length)).toEqual([3, 3]);
 });
 
 test.each([

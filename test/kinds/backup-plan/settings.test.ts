@@ -52,6 +52,7 @@ test('a BackupJob created just before a restore waits for the restore', async ()
   await site.tick();
   site.restore('undo');
   expect((await site.tick())?.changeSet.works.map(({ reason }) => reason)).toEqual([
+    'HistoryLimit',
     'RestoreInProgress',
     'RestoreStarted',
   ]);

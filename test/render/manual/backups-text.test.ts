@@ -52,5 +52,13 @@ test('get backups shows "-" for missing fields and "?" for a missing time', () =
     SIZE: '-',
     'RESTORE TEST': '-',
     ARTIFACT: '-',
+    DATABASES: '-',
+  });
+});
+
+test('get backups lists the databases of a Backup, and marks one that lacks data', () => {
+  expect(shown({ contents: { databases: ['app'], missing: ['photos'] } })).toMatchObject({
+    PHASE: 'Ready,Incomplete',
+    DATABASES: 'app',
   });
 });

@@ -169,7 +169,7 @@ const FINISHED_ONLY =
 const REASON_NEEDED =
   'deleting a Snapshot needs a reason, and an unfinished one may only be replaced; set kopiur.home-operations.com/pruned-by, or use another account';
 const ITS_JOBS_ONLY =
-  'only Jobs of a CronJob, Snapshot or Backup, and finished managed Jobs with a time to live, may be deleted; use another account';
+  'only Jobs of a CronJob, Snapshot or Backup, finished Jobs of a backup or restore, and finished managed Jobs with a time to live may be deleted; use another account';
 const TRACKED = { finalizers: ['batch.kubernetes.io/job-tracking'] };
 
 function as(row: Pick<RuleCase, 'name' | 'says' | 'accepted' | 'refused'>): RuleCase {

@@ -1,11 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parse } from 'yaml';
+import { resolveTarget } from '#api/backups/target/target.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { renderJobSpec } from '#drivers/job/job.ts';
 import { renderTemplate } from '#drivers/job/templates/template.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { shippedStrategy } from '#tools/gen/strategies.ts';
 
 /** Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands. */
 export function podOf(
@@ -14,9 +12,15 @@ export function podOf(
   variables: JsonObject,
   standIns: Record<string, string>,
 ): PodSpec {
-  const { spec } = parse(readFileSync(join(SCRIPTS, `../${strategy}.yaml`), 'utf8'));
+  const spec = shippedStrategy(strategy);
   const parameters = (variables['Parameters'] ?? {}) as Record<string, string>;
+  const application = {
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: { name: variables['Release']?.Name },
+  };
   const render = renderTemplate({
+    Target: resolveTarget({ application, parameters, strategyName: strategy }),
     ...variables,
     Release: { Namespace: 'shop', ...(variables['Release'] as object) },
   });

@@ -8,7 +8,7 @@ import { freePort } from '#test/support/free-port.ts';
 import { DEFAULT_IMAGE, type Image, inImage, isolated } from './postgres-images.ts';
 
 const TOOLS = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools');
-const SCRIPTS = join(import.meta.dirname, '../../../examples/strategies/scripts');
+const SCRIPTS = join(import.meta.dirname, '../../../charts/minutehand/scripts');
 /** PostgreSQL does not run as root. */
 const USER = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {};
 export const PASSWORD = 'open $esame';
@@ -121,6 +121,7 @@ export async function startPostgres(
   }
 
   return {
+    version,
     env,
     root,
     /** The data directory, also if only the server can see its volume. */

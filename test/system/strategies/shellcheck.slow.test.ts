@@ -6,7 +6,7 @@ import { describeWith } from './pods.ts';
 
 describeWith(['shellcheck'], 'the scripts of the strategies', () => {
   test('pass shellcheck', async () => {
-    const files = globSync(['*.sh', '../*.sh'], { cwd: SCRIPTS });
+    const files = globSync(['*.sh', '../../../examples/strategies/*.sh'], { cwd: SCRIPTS });
     const { all, exitCode } = await execa('shellcheck', ['--external-sources', '--format=gcc', ...files], {
       cwd: SCRIPTS,
       all: true,

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
+import { compactYaml } from '#tools/gen/strategies.ts';
 import { chartBackups } from './backups.ts';
 import { chartRbac } from './rbac.ts';
 import { valuesSchema } from './values-schema.ts';
@@ -38,9 +39,7 @@ export const CHART: readonly Generated[] = [
       .map(({ documents }) => `- ${JSON.stringify(documents[0])}\n`)
       .join(''),
   ),
-  file('files/backups.yaml', 'examples/strategies', () =>
-    stringify(chartBackups(), { lineWidth: 0, blockQuote: 'literal', aliasDuplicateObjects: false }),
-  ),
+  file('files/backups.yaml', 'tools/gen/strategies.ts', () => compactYaml(chartBackups())),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),
   file('files/rules.yaml', 'examples/monitoring/rules.yaml'),

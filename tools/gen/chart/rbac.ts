@@ -10,7 +10,8 @@ export const MODE_SETTINGS = [...KIND_SETTINGS, 'jobDriver', 'managedJobs'];
 const USERS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^etcd-operator\./, ['etcdDefragPolicy']],
   [/^kopiur\S+ snapshots (delete|patch)/, ['snapshotSchedule', 'retention']],
-  [/^kopiur\.| persistentvolumeclaims /, ['snapshotSchedule']],
+  [/^kopiur\./, ['snapshotSchedule']],
+  [/ persistentvolumeclaims /, ['snapshotSchedule', 'jobDriver']],
   [/^backups\..* (get|list)$/, ['backupPlan', 'jobDriver']],
   [/^backups\./, ['backupPlan']],
   [/^jobdriver\./, ['jobDriver']],

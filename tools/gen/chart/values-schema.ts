@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { SINK_TYPES } from '#app/config/notifications.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
-import { classTypes } from './backups.ts';
+import { CLASS_TYPES } from './backups.ts';
 import { KIND_SETTINGS, MODE_SETTINGS } from './rbac.ts';
 
 const string = { type: 'string' };
@@ -55,7 +55,7 @@ function backupsSchema(): object {
     activeDeadlineSeconds: { type: 'integer', minimum: 1 },
   });
   const backupClass = fields(
-    { type: { enum: Object.keys(classTypes()) }, image: string, parameters: strings, pods },
+    { type: { enum: Object.keys(CLASS_TYPES) }, image: string, parameters: strings, pods },
     ['type', 'image'],
   );
   return fields({

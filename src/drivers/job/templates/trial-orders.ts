@@ -92,7 +92,8 @@ function ordersOfBackup(
   const resolution = resolveBackupClass(input.referents.find(BACKUP_CLASS, '', className), application);
   if (resolution.state !== 'matched' || !isOurs(resolution.strategyRef, strategy)) return [];
   const parameters = { ...resolution.parameters, ...annotatedParameters(source.object) };
-  const backup = trialOrder(source, BACKUP_ORDER, { application, parameters, backup: undefined }, input);
+  const parts = { application, parameters, strategyName: strategy.metadata.name };
+  const backup = trialOrder(source, BACKUP_ORDER, { ...parts, backup: undefined }, input);
   const spec = isObject(strategy.spec) ? strategy.spec : {};
   const { restoreTemplate, artifact } = spec;
   const { name, namespace = '' } = source.object.metadata;
@@ -101,7 +102,7 @@ function ordersOfBackup(
   return [
     backup,
     isObject(restoreTemplate)
-      ? trialOrder(source, RESTORE_ORDER, { application, parameters, backup: from }, input)
+      ? trialOrder(source, RESTORE_ORDER, { ...parts, backup: from }, input)
       : undefined,
     ...(['delete', 'verify', 'check'] as const)
       .filter((mode) => isObject(spec[TEMPLATE_FIELDS[mode]]))
@@ -137,6 +138,7 @@ function ordersOfRestore(
   const parts = {
     application: targetOf(backup.data.applicationRef, order.data.targetApplicationRef),
     parameters: typeof sources === 'string' ? {} : effectiveParameters(sources, overrides),
+    strategyName: strategy.metadata.name,
     overrides,
     backup: sourceOf(found.object),
   };

@@ -1,13 +1,10 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { parse } from 'yaml';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
+import { shippedStrategy } from '#tools/gen/strategies.ts';
 import { backupClass, backupJob } from './given.ts';
 import { BackupCluster, nameOf, statusField } from './site.ts';
 
@@ -18,7 +15,7 @@ export interface Artifact {
 }
 type PodResult = { name: string; exitCode: number; message: string }[];
 
-export const { spec: SHIPPED } = parse(readFileSync(join(SCRIPTS, '../postgres-volume.yaml'), 'utf8'));
+export const SHIPPED = shippedStrategy('postgres-volume');
 const withoutScript = (key: string, value: unknown) => (key === 'scripts' ? {} : value);
 export const modeOf = (job) => job.metadata.labels['jobdriver.backups.cozystack.io/mode'];
 export const containersOf = ({ spec }) => [

@@ -6,7 +6,8 @@ set -eu
 
 warning=
 data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
-report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "${data:+,\"dataBytes\":$data}" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
+report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
 # Compares the dump with its checksum, and the small files with their originals.
 read_back() { # SUFFIX [FILE]
   rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
@@ -67,7 +68,7 @@ echo "${sum#sha256:}" >stored/sha256
 roles=
 [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
 printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-  "$RECORD" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+  "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
 # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
 discard() {

@@ -1,0 +1,29 @@
+# Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
+function quoted(text,    out, i, c) {
+  # Cut at a space, so that no character is split.
+  if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
+  for (i = 1; i <= length(text); i++) {
+    c = substr(text, i, 1)
+    out = out (c == "\\" || c == "\"" ? "\\" c : c ~ /[[:cntrl:]]/ ? " " : c)
+  }
+  return "\"" out "\""
+}
+function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
+
+seen[$0]++ { next }
+$1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
+{ items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
+END {
+  kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
+  # The kinds take turns, so that a long list cannot hide another.
+  for (i = 1; i <= NR; i++)
+    for (k = 1; k < kinds; k++) {
+      kind = names[k]
+      if (i > count[kind] + 0) continue
+      if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+      else if (!cut[kind]++) add("truncated", quoted(kind))
+    }
+  for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
+  if (lag != "") json = json ",\"lagSeconds\":" lag
+  print "{" substr(json, 2) "}"
+}

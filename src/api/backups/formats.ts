@@ -1,0 +1,38 @@
+import { fnv1a64 } from '#core/object/fnv64.ts';
+
+type Parameters = Readonly<Record<string, string>>;
+
+/** The values of the parameter `format` for which the command strategies have their own scripts. */
+export const SHIPPED_FORMATS: readonly string[] = ['mariadb', 'mysql', 'sqlite'];
+
+/** The hashes of the commands that the classes of 0.3.0 had in place of a format. Their Backups have recorded them. */
+const RELEASED_COMMANDS: ReadonlyMap<string, string> = new Map([
+  ['26b1efc954c01036', 'mariadb'], // dump
+  ['93cabc85d61db5e5', 'mariadb'], // restore
+  ['18ef2c59999a1df6', 'mariadb'], // test
+  ['d861be7a27b39edb', 'sqlite'], // dump
+  ['cdfaa1cb22f01775', 'sqlite'], // restore
+  ['ebaa035c79792d72', 'sqlite'], // test
+]);
+
+/** The shipped format whose script runs a step. Undefined if the class has its own command for that step. */
+export function shippedFormat(parameters: Parameters, step: 'dump' | 'restore' | 'test'): string | undefined {
+  const command = parameters[step]?.trim();
+  return command
+    ? RELEASED_COMMANDS.get(fnv1a64(command))
+    : SHIPPED_FORMATS.find((one) => one === parameters['format']);
+}
+
+/** Identifies what a command class writes: a shipped format, or else its dump command. Undefined for other classes. */
+export function formatOf(parameters: Parameters): string | undefined {
+  return shippedFormat(parameters, 'dump') ?? parameters['dump']?.trim();
+}
+
+/** The parameters that say how a command class reads its dumps. An empty command selects the shipped script. */
+export function readersOf(parameters: Parameters): Parameters {
+  if (formatOf(parameters) === undefined) return {};
+  const own = Object.entries(parameters).filter(([name]) =>
+    ['format', 'restore', 'test', 'atomic'].includes(name),
+  );
+  return { ...(shippedFormat(parameters, 'dump') && { restore: '', test: '' }), ...Object.fromEntries(own) };
+}

@@ -1,0 +1,44 @@
+import type { Parameters } from '#api/backups/parameters.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { groupOf } from '#core/object/resource.ts';
+import { memberAt, textAt } from '#core/object/value-at.ts';
+
+export const POSTGRES_DATABASE = { group: 'postgresql.cnpg.io', kind: 'Database' } as const;
+
+export function isPostgresCluster({ apiVersion }: KubeObject): boolean {
+  return groupOf(apiVersion) === POSTGRES_DATABASE.group;
+}
+
+function bootstrapped({ spec }: KubeObject, ...path: string[]): string | undefined {
+  return ['recovery', 'pg_basebackup', 'initdb']
+    .map((method) => textAt(spec, 'bootstrap', method, ...path))
+    .find(Boolean);
+}
+
+const hasSuperuser = ({ spec }: KubeObject): boolean => memberAt(spec, 'enableSuperuserAccess') === true;
+
+/** The most privileged Secret that the operator keeps for a Cluster. */
+export function clusterSecret(cluster: KubeObject): string {
+  const { metadata, spec } = cluster;
+  return hasSuperuser(cluster)
+    ? textAt(spec, 'superuserSecret', 'name') || `${metadata.name}-superuser`
+    : (bootstrapped(cluster, 'secret', 'name') ?? `${metadata.name}-app`);
+}
+
+/** The declared databases that a Plan leaves out unintentionally, because the owner's Secret names only its own. */
+export function databasesBeyondSecret(
+  cluster: KubeObject,
+  databases: readonly KubeObject[],
+  parameters: Parameters,
+): readonly string[] {
+  const isChosen = ['secret', 'databases', 'excludeDatabases'].some((name) => parameters[name]);
+  if (isChosen || !isPostgresCluster(cluster) || hasSuperuser(cluster)) return [];
+  const { name, namespace } = cluster.metadata;
+  return databases
+    .filter(
+      ({ metadata, spec }) => metadata.namespace === namespace && textAt(spec, 'cluster', 'name') === name,
+    )
+    .filter(({ spec }) => textAt(spec, 'ensure') !== 'absent')
+    .flatMap(({ spec }) => textAt(spec, 'name') ?? [])
+    .filter((one) => one !== (bootstrapped(cluster, 'database') ?? 'app'));
+}
