@@ -38,6 +38,8 @@ export interface Image {
   readonly path?: string;
   /** Default: true. The rclone image never has an entry for the pod's user. */
   readonly hasPasswdEntry?: boolean;
+  /** Kills all processes of the container. */
+  readonly signal?: AbortSignal;
 }
 
 /** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD [READ_ONLY...] -- COMMAND... */
@@ -159,18 +161,19 @@ async function runContainer(
   const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
   if (container.securityContext?.readOnlyRootFilesystem) readOnly.push('/');
   const mounting = HAS_MOUNTS ? isolated(hasPasswdEntry ? '' : '/dev/null', readOnly) : [];
-  const { exitCode = 137, all: output } = await execa(
-    'env',
-    [...mounting, ...UNPRIVILEGED, 'env', `PATH=${path}`, ...words],
-    {
-      cwd: join(root, 'work'),
-      env: { PATH, HOME: hasPasswdEntry ? root : '/', TERMINATION_LOG: log, ...variables },
-      extendEnv: false,
-      reject: false,
-      all: true,
-      stdin: 'ignore',
-    },
-  );
+  const child = execa('env', [...mounting, ...UNPRIVILEGED, 'env', `PATH=${path}`, ...words], {
+    cwd: join(root, 'work'),
+    env: { PATH, HOME: hasPasswdEntry ? root : '/', TERMINATION_LOG: log, ...variables },
+    extendEnv: false,
+    reject: false,
+    all: true,
+    stdin: 'ignore',
+    detached: image.signal !== undefined,
+  });
+  const kill = () => process.kill(-child.pid, 'SIGKILL');
+  image.signal?.addEventListener('abort', kill);
+  const { exitCode = 137, all: output } = await child;
+  image.signal?.removeEventListener('abort', kill);
   let message = (await readFile(log, 'utf8')).slice(-4096);
   if (message === '' && exitCode !== 0 && container.terminationMessagePolicy === 'FallbackToLogsOnError')
     message = output.split('\n').slice(-80).join('\n').slice(-2048);

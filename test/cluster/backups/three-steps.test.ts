@@ -1,64 +1,23 @@
-import { readFileSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
-import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
-import { runJobs, type Secrets } from './kubelet.ts';
+import { HELM } from '#test/support/helm.ts';
+import { guideCommands, PLAN, VALUES } from './guide.ts';
+import type { Secrets } from './kubelet.ts';
 import { MISSING, startServices } from './services.ts';
 import { SERVER_OPTIONS } from './site.ts';
 
-const [VALUES, PLAN] = [
-  ...readFileSync('docs/backups/backups.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs),
-].map(([, text]) => text.replace(/^ {3}/gm, ''));
 const DATABASES = ['billing', 'orders', 'wiki'];
 
 let server: ApiServer;
 let services: Awaited<ReturnType<typeof startServices>>;
 let secrets: Secrets;
-const kubectl = (line: string, input?: object) =>
-  mustKubectl(server, ['-n', 'shop', ...line.split(' ')], input);
-const items = async (type: string) => JSON.parse(await kubectl(`get ${type} -o json`)).items;
-const install = (values: string) =>
-  helmChart(
-    [
-      'upgrade',
-      '--install',
-      '--create-namespace',
-      '--kubeconfig',
-      server.kubeconfig,
-      '-n',
-      'minutehand',
-      'minutehand',
-    ],
-    values,
-  );
+const { kubectl, items, install, minutehand, work } = guideCommands(() => server);
 const sqlIn = (name: string, text: string) => services.sql(text, name);
-
-async function minutehand(line: string, kubeconfig = server.kubeconfig) {
-  const { code, stdout, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', kubeconfig]);
-  expect(code, stdout + stderr).toBe(0);
-  return stdout;
-}
-
-/** Runs ticks with the chart's account and configuration, and the pods that they ask for. */
-async function work() {
-  const config = join(server.folder, 'config.yaml');
-  await writeFile(
-    config,
-    JSON.parse(await kubectl('get configmap minutehand -n minutehand -o json')).data['config.yaml'],
-  );
-  const account = await server.kubeconfigFor(await server.tokenFor('minutehand', 'minutehand-reconcile'));
-  for (let round = 0; round < 4; round++) {
-    await minutehand(`reconcile --config ${config}`, account);
-    expect(await runJobs(server, 'shop', secrets, `${new Date().toISOString().slice(0, 19)}Z`)).toEqual([]);
-  }
-}
 
 function define() {
   beforeAll(async () => {
@@ -111,7 +70,7 @@ function define() {
     await install(VALUES.replace('backups/production', 'backups'));
     await until('Plans are served', () => kubectl('apply -f -', parse(PLAN)).catch(() => undefined));
     await minutehand('run plan/db -n shop');
-    await work();
+    await work(secrets);
     expect(JSON.parse(await minutehand('get backups -n shop -o json')).backups).toMatchObject([
       {
         phase: 'Ready',
@@ -137,12 +96,35 @@ function define() {
       `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --parameter database=orders`,
     );
     expect(confirmation).toContain('It overwrites only the database orders in StatefulSet db-postgresql');
-    await work();
+    await work(secrets);
     expect(await Promise.all(DATABASES.map((name) => sqlIn(name, 'TABLE notes')))).toEqual([
       '',
       'orders',
       '',
     ]);
+  });
+
+  test("a later backup deletes the finished Jobs with the chart's account, which may not delete a running one", async () => {
+    const names = async () =>
+      (await items('jobs'))
+        .map(({ metadata }) => metadata.name)
+        .filter((name) => /-(backup|restore)$/.test(name));
+    expect(await names()).toHaveLength(2);
+    await kubectl('create -f -', {
+      apiVersion: 'backups.cozystack.io/v1alpha1',
+      kind: 'BackupJob',
+      metadata: { name: 'later' },
+      spec: { ...parse(PLAN).spec, schedule: undefined },
+    });
+    await kubectl('annotate plan db minutehand.dev/suspend=true');
+    const account = await server.kubeconfigFor(await server.tokenFor('minutehand', 'minutehand-reconcile'));
+    const now = `${new Date(Date.now() + 3_700_000).toISOString().slice(0, 19)}Z`;
+    await minutehand(`reconcile --config ${join(server.folder, 'config.yaml')} --now ${now}`, account);
+    expect(await names()).toEqual(['later-backup']);
+    expect(await items('backups,backupjobs,restorejobs')).toHaveLength(4);
+    await expect(
+      kubectl('delete job later-backup --as system:serviceaccount:minutehand:minutehand-reconcile'),
+    ).rejects.toThrow('finished Jobs of a backup');
   });
 
   test("an upgrade adopts the strategies and classes, removes a class, and applies the administrator's settings", async () => {

@@ -1,0 +1,136 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import {
+  imagePath,
+  MISSING_MYSQL,
+  PASSWORD,
+  startServer,
+} from '#test/system/strategies/contract/mysql-server.ts';
+import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
+import { findPostgres, startPostgres } from '#test/system/strategies/postgres-server.ts';
+import { guideCommands, PLAN, VALUES } from './guide.ts';
+import { MISSING, PATH, startServices, UNPRIVILEGED } from './services.ts';
+import { SERVER_OPTIONS } from './site.ts';
+
+const APPLICATIONS = process.env['MINUTEHAND_TEST_APPLICATIONS'];
+const { classes } = parse(readFileSync('charts/minutehand/values.yaml', 'utf8')).backups;
+const MARKER = 'CREATE TABLE marker (id int PRIMARY KEY); INSERT INTO marker VALUES (1);';
+
+async function postgres() {
+  const { env, sql, run, stop } = await startPostgres(17);
+  onTestFinished(stop);
+  await sql('CREATE DATABASE app');
+  const state = async () => (await run('pg_dump', ['app'])).replace(/^\\(un)?restrict .*/gm, '');
+  return {
+    variable: 'POSTGRES_PASSWORD',
+    port: env.PGPORT,
+    path: env.PATH,
+    sql: (text) => sql(text, 'app'),
+    state,
+  };
+}
+
+async function mysql(resources, format) {
+  const server = await startServer(format, await imagePath(format, await resources.directory()), resources);
+  await server.sql('CREATE DATABASE app');
+  return { ...server, variable: 'MYSQL_ROOT_PASSWORD', sql: (text) => server.sql(text, 'app') };
+}
+
+async function sqlite({ directory }) {
+  const data = await directory();
+  const sql = async (input) =>
+    (await execa('env', [...UNPRIVILEGED, 'sqlite3', '-bail', 'app.db'], { input, cwd: data, env: { PATH } }))
+      .stdout;
+  const annotations = {
+    'minutehand.dev/parameter.dataClaim': 'data',
+    'minutehand.dev/parameter.path': 'app.db',
+  };
+  return { variable: 'UNUSED', claims: { data }, annotations, sql, state: () => sql('.dump') };
+}
+
+/** A StatefulSet whose Secret has neither its name nor a usual key. */
+function workload(name: string, variable: string) {
+  const labels = { app: name };
+  const env = [{ name: variable, valueFrom: { secretKeyRef: { name: 'login', key: 'admin' } } }];
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '8Gi' } } };
+  const spec = {
+    serviceName: name,
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers: [{ name: 'server', image: name, env }] } },
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+  };
+  return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name }, spec };
+}
+
+async function define() {
+  const resources = await suiteResources();
+  let server: ApiServer;
+  let services: Awaited<ReturnType<typeof startServices>>;
+  const { kubectl, items, install, minutehand, work } = guideCommands(() => server);
+  beforeAll(async () => {
+    server = await startApiServer(SERVER_OPTIONS);
+    services = await startServices(server.start);
+    await kubectl('create namespace shop');
+    await kubectl('create serviceaccount default');
+    await kubectl('label namespace shop pod-security.kubernetes.io/enforce=restricted');
+    await install(VALUES.replace('backups/production', 'backups'));
+  }, 300_000);
+  afterAll(async () => {
+    await services?.stop();
+    await server?.stop();
+  });
+
+  test.each([
+    ['postgres-17', 'postgres.sql', postgres],
+    ['mariadb', 'mysql.sql', mysql],
+    ['mysql', 'mysql.sql', mysql],
+    ['sqlite', 'sqlite.sql', sqlite],
+  ])('with the class %s backs up, tests and exactly restores an application', async (name, file, start) => {
+    const { variable, port = '', path, claims, annotations, sql, state } = await start(resources, name);
+    if (APPLICATIONS) await sql(readFileSync(join(APPLICATIONS, file), 'utf8'));
+    await sql(MARKER);
+    const original = await state();
+    const secrets = {
+      'backup-s3': services.secrets['backup-s3'],
+      login: { host: '127.0.0.1', port, admin: PASSWORD },
+    };
+    const run = async (line) => {
+      await minutehand(`run ${line} -n shop`);
+      await work(secrets, claims, { [classes[name].image]: path });
+    };
+    const plan = parse(PLAN.replace(/db(-postgresql)?\b|postgres-17/g, name));
+    Object.assign(plan.metadata.annotations, annotations);
+    await kubectl('create -f -', workload(name, variable));
+    await until('Plans are served', () => kubectl('apply -f -', plan).catch(() => undefined));
+    await run(`plan/${name}`);
+    const { backups } = JSON.parse(await minutehand('get backups -n shop -o json'));
+    const backup = backups.find((one) => one.plan === name);
+    expect([backup.verification.result, backup.warnings, backup.contents.databases.length]).toEqual([
+      'Passed',
+      undefined,
+      1,
+    ]);
+    await sql('DELETE FROM marker; CREATE TABLE later (id int);');
+    await run(`restorejob --backup ${backup.name}`);
+    expect(await state()).toEqual(original);
+    expect(new Set((await items('restorejobs')).map(({ status }) => status.phase))).toEqual(
+      new Set(['Succeeded']),
+    );
+  });
+}
+
+const PROGRAMS = [
+  'helm',
+  'mariadbd',
+  'sqlite3',
+  ...MISSING,
+  ...MISSING_MYSQL,
+  ...(findPostgres(17) ? [] : ['PostgreSQL 17']),
+];
+describeOnServer('backups from the chart', () => describeWith(PROGRAMS, "the guide's Plan", define));

@@ -1,0 +1,46 @@
+import { readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { mustKubectl } from '#test/cluster/support/install-policies.ts';
+import { runInProcess } from '#test/cluster/world/command-line.ts';
+import { helmChart } from '#test/support/helm.ts';
+import type { Claims } from './container.ts';
+import { type Images, runJobs, type Secrets } from './kubelet.ts';
+
+/** The YAML of the backup guide's set-up. */
+export const [VALUES, PLAN] = [
+  ...readFileSync('docs/backups/backups.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs),
+].map(([, text]) => text.replace(/^ {3}/gm, ''));
+
+/** The commands of a user who follows the guide in the namespace "shop". */
+export function guideCommands(server: () => ApiServer) {
+  const kubectl = (line: string, input?: object) =>
+    mustKubectl(server(), ['-n', 'shop', ...line.split(' ')], input);
+  const items = async (type: string) => JSON.parse(await kubectl(`get ${type} -o json`)).items;
+  const upgrade = 'upgrade --install --create-namespace -n minutehand minutehand'.split(' ');
+  const install = (values: string) => helmChart([...upgrade, '--kubeconfig', server().kubeconfig], values);
+
+  async function minutehand(line: string, kubeconfig = server().kubeconfig) {
+    const { code, stdout, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', kubeconfig]);
+    expect(code, stdout + stderr).toBe(0);
+    return stdout;
+  }
+
+  /** Runs ticks with the chart's account and configuration, and the pods that they ask for. */
+  async function work(secrets: Secrets, claims?: Claims, images?: Images) {
+    const config = join(server().folder, 'config.yaml');
+    const { data } = JSON.parse(await kubectl('get configmap minutehand -n minutehand -o json'));
+    await writeFile(config, data['config.yaml']);
+    const account = await server().kubeconfigFor(
+      await server().tokenFor('minutehand', 'minutehand-reconcile'),
+    );
+    for (let round = 0; round < 4; round++) {
+      await minutehand(`reconcile --config ${config}`, account);
+      const now = `${new Date().toISOString().slice(0, 19)}Z`;
+      expect(await runJobs(server(), 'shop', secrets, now, claims, images)).toEqual([]);
+    }
+  }
+  return { kubectl, items, install, minutehand, work };
+}

@@ -1,0 +1,187 @@
+import { copyFile, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { describe, expect, test } from 'vitest';
+import { PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
+import { ChartSite, type Setup } from './site.ts';
+
+export type Role = 'the administrator' | "the application's user";
+
+/** A server, or a claim, with an application's data. A method can change `setup`, and the next pod uses it. */
+export interface Subject {
+  setup: Setup;
+  /** The databases that its Backup must list. */
+  readonly databases: readonly string[];
+  /** The schema and the data, read without the class's scripts. */
+  state(): Promise<unknown>;
+  /** Changes and deletes some data, and adds an object. */
+  change(): Promise<unknown>;
+  /** The variables of the manual's commands. */
+  environment(): Record<string, string>;
+}
+
+type Cases<S, Result = unknown> = Record<string, (subject: S) => Promise<Result>>;
+
+/** How to bring about each situation of the contract. A key completes a test's title. */
+export interface Engine<S extends Subject> {
+  /** The page with the section "Restore without Minutehand". */
+  readonly page: string;
+  /** Runs only the first test, for a class that differs from a tested one only in its version. */
+  readonly isBrief?: boolean;
+  /** Is called in each test, so it and the cases can use `onTestFinished`. */
+  prepare(role: Role): Promise<S>;
+  /** Checks for a restore test, which hold and do not hold for the prepared data. */
+  readonly checks: readonly [passing: string, failing: string];
+  /** Changes after the backup that make the restore fail, as late as possible. */
+  readonly obstacles: Cases<S>;
+  /** Starts the restore, kills it while it loads, and returns its result. */
+  interrupt<Result>(subject: S, restore: (kill: AbortSignal) => Promise<Result>): Promise<Result>;
+  /** Does what a killed restore's message says, if the old data is not in place by itself. */
+  recover?(subject: S, message: string): Promise<unknown>;
+  /** Leaves too little room for a restore, without setting a parameter. */
+  shrink(subject: S): Promise<unknown>;
+  /** Changes before the backup that make it miss data. Each returns a text that the record must contain. */
+  gaps(role: Role): Cases<S, string>;
+  /** Data or settings that a test server could treat differently. Each returns whether the restore can succeed. */
+  readonly oddities: Cases<S, boolean>;
+  /** Each loses the data. The first leaves a new, empty server or claim. */
+  readonly disasters: Cases<S>;
+}
+
+/** The shell commands in a section of the manual. */
+export async function documentedCommands(page: string, heading: string): Promise<string> {
+  const [, section = ''] = (await readFile(page, 'utf8')).split(`# ${heading}\n`);
+  return /```sh\n(.*?)```/s.exec(section)?.[1] ?? expect.fail(`${page} has no commands under "${heading}"`);
+}
+
+const succeeds = ({ ok, message }) => expect(ok, message).toBe(true);
+
+/** Defines the tests of the contract in docs/backups/guarantees.md. Each title starts with the number of its point. */
+export function describeContract<S extends Subject>(
+  name: string,
+  engine: Engine<S>,
+  directory: () => Promise<string>,
+  roles: readonly Role[] = ['the administrator', "the application's user"],
+): void {
+  describe.each(roles)(`the class ${name}, as %s`, (role) => {
+    async function backedUp<Result>(before?: (subject: S) => Promise<Result>) {
+      const subject = await engine.prepare(role);
+      const expected = await before?.(subject);
+      const site = await ChartSite.open(subject.setup, await directory());
+      succeeds(await site.take());
+      const restore = async (kill?: AbortSignal) => {
+        await site.use(subject.setup);
+        return site.restoreNewest({}, kill);
+      };
+      const original = await subject.state();
+      const restoresExactly = async () => {
+        succeeds(await restore());
+        expect(await subject.state()).toEqual(original);
+      };
+      const changed = async () => {
+        await subject.change();
+        expect(await subject.state()).not.toEqual(original);
+      };
+      const changesNothing = async () => {
+        const old = await subject.state();
+        const result = await restore();
+        expect(await subject.state(), result.message).toEqual(old);
+        expect(result).toMatchObject({
+          ok: false,
+          isRetried: false,
+          message: expect.stringContaining('was not changed'),
+        });
+        return result.message;
+      };
+      return { subject, site, expected, original, restore, restoresExactly, changed, changesNothing };
+    }
+
+    test('1, 3, 4: a complete Backup lists its databases, is healthy, passes its test and restores exactly', async () => {
+      const { subject, site, changed, restoresExactly } = await backedUp();
+      succeeds(await site.verify(engine.checks[0]));
+      const health = await site.health();
+      expect(health.state, JSON.stringify(health)).toBe('healthy');
+      expect((await site.verify(engine.checks[1])).ok).toBe(false);
+      await changed();
+      await restoresExactly();
+      expect(site.newest().contents?.databases).toEqual(subject.databases);
+    });
+
+    if (engine.isBrief) return;
+
+    test.each(Object.entries(engine.obstacles))(
+      '1: with %s, a restore changes nothing and is not retried',
+      async (_, obstruct) => {
+        const { subject, changed, changesNothing } = await backedUp();
+        await changed();
+        await obstruct(subject);
+        await changesNothing();
+      },
+    );
+
+    test('1: after a kill, the old data is recoverable and the next restore is exact', async () => {
+      const { subject, changed, restore, restoresExactly } = await backedUp();
+      await changed();
+      const old = await subject.state();
+      const result = await engine.interrupt(subject, restore);
+      expect(result).toMatchObject({
+        ok: false,
+        isRetried: true,
+        message: expect.stringContaining('interrupted'),
+      });
+      await engine.recover?.(subject, result.message);
+      expect(await subject.state()).toEqual(old);
+      await restoresExactly();
+    });
+
+    test('2: on a volume that is too small, a restore changes nothing and says how much room is missing', async () => {
+      const { subject, changed, changesNothing } = await backedUp();
+      await changed();
+      await engine.shrink(subject);
+      expect(await changesNothing()).toMatch(/\d ?([kKMG]i?B|bytes)( \w+){0,3} missing/);
+    });
+
+    test.each(Object.entries(engine.gaps(role)))(
+      '3: with %s, the Backup records it and is not healthy',
+      async (_, open) => {
+        const { site, expected } = await backedUp(open);
+        const { missing, stale, uncertain } = site.newest().contents ?? {};
+        expect((await site.health()).state).toBe(missing || stale ? 'failing' : 'unknown');
+        expect([missing, stale, uncertain].join()).toContain(expected);
+      },
+    );
+
+    test.each(Object.entries(engine.oddities))(
+      '4: with %s, the test predicts the restore',
+      async (_, add) => {
+        const { site, expected, changed, restoresExactly, changesNothing } = await backedUp(add);
+        const { ok, message } = await site.verify();
+        expect(ok, message).toBe(expected);
+        await changed();
+        await (ok ? restoresExactly() : changesNothing());
+      },
+    );
+
+    test.each(Object.entries(engine.disasters))('5: with %s, a restore is exact', async (_, strike) => {
+      const { subject, restoresExactly } = await backedUp();
+      await strike(subject);
+      await restoresExactly();
+    });
+
+    test("6: the manual's stock commands restore the artifact exactly", async () => {
+      const { subject, site, original } = await backedUp();
+      await Object.values(engine.disasters)[0](subject);
+      const cwd = await directory();
+      await copyFile(site.artifactPath(), join(cwd, 'dump'));
+      const commands = await documentedCommands(engine.page, 'Restore without Minutehand');
+      const path = `PATH=${subject.setup.image?.path ?? PATH}`;
+      await execa('env', [...UNPRIVILEGED, 'env', path, '/bin/bash', '-eo', 'pipefail', '-c', commands], {
+        cwd,
+        env: { PATH, HOME: cwd, ...subject.environment() },
+        extendEnv: false,
+        stdin: 'ignore',
+      });
+      expect(await subject.state()).toEqual(original);
+    });
+  });
+}

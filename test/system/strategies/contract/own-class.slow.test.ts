@@ -1,0 +1,93 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { execa } from 'execa';
+import { expect, test } from 'vitest';
+import { restorePointOf } from '#api/backups/restore-point.ts';
+import { storedBackups } from '#app/import/stored-backups.ts';
+import { keyOf } from '#core/object/key.ts';
+import { PATH } from '#test/cluster/backups/services.ts';
+import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
+import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
+import { documentedCommands } from './contract.ts';
+import { ChartSite } from './site.ts';
+
+describeWith(['helm', 'rclone', 'busybox'], "a user's own command class", async () => {
+  const { directory } = await suiteResources();
+  const setupOf = (parameters) => ({
+    className: 'tally',
+    values: { classes: { tally: { type: 'command', image: 'tally:2', parameters } } },
+  });
+  async function backedUp(parameters) {
+    const site = await ChartSite.open(setupOf(parameters), await directory());
+    expect(await site.take()).toMatchObject(passes());
+    return site;
+  }
+  const MISTAKEN = { dump: 'echo data', restore: 'echo mistaken >&2; false', test: 'false' };
+
+  test('corrected restore and test commands reach a stored Backup, also without its Plan', async () => {
+    const site = await backedUp(MISTAKEN);
+    expect(await site.health()).toMatchObject({ state: 'healthy' });
+    expect(await site.restoreNewest()).toMatchObject({ ...fails('mistaken'), isRetried: false });
+    await site.use(setupOf({ ...MISTAKEN, restore: 'grep data', test: 'grep data' }));
+    expect(await site.verify()).toMatchObject(passes());
+    expect(await site.restoreNewest()).toMatchObject(passes());
+    site.store.remove(keyOf(site.first('Plan')));
+    expect(await site.restoreNewest()).toMatchObject(passes());
+  });
+
+  test('after a change of the dump command, a stored Backup keeps its own restore command', async () => {
+    const site = await backedUp({ dump: 'echo data', restore: 'grep data' });
+    await site.use(setupOf({ dump: 'echo data | gzip', restore: 'gzip -d' }));
+    expect(await site.restoreNewest()).toMatchObject(passes());
+  });
+
+  test('a restore command that is killed is retried', async () => {
+    const site = await backedUp({ dump: 'echo data', restore: 'kill -9 $$' });
+    expect(await site.restoreNewest()).toMatchObject({ ...fails('interrupted'), isRetried: true });
+  });
+
+  test.each([
+    ['excluded logs', { excluded: ['logs'] }, 'Succeeded'],
+    ['unchecked The index.', { unchecked: ['The index.'] }, 'Succeeded'],
+    ['uncertain Views.', { uncertain: ['Views.'] }, 'BackupWarning'],
+    ['missing "ä}\\\tb', { missing: ['"ä}\\ b'] }, 'BackupIncomplete'],
+    ['stale Behind.\nlagSeconds 90\nlagSeconds 0', { stale: ['Behind.'], lagSeconds: 90 }, 'BackupStale'],
+  ])('the facts %j become the record %j and the health reason %s', async (lines, contents, reason) => {
+    const site = await backedUp({ dump: `echo data; echo '${lines}' >>"$CONTENTS"` });
+    expect(site.newest().contents).toEqual(contents);
+    const text = await readFile(`${site.artifactPath()}.json`, 'utf8');
+    const files = new Map(Object.entries({ 'a.dump': { sizeBytes: 5 }, 'a.dump.json': { text } }));
+    const destination = { namespace: 'shop', plan: 'nightly', extension: '.dump', parameters: {} };
+    const [{ backup }] = storedBackups(files, [destination], site.now);
+    expect(restorePointOf(backup), 'after an import').toMatchObject({
+      contents,
+      warnings: site.newest().warnings,
+    });
+    expect((await site.health()).reason).toBe(reason);
+  });
+
+  test('a thousand databases shorten their list, and hide neither the checksum nor missing data', async () => {
+    const dump = 'echo data; { seq -f "databases tenant_%g" 1000; echo missing One.; } >>"$CONTENTS"';
+    expect((await backedUp({ dump })).newest()).toMatchObject({
+      checksum: expect.stringMatching(/^sha256:/),
+      contents: { missing: ['One.'], truncated: ['databases'] },
+    });
+  });
+
+  test("the manual's commands download, check and decrypt an artifact, and reject a changed one", async () => {
+    const secrets = { 'backup-encryption': { PASSPHRASE: 'open sesame' } };
+    const site = await ChartSite.open({ ...setupOf({ dump: 'echo data' }), secrets }, await directory());
+    await site.take();
+    const [cwd, KEY] = [await directory(), site.artifactPath()];
+    const run = async (heading) =>
+      execa('sh', ['-ec', await documentedCommands('docs/backups/storage.md', heading)], {
+        cwd,
+        env: { PATH, KEY },
+      });
+    await writeFile(`${cwd}/passphrase.txt`, 'open sesame\n');
+    await run('Download an artifact');
+    await run('Decrypt an artifact');
+    expect(await readFile(`${cwd}/dump`, 'utf8')).toBe('data\n');
+    await writeFile(KEY, 'overwritten');
+    await expect(run('Download an artifact')).rejects.toThrow('FAILED');
+  });
+});
