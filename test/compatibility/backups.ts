@@ -14,6 +14,9 @@ export async function addPassphrase(site: Site, secrets: Secrets): Promise<void>
 export async function backupFacts(site: Site): Promise<Facts> {
   const { backups } = JSON.parse(await site.minutehand('get backups -o json'));
   return Object.fromEntries(
-    backups.map((one) => [one.name, valueFacts(one).filter((fact) => !/\.(uid|message) =/.test(fact))]),
+    backups.map((one) => [
+      one.name,
+      valueFacts(one).filter((fact) => !/\.(uid|message) =| = .*\s/.test(fact)),
+    ]),
   );
 }

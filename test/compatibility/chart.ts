@@ -4,7 +4,8 @@ import { execa } from 'execa';
 import { parse, parseAllDocuments } from 'yaml';
 import { type Facts, RELEASED, RELEASES, valueFacts } from './interfaces.ts';
 
-const GIVEN = /= \S*given\S*$|^\.(kind|config)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =/;
+const GIVEN =
+  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =/;
 
 /**
  * The objects that the chart renders, and the places that the values reach. Each values file of a release is applied
@@ -21,6 +22,17 @@ export async function chartFacts(root: string, release: string): Promise<Facts> 
   return facts;
 }
 
+/** The parameters that a strategy accepts, and the values that reach it. Its templates are no interface. */
+function strategyFacts({ planParameters, overridableParameters, ...templates }): string[] {
+  const given = new Set(JSON.stringify(templates).match(/given-\w+/g));
+  return valueFacts({ planParameters, overridableParameters, given: [...given] });
+}
+
+function classSettings({ application, parameters }) {
+  const { 'minutehand.dev/job': job = '{}', ...others } = parameters;
+  return { spec: { application, parameters: others }, job: JSON.parse(job) };
+}
+
 async function renderedFacts(root: string, values: string): Promise<Facts> {
   const { stdout } = await execa({
     cwd: root,
@@ -29,11 +41,14 @@ async function renderedFacts(root: string, values: string): Promise<Facts> {
   return Object.fromEntries(
     objects.map((object) => [
       `${object.kind} ${object.metadata.namespace ?? ''}/${object.metadata.name}`,
-      valueFacts({
-        ...object,
-        url: atob(object.data?.url ?? ''),
-        config: parse(object.data?.['config.yaml'] ?? '{}'),
-      }).filter((fact) => GIVEN.test(fact)),
+      object.kind === 'JobBackupStrategy'
+        ? strategyFacts(object.spec)
+        : valueFacts({
+            ...object,
+            ...(object.kind === 'BackupClass' && classSettings(object.spec.strategies[0])),
+            url: atob(object.data?.url ?? ''),
+            config: parse(object.data?.['config.yaml'] ?? '{}'),
+          }).filter((fact) => GIVEN.test(fact)),
     ]),
   );
 }

@@ -1,10 +1,11 @@
 /**
- * Holds every commit to release 0.1.0 (df14d49) and to both releases with the number 0.2.0 (a7072dc9 and 56adae44).
+ * Holds every commit to the releases 0.1.0 (df14d49), 0.2.0 (both a7072dc9 and 56adae44) and 0.3.0 (12aafbc0).
  * Additions pass; removals and renames fail.
  */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { historyFacts } from './history.ts';
 import {
   FIXTURES,
   fixtureFacts,
@@ -79,7 +80,9 @@ describe.each(RECORDINGS)('$name of $version', ({ name, fixture }) => {
   });
 });
 
-describe.each(RELEASES.slice(2))('the notification Lease of %s', (release) => {
+const WITH_NEW_LEASE = RELEASES.filter((one) => released(`${one}/notifications`));
+
+describe.each(WITH_NEW_LEASE)('the notification Lease of %s', (release) => {
   const { lease, ticks, payloads } = released(`${release}/notifications`);
 
   test('is read whole, and later ticks send what the release sends', async () => {
@@ -92,6 +95,21 @@ describe.each(RELEASES.slice(2))('the notification Lease of %s', (release) => {
   test('sends its alerts again if it has an unknown format', async () => {
     const current = await continueFrom(run, lease.replace('formatVersion', 'version'));
     expect(current.ticks[0]).toContainEqual(expect.stringMatching(/^ops: firing open /));
+  });
+});
+
+describe.each(RELEASES.slice(3))('the run history of %s', (release) => {
+  const { objects, facts } = released(`${release}/history`);
+
+  test('is read whole, and a later tick adds to it', async () => {
+    expect(missingFacts(facts, await historyFacts(objects))).toEqual([]);
+  });
+
+  test('is lost under another annotation', async () => {
+    const renamed = objects.map((text: string) => text.replace('minutehand.dev/history', '$&-2'));
+    expect(missingFacts(facts, await historyFacts(renamed))).toContainEqual(
+      expect.stringContaining('outcome = failed'),
+    );
   });
 });
 

@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { brotliDecompressSync } from 'node:zlib';
 import { parse, parseAllDocuments } from 'yaml';
 
 export type Run = (line: string, cwd: string) => Promise<{ code: number; stdout: string; stderr: string }>;
@@ -38,12 +39,17 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The directory of each release, oldest first. A later release holds only the facts and files that differ. */
-export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44'];
+export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44', '0.3.0'];
 export const RELEASED = join(import.meta.dirname, 'released');
 
 /** Reads a recording. It is null if the release has none of this name. */
 export function released(name: string) {
   return parse(readAll(RELEASED, `${name}.yaml`));
+}
+
+/** Reads a large recording, which is compressed JSON. */
+export function unpacked(name: string) {
+  return JSON.parse(brotliDecompressSync(readFileSync(join(RELEASED, `${name}.json.br`))).toString());
 }
 
 /** Reads a fixture, with the files that it shares with the release before it. */

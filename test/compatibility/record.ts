@@ -1,14 +1,18 @@
 /**
- * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. Write its values.yaml and
- * consumer.mts yourself. Never record to make the test pass.
+ * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. The checkout also needs
+ * `npm run build:types`. Write values.yaml and site.yaml yourself. Never record to make the test pass.
  */
 import { execFile } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { brotliCompressSync } from 'node:zlib';
 import { stringify } from 'yaml';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { chartFacts } from './chart.ts';
+import { manifestsIn, recordExamples } from './examples.ts';
 import { commandFacts, recordFlags } from './flags.ts';
+import { recordHistory } from './history.ts';
 import {
   type Facts,
   FIXTURES,
@@ -28,6 +32,7 @@ import {
 } from './interfaces.ts';
 import { recordNotifications } from './notifications.ts';
 import { recordBackups } from './record-backups.ts';
+import { exportedShapes } from './types.ts';
 
 const CONFIG = 'cronJob: manage\nsnapshotPolicy: {retention: manage}\n';
 const EVERY_SETTING = `${CONFIG}etcdDefragPolicy: manage
@@ -82,18 +87,24 @@ function save(name: string, value: unknown): void {
   writeFileSync(join(directory, `${name}.yaml`), stringify(value, { lineWidth: 0 }));
 }
 
-const codes = readAll(root, 'src/**/*.ts')
-  .match(/type DiagnosticCode =[^;]*/)?.[0]
-  .match(/(?<=')\w+(?=')/g);
-save('names', added({ ...nameFacts(root), codes: codes ?? [] }, earlier('names')));
+function pack(name: string, value: unknown): void {
+  writeFileSync(join(directory, `${name}.json.br`), brotliCompressSync(JSON.stringify(value)));
+}
+
+pack('types', await exportedShapes(join(root, 'dist/types/index.d.ts')));
+pack('strategies', manifestsIn(join(root, 'examples/strategies')));
+pack('examples', await recordExamples(run, root));
+save('history', await recordHistory(root));
+
+const { DIAGNOSTIC_HELP } = await import(join(root, 'src/core/model/diagnostic-help.ts'));
+save('names', added({ ...nameFacts(root), codes: Object.keys(DIAGNOSTIC_HELP) }, earlier('names')));
 const commands = await helpFacts(run, root);
 save('commands', added(commands, earlier('commands')));
 save('chart', added(await chartFacts(root, release), earlier('chart')));
-save('notifications', await recordNotifications(run));
+const notifications = await recordNotifications(run);
+if (!isDeepStrictEqual(notifications, earlier('notifications').at(-1))) save('notifications', notifications);
 // Each run would give other uids and checksums.
-if (!existsSync(join(directory, 'bucket'))) await recordBackups(root, directory);
-
-copyFileSync(join(root, 'examples/coverage/shop.yaml'), join(directory, 'data.yaml'));
+if (!existsSync(join(directory, 'bucket.tar.gz'))) await recordBackups(root, directory);
 
 for (const name of Object.keys(FIXTURES)) {
   const example = join(root, 'examples', name);

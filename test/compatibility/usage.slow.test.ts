@@ -7,8 +7,10 @@ import { findProgram } from '#test/support/find-program.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { chartFacts } from './chart.ts';
+import { outputsFacts, outputsOf } from './examples.ts';
 import { commandFacts, lineFacts } from './flags.ts';
-import { missingFacts, RELEASES, type Run, released } from './interfaces.ts';
+import { missingFacts, RELEASES, type Run, released, unpacked } from './interfaces.ts';
+import { brokenTypes, exportedShapes } from './types.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const run: Run = (line, cwd) =>
@@ -54,4 +56,38 @@ test('a program that uses the released library still type-checks', async () => {
 test.for(LATER)('the chart values of %s reach the same objects', async (release, { skip }) => {
   skip(!findProgram('helm'), 'needs helm');
   expect(missingFacts(released(`${release}/chart`), await chartFacts(ROOT, release))).toEqual([]);
+});
+
+for (const release of RELEASES.slice(3)) {
+  test(`the library keeps the type declarations of ${release}`, async () => {
+    expect(
+      brokenTypes(unpacked(`${release}/types`), await exportedShapes(join(ROOT, 'src/index.ts'))),
+    ).toEqual([]);
+  });
+
+  for (const { name, manifests, outputs } of unpacked(`${release}/examples`))
+    test(`each command keeps its JSON on the example ${name} of ${release}`, async () => {
+      const current = await outputsOf(run, manifests, Object.keys(outputs));
+      expect(missingFacts(outputsFacts(outputs), outputsFacts(current))).toEqual([]);
+    });
+}
+
+test.for([
+  ['size: number', 'size: number; more: string', []],
+  ['all?: true', 'all?: true; more?: 1', []],
+  ["'b'", "'b' | 'c'", []],
+  ['Row', 'Line', []],
+  ['get', 'list', ['get is removed']],
+  ['size', 'bytes', ['get()<0>[].size is removed']],
+  ['size', 'size?', ['get()<0>[].size is now optional']],
+  ['number', 'string', ['get()<0>[].size is no longer number']],
+  ["'b'", "'c'", ['get()<0>[].code is no longer "b"']],
+  ['all?', 'all', ['get(0).all is now required']],
+  ['options?', 'options', ['get(0) is now required']],
+] as const)('replacing %s with %s in a declaration breaks %j', async ([from, to, broken]) => {
+  const text = `type Row = { size: number; code: 'a' | 'b' };
+    export declare function get(options?: { all?: true }): Promise<Row[]>;`;
+  const folder = await temporaryFolder({ 'before.ts': text, 'after.ts': text.replaceAll(from, to) });
+  const shapes = (name: string) => exportedShapes(join(folder, name));
+  expect(brokenTypes(await shapes('before.ts'), await shapes('after.ts'))).toEqual(broken);
 });

@@ -1,0 +1,125 @@
+/** Uses the Backups that 0.3.0 took of PostgreSQL 15, Redis 7.0, MariaDB 10.11, SQLite and a directory, and its strategies. */
+import { resolve } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { BACKUP, RESTORE_JOB } from '#api/backups/resources.ts';
+import { locate, MISSING } from '#test/cluster/backups/services.ts';
+import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
+import { backupFacts } from './backups.ts';
+import { chartClasses, contents, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
+import { missingFacts, released, unpacked } from './interfaces.ts';
+
+const ROOT = resolve(import.meta.dirname, '../..');
+const stack = new AsyncDisposableStack();
+let shop: Awaited<ReturnType<typeof startClassSite>>;
+let classes: object[];
+
+/** Changes all data, runs a restore for each list of arguments, and returns the data. */
+async function restored(restores: string[]) {
+  await shop.write('changed');
+  // Two of the applications share a PostgreSQL server, so they take turns.
+  const isLedger = (line: string) => line.startsWith('ledger');
+  for (const lines of Map.groupBy(restores, isLedger).values()) {
+    for (const line of lines)
+      await shop.site.minutehand(
+        `run restorejob --backup ${line}${isLedger(line) ? ' --parameter discardExcluded=true' : ''}`,
+      );
+    expect(await shop.site.work()).toEqual([]);
+  }
+  expect(await shop.site.phases(RESTORE_JOB)).toEqual(restores.map(() => 'Succeeded'));
+  return shop.read();
+}
+
+/** Runs the waiting restore tests, and returns how many passed. */
+async function passedTests(since: number) {
+  expect(await shop.site.sweep()).toEqual([]);
+  return JSON.parse(await shop.site.minutehand('get backups -o json')).backups.filter(
+    ({ verification }) =>
+      verification?.result === 'Passed' && Date.parse(verification.completedAt) > since * 1000,
+  ).length;
+}
+
+async function expectRoundTrip(plans: object[], expected: object) {
+  await shop.write('new');
+  await shop.add(plans);
+  expect(await shop.site.nextSlot()).toEqual([]);
+  expect(await passedTests(0)).toBe(plans.length);
+  expect(await restored((await shop.site.list(BACKUP)).map(({ metadata }) => metadata.name))).toEqual(
+    expected,
+  );
+}
+
+function define() {
+  beforeAll(async () => {
+    shop = await startClassSite(stack, ROOT);
+    classes = await chartClasses(ROOT);
+  });
+  afterAll(() => stack.disposeAsync());
+
+  test("its Backups are listed, restored and tested with their Plans and today's chart", async () => {
+    const all = [...PLANS, 'desk'];
+    await shop.reset(classes);
+    await shop.add(all.map((name) => plan(name)));
+    await shop.site.kubectl('annotate plans --all minutehand.dev/suspend=true');
+    const backups = await shop.addReleasedBackups(all);
+    expect(missingFacts(released('0.3.0/get-backups'), await backupFacts(shop.site))).toEqual([]);
+    expect(await restored(PLANS.map((name) => backups[name]))).toEqual(contents('thé'));
+    const since = shop.site.now;
+    for (const name of PLANS) await shop.site.minutehand(`verify backup/${backups[name]}`);
+    expect(await passedTests(since)).toBe(PLANS.length);
+  });
+
+  test('its Backups are restored without their Plans', async () => {
+    await shop.reset(classes);
+    expect(await restored(Object.values(await shop.addReleasedBackups(PLANS)))).toEqual(contents('thé'));
+  });
+
+  test('the parameters database and into restore one database of its Backups', async () => {
+    await shop.reset(classes);
+    const { orders, forum } = await shop.addReleasedBackups(['orders', 'forum']);
+    const restores = [
+      `${orders} --parameter database=orders --parameter into=ledger`,
+      `${forum} --parameter database=forum`,
+    ];
+    expect(await restored(restores)).toEqual({
+      ...contents('changed'),
+      ledger: 'orders thé',
+      forum: contents('thé').forum,
+    });
+  });
+
+  test("its Plans and chart values back up, test and restore with today's chart", async () => {
+    await shop.reset(classes);
+    await expectRoundTrip(
+      PLANS.map((name) => plan(name)),
+      contents('new'),
+    );
+  });
+
+  test.each(['s3', 'volume'])('a copy of its %s strategies backs up, tests and restores', async (storage) => {
+    const objects = Object.values<string>(unpacked('0.3.0/strategies')).flatMap(objectsOf);
+    const copies = objects.filter(({ kind }) => kind === 'BackupClass');
+    if (storage === 'volume')
+      for (const { strategyRef, parameters } of copies.flatMap(({ spec }) => spec.strategies)) {
+        strategyRef.name = strategyRef.name.replace('s3', storage);
+        Object.assign(parameters, { bucket: undefined, claim: 'backups' });
+      }
+    await shop.reset([...copies, ...objects.filter(({ kind }) => kind === 'JobBackupStrategy')]);
+    await expectRoundTrip(
+      [
+        plan('orders', 'postgres-s3'),
+        plan('sessions', 'redis-s3'),
+        plan('forum', 'mariadb-s3'),
+        plan('wiki', 'sqlite-s3'),
+      ],
+      { ...contents('new'), ledger: 'ledger changed', files: 'changed' },
+    );
+  });
+}
+
+const missing = [
+  ...MISSING,
+  ...['helm', 'mariadbd', 'mariadb-dump', 'sqlite3'].filter((name) => !locate(name)),
+];
+const reason = missing.length > 0 ? `needs ${missing.join(', ')}` : missingReason(readAssets());
+if (reason === undefined) describe('release 0.3.0', define);
+else test.skip(`release 0.3.0: ${reason}`);

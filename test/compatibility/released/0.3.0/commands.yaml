@@ -1,0 +1,11 @@
+diff:
+  - --trailers-from
+explain:
+  - --history
+run:
+  - --parameter
+  - --wait
+status:
+  - --history
+verify:
+  - --parameter

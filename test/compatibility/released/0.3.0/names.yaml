@@ -1,0 +1,194 @@
+comparison schema:
+  - = applied
+  - = awaits-sync
+  - = blocked
+  - = deleted
+  - = deletes-data
+  - = extra-run
+  - = kept
+  - = likely-mistake
+  - = loses-data
+  - = recreated
+  - = resets-schedule
+  - = skipped
+  - accepted
+  - afterwards
+  - blocked
+  - certain
+  - commit
+  - condition
+  - deletions
+  - effect
+  - extra
+  - lapsesAt
+  - objects
+  - otherwise
+  - outcome
+  - startsBy
+  - trailers
+config schema:
+  - = agent
+  - = boolean
+  - = endpoint
+  - = integer
+  - = list
+  - = location
+  - = operator
+  - = policy
+  - = repository
+  - = secret
+  - = snapshotClass
+  - = source
+  - = storageClass
+  - = string
+  - allowedNamespaces
+  - backups
+  - claimLabels
+  - claimName
+  - claimSpec
+  - database
+  - empty
+  - failureEvent
+  - fields
+  - harmless
+  - in
+  - program
+  - references
+  - role
+  - running
+  - storageClass
+  - unusable
+  - usesCronJob
+status schema:
+  - = failed
+  - = missed
+  - = running
+  - = skipped
+  - = succeeded
+  - count
+  - durationSeconds
+  - history
+  - lastSlot
+  - manual
+  - outcome
+  - series
+  - slot
+  - slots
+  - startedAt
+  - state
+  - successRate
+  - usualDurationSeconds
+chart defaults:
+  - ".backups.bucket = "
+  - ".backups.claim = "
+  - .backups.storageImage = docker.io/rclone/rclone:1.73
+  - .backups.classes.postgres-14.type = postgres
+  - .backups.classes.postgres-14.image = docker.io/library/postgres:14
+  - .backups.classes.postgres-15.type = postgres
+  - .backups.classes.postgres-15.image = docker.io/library/postgres:15
+  - .backups.classes.postgres-16.type = postgres
+  - .backups.classes.postgres-16.image = docker.io/library/postgres:16
+  - .backups.classes.postgres-17.type = postgres
+  - .backups.classes.postgres-17.image = docker.io/library/postgres:17
+  - .backups.classes.postgres-18.type = postgres
+  - .backups.classes.postgres-18.image = docker.io/library/postgres:18
+  - .backups.classes.redis-7.type = redis
+  - .backups.classes.redis-7.image = docker.io/library/redis:7.4
+  - .backups.classes.redis-8.type = redis
+  - .backups.classes.redis-8.image = docker.io/library/redis:8
+  - .backups.classes.valkey-9.type = redis
+  - .backups.classes.valkey-9.image = docker.io/valkey/valkey:9
+  - .backups.classes.mariadb.type = mariadb
+  - .backups.classes.mariadb.image = docker.io/library/mariadb:11.4
+  - .backups.classes.sqlite.type = sqlite
+  - .backups.classes.sqlite.image = docker.io/keinos/sqlite3:3.50.4
+  - .backups.applications[].apiGroup = apps
+  - .backups.applications[].apiGroup = postgresql.cnpg.io
+  - .backups.applications[].kind = Cluster
+  - .backups.applications[].kind = Deployment
+  - .backups.applications[].kind = StatefulSet
+  - .backups.applications[].resource = clusters
+  - .backups.applications[].resource = deployments
+  - .backups.applications[].resource = statefulsets
+chart schema:
+  - = agent
+  - = boolean
+  - = command
+  - = endpoint
+  - = integer
+  - = list
+  - = location
+  - = mariadb
+  - = operator
+  - = policy
+  - = postgres
+  - = redis
+  - = repository
+  - = secret
+  - = snapshotClass
+  - = source
+  - = sqlite
+  - = storageClass
+  - = string
+  - activeDeadlineSeconds
+  - allowedNamespaces
+  - apiGroup
+  - applications
+  - backups
+  - bucket
+  - caBundle
+  - claim
+  - claimLabels
+  - claimName
+  - claimSpec
+  - classes
+  - configMap
+  - database
+  - empty
+  - failureEvent
+  - fields
+  - harmless
+  - in
+  - key
+  - parameters
+  - program
+  - references
+  - resource
+  - role
+  - running
+  - securityContext
+  - serviceAccountName
+  - storageClass
+  - storageImage
+  - unusable
+  - usesCronJob
+  - workVolume
+codes:
+  - SlotsTooClose
+  - OtherScheduler
+  - SuspensionIgnored
+  - EveryMinute
+  - StepTooLarge
+  - HistoryUnavailable
+  - UnsetVariable
+  - UnlistedFile
+  - MissingReference
+  - ObjectDeleted
+  - InvalidTrailer
+annotations:
+  - minutehand.dev/artifact-state
+  - minutehand.dev/checked-backups
+  - minutehand.dev/data-bytes
+  - minutehand.dev/history
+  - minutehand.dev/notes
+  - minutehand.dev/storage-check
+  - minutehand.dev/verify-parameters
+known keys:
+  - artifact-state
+  - checked-backups
+  - data-bytes
+  - history
+  - notes
+  - passwd
+  - storage-check
+  - verify-parameters

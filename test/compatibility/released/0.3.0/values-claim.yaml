@@ -1,0 +1,1 @@
+backups: { claim: given-claim, classes: { sqlite: null } }
