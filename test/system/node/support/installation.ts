@@ -71,7 +71,11 @@ export async function install(): Promise<void> {
     suspend: true,
     crds: { install: true },
     config: { managedJobs: 'manage' },
-    backups: { bucket: 'backups' },
+    // The emulated node's stand-in cannot have the digest of the default image.
+    backups: {
+      bucket: 'backups',
+      classes: { sqlite: { image: IMAGES.sqlite } },
+    },
     handover: ['cronJob'],
     workloadNamespaces: [SHOP],
     admissionPolicies: { objects: true },

@@ -1,0 +1,177 @@
+import { globSync } from 'node:fs';
+import { chmod, open, readdir, readFile, rm, stat, truncate } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { expect, test } from 'vitest';
+import { IS_LONG } from '#test/support/test-length.ts';
+import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
+import { describeContract } from './contract.ts';
+import { ChartSite, statefulSet } from './site.ts';
+import { type Claim, EXTENSIONS, prepareClaim, SQLITE, sqliteImage } from './sqlite.ts';
+
+const OK = { ok: true };
+const fails = (text: RegExp) => ({ ok: false, message: expect.stringMatching(text) });
+
+describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
+  const { directory } = await suiteResources();
+  const image = await sqliteImage(await directory());
+  // SQLite has no accounts, so the two runs differ in the journal and the shell.
+  for (const [name, journal, path] of [
+    ['sqlite in WAL mode with BusyBox', 'wal', image],
+    ['sqlite with a rollback journal and bash', 'delete'],
+  ]) {
+    const prepare = async () => prepareClaim(await directory(), journal, path);
+    const fewer = {
+      gaps: () => ({}),
+      oddities: {},
+      disasters: Object.fromEntries(Object.entries(SQLITE.disasters).slice(0, 2)),
+    };
+    describeContract(name, { ...SQLITE, ...(!path && !IS_LONG && fewer), prepare }, directory, [
+      "the application's user",
+    ]);
+  }
+
+  async function given(change?: (claim: Claim) => unknown) {
+    const claim = await prepareClaim(await directory(), 'wal', image);
+    await change?.(claim);
+    return { ...claim, site: await ChartSite.open(claim.setup, await directory()) };
+  }
+
+  test.each(Object.entries(EXTENSIONS))(
+    "with the application's own %s, the Backup records the skipped check, is healthy and restores",
+    async (_, statements) => {
+      const { site, state, change } = await given(({ sql }) => sql(...statements));
+      const original = await state();
+      expect(await site.take()).toMatchObject(OK);
+      expect(site.newest().contents.unchecked).toEqual([
+        expect.stringMatching(/skipped 1 of .* own \(.*mine/),
+      ]);
+      expect(await site.verify()).toMatchObject(OK);
+      expect((await site.health()).state).toBe('healthy');
+      await change();
+      expect(await site.restoreNewest()).toMatchObject(OK);
+      expect(await state()).toEqual(original);
+    },
+  );
+
+  test.each(['notes', 'own'])(
+    'beside an own collation, damage in the table %s fails the backup and is repaired by a restore',
+    async (table) => {
+      const { site, sql, file } = await given((claim) => claim.sql(...EXTENSIONS.collation));
+      await site.take();
+      const page = Number(await sql(`SELECT rootpage - 1 FROM sqlite_master WHERE name = '${table}'`));
+      const handle = await open(file, 'r+');
+      await handle.write('x'.repeat(100), page * 4096).finally(() => handle.close());
+      expect(await site.take()).toMatchObject(fails(/is damaged/));
+      expect(await site.restoreNewest()).toMatchObject(OK);
+      expect(await site.take()).toMatchObject(OK);
+    },
+  );
+
+  test('rows in the log of an open database are backed up, and the open connection sees them restored', async () => {
+    const { site, connect, change, file } = await given();
+    const ask = connect();
+    await ask("INSERT INTO notes (text) VALUES ('third'); SELECT 1");
+    await site.take();
+    expect(await site.verify('.shell echo 1')).toMatchObject(fails(/safe mode/));
+    await change();
+    expect(await site.restoreNewest()).toMatchObject(OK);
+    expect(await ask('SELECT group_concat(text) FROM notes NOT INDEXED')).toBe('first,ü,third');
+    expect((await stat(`${file}-wal`)).size).toBe(0);
+  });
+
+  if (IS_LONG)
+    test('a write lock that the application keeps fails the restore, which says to stop it', async () => {
+      const { site, connect } = await given();
+      await site.take();
+      await connect()('BEGIN IMMEDIATE; SELECT 1');
+      expect(await site.restoreNewest()).toMatchObject(fails(/locked. Stop it.*was not changed/));
+    });
+
+  test.each<[string, (file: string) => Promise<void>]>([
+    ['deleted', rm],
+    ['emptied', truncate],
+    ['truncated', (file) => truncate(file, 50)],
+  ])('over a file that was %s and has a log, a restore is exact', async (name, damage) => {
+    const { site, sql, file, state } = await given();
+    const original = await state();
+    await site.take();
+    await sql('.dbconfig no_ckpt_on_close on', "UPDATE notes SET text = 'x'");
+    const log = await readFile(`${file}-wal`);
+    await damage(file);
+    expect(await site.restoreNewest()).toMatchObject({
+      ok: true,
+      output: expect.stringContaining('Restart'),
+    });
+    expect(await state()).toEqual(original);
+    expect(globSync(`${file}.damaged-*`)).toHaveLength(name === 'deleted' ? 2 : 3);
+    expect(await readFile(globSync(`${file}.damaged-*-wal`)[0])).toEqual(log);
+  });
+
+  test('on an empty claim, a restore respects a stated capacity, and re-creates the modes 750 and 660', async () => {
+    const { site, file, claim } = await given((one) => chmod(one.file, 0o660));
+    await site.take();
+    await rm(dirname(file), { recursive: true });
+    expect(await site.restoreNewest({ capacity: '5Mi' })).toMatchObject(fails(/4 MiB are missing/));
+    expect(await readdir(claim)).toEqual([]);
+    await site.restoreNewest();
+    expect([(await stat(dirname(file))).mode & 0o777, (await stat(file)).mode & 0o777]).toEqual([
+      0o750, 0o660,
+    ]);
+  });
+
+  test.each(['open', 'closed'])(
+    'a file that is %s and read-only for the pod is backed up with a warning, and gets no new log',
+    async (kind) => {
+      const { site, file, connect } = await given();
+      if (kind === 'open') await connect()('SELECT count(*) FROM notes');
+      await chmod(file, 0o444);
+      const files = await readdir(dirname(file));
+      expect(await site.take()).toMatchObject(OK);
+      expect(JSON.stringify(await site.health())).toMatch(/restore would fail.*mode 444.*runAsUser/);
+      expect(await readdir(dirname(file))).toEqual(files);
+    },
+  );
+
+  test.each([
+    ['other.db', /name no file/],
+    ['db', /name no file/],
+    ['../other/x', /must not contain '..'/],
+  ])('the path %s fails the backup with %s', async (path, message) => {
+    const { site } = await given(({ setup }) => Object.assign(setup.parameters, { path }));
+    expect(await site.take()).toMatchObject(fails(message));
+  });
+
+  test.each([0, 1])(
+    "with %d replicas, the pod needs the application's node only if it runs",
+    async (replicas) => {
+      const selector = { matchLabels: { app: 'wiki' } };
+      const application = {
+        ...statefulSet(),
+        spec: { ...statefulSet().spec, selector },
+        status: { replicas },
+      };
+      const { site } = await given(({ setup }) =>
+        Object.assign(setup, { application, parameters: { dataClaim: 'data' } }),
+      );
+      await site.take();
+      const { affinity } = site.last.job.spec.template.spec;
+      expect(affinity?.podAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].labelSelector).toEqual(
+        replicas ? selector : undefined,
+      );
+    },
+  );
+
+  const runAs = (runAsUser: number) => ({ securityContext: { runAsUser } });
+  test.each([
+    [1000, 'application', { application: statefulSet(undefined, runAs(1000)) }],
+    [0, 'application', { application: statefulSet(undefined, runAs(0)) }],
+    [0, 'class', { values: { classes: { sqlite: { pods: runAs(0) } } } }],
+  ])('with user %d in the %s, the pod can start as that user and has no fsGroup', async (user, _, more) => {
+    const { site } = await given(({ setup }) =>
+      Object.assign(setup, more, { parameters: { dataClaim: 'data' } }),
+    );
+    await site.take();
+    const { runAsUser, runAsNonRoot = false, fsGroup } = site.last.job.spec.template.spec.securityContext;
+    expect([runAsUser, runAsNonRoot, fsGroup]).toEqual([user, user > 0, undefined]);
+  });
+});

@@ -1,0 +1,133 @@
+import { statSync } from 'node:fs';
+import { chmod, copyFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { execa } from 'execa';
+import { onTestFinished } from 'vitest';
+import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
+import { locate, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
+import type { Engine } from './contract.ts';
+import type { Setup } from './site.ts';
+
+const PATH = "db/mum's recipes.sqlite";
+const DATA = `
+  CREATE TABLE notes (id INTEGER PRIMARY KEY AUTOINCREMENT, text);
+  CREATE INDEX by_text ON notes (text COLLATE nocase);
+  CREATE TABLE "odd ""name" AS SELECT zeroblob(8e6) AS picture;
+  CREATE VIEW texts AS SELECT text FROM notes;
+  INSERT INTO notes (text) VALUES ('first'), ('ü');
+  PRAGMA user_version = 7`;
+const rewrite = (from: string, to: string) => [
+  '.dbconfig defensive off',
+  `PRAGMA writable_schema = 1; UPDATE sqlite_master SET sql = replace(sql, '${from}', '${to}')`,
+];
+/** Statements that leave a table "own" as an application with its own extensions would. */
+export const EXTENSIONS = {
+  collation: [
+    "CREATE TABLE own (a COLLATE rtrim UNIQUE); INSERT INTO own VALUES ('a')",
+    ...rewrite('rtrim', 'mine'),
+  ],
+  function: [
+    'CREATE TABLE own (a, b AS (abs(a)) NOT NULL); CREATE INDEX own_a ON own (abs(a))',
+    ...rewrite('abs', 'mine'),
+  ],
+  'virtual table': ['CREATE VIRTUAL TABLE own USING fts5(a)', ...rewrite('fts5', 'mine')],
+};
+
+const asPodUser = (...words: string[]) => execa('env', [...UNPRIVILEGED, ...words], { cwd: '/' });
+
+/** Returns a PATH with only sqlite3 and BusyBox, as in the default image. */
+export async function sqliteImage(bin: string): Promise<string> {
+  await copyFile(locate('sqlite3'), join(bin, 'sqlite3'));
+  await execa(locate('busybox'), ['--install', '-s', bin]);
+  return bin;
+}
+
+export async function prepareClaim(claim: string, journal: string, imagePath?: string) {
+  const file = join(claim, PATH);
+  const sql = async (...texts: string[]) => (await asPodUser('sqlite3', '-bail', file, ...texts)).stdout;
+  await asPodUser('mkdir', '-m', '750', dirname(file));
+  await sql(`PRAGMA journal_mode = ${journal}`, DATA);
+  await chmod(file, 0o600);
+  const setup: Setup = {
+    className: 'sqlite',
+    parameters: { dataClaim: 'data', path: PATH },
+    claims: { data: claim },
+    image: { path: imagePath, hasPasswdEntry: false },
+  };
+  return {
+    claim,
+    file,
+    sql,
+    setup,
+    databases: [PATH],
+    state: async () => [
+      await sql(
+        '.sha3sum odd%',
+        '.dump notes',
+        'SELECT sql FROM sqlite_master; PRAGMA user_version; PRAGMA journal_mode',
+      ),
+      (await stat(file)).mode & 0o177,
+    ],
+    change: () => sql("DELETE FROM notes WHERE id = 1; UPDATE notes SET text = 'x'; CREATE TABLE later (a)"),
+    environment: () => ({ FILE: file }),
+    /** Keeps a connection open until the test ends. Each question must have an answer. */
+    connect() {
+      const application = asPodUser('sqlite3', file);
+      onTestFinished(async () => {
+        application.stdin.end();
+        await application;
+      });
+      return (text: string) => {
+        application.stdin.write(`${text};\n`);
+        return new Promise((resolve) => application.stdout.once('data', (data) => resolve(`${data}`.trim())));
+      };
+    },
+  };
+}
+export type Claim = Awaited<ReturnType<typeof prepareClaim>>;
+
+export const SQLITE: Omit<Engine<Claim>, 'prepare'> = {
+  page: 'docs/backups/sqlite.md',
+  checks: ['SELECT count(*) = 2 FROM texts', 'SELECT count(*) = 3 FROM texts'],
+  obstacles: { 'a file that the pod cannot write': ({ file }) => chmod(file, 0o400) },
+  async interrupt({ file }, restore) {
+    const kill = new AbortController();
+    const result = restore(kill.signal).finally(() => kill.abort());
+    const isWriting = (end: string) => statSync(file + end, { throwIfNoEntry: false })?.size > 0;
+    while (!kill.signal.aborted && !['-wal', '-journal'].some(isWriting)) await setImmediate();
+    kill.abort();
+    return result;
+  },
+  async shrink({ claim, setup }) {
+    if (!HAS_MOUNTS) return Object.assign(setup.parameters, { capacity: '12Mi' });
+    // The working directory stays on the covered file system.
+    await execa('sh', ['-ec', 'mount -t tmpfs -o size=12m claim "$0"; cp -a db "$0"', claim], { cwd: claim });
+    return onTestFinished(async () => void (await execa('umount', ['--lazy', claim])));
+  },
+  gaps: () => ({
+    'a file without a table': async ({ file }) => {
+      await truncate(file);
+      return 'has no table';
+    },
+  }),
+  oddities: {
+    'a row that breaks a CHECK constraint': async ({ sql }) => {
+      await sql(
+        'PRAGMA ignore_check_constraints = 1; CREATE TABLE own (a CHECK (a > 0)); INSERT INTO own VALUES (0)',
+      );
+      return true;
+    },
+  },
+  disasters: {
+    'an empty claim': ({ file }) => rm(dirname(file), { recursive: true }),
+    'a file cut in half': ({ file }) => truncate(file, 4e6),
+    'a file cut to nothing': ({ file }) => truncate(file),
+    'a damaged header': ({ file }) => writeFile(file, 'x'.repeat(100), { flag: 'r+' }),
+    'a new database with another page size': async ({ file, sql }) => {
+      const journal = await sql('PRAGMA journal_mode');
+      await truncate(file);
+      await sql(`PRAGMA page_size = 8192; PRAGMA journal_mode = ${journal}; CREATE TABLE fresh (a)`);
+    },
+  },
+};
