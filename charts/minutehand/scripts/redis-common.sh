@@ -8,13 +8,18 @@ export LC_ALL=C
 unset VALKEYCLI_AUTH
 [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
 log=${TERMINATION_LOG:-/dev/termination-log}
-outcome=
+outcome='' undo=:
 probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
+# A database with this key holds only a restore's working copy.
+SCRATCH=minutehand-restore-scratch
 
 one_line() { printf %s "$1" | tr '\n' ' '; }
-fail() {
+fail() { # MESSAGE [EXIT_CODE]
+  local action="$undo"
+  undo=:
+  $action || true
   printf '%.500s%s\n' "$(one_line "$1")" "$outcome" | tee "$log" >&2
-  exit 1
+  exit "${2:-1}"
 }
 warn() { printf 'warning: %s\n' "$(one_line "$1")" | tee -a "$log" >&2; }
 cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
@@ -27,8 +32,7 @@ version=$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
 # Variables from the restore Secret win.
 find_server() {
   ! has_own_secret || return 0
-  read_server ''
-  read_password redis-password,valkey-password,password,REDIS_PASSWORD
+  find_login redis
   REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
   [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
 }
@@ -38,6 +42,14 @@ temporary() { in_pod temporary.sock "$@"; }
 field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
 number() { field "$@" | grep . || echo 0; }
 databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
+scratch_databases() { # SERVER
+  local each
+  for each in $(databases "$1"); do [ "$("$1" -n "$each" exists $SCRATCH 2>&1)" != 1 ] || echo "$each"; done
+}
+# Filters lines of names and values, and prints the server options that decide how much memory the data needs.
+encodings() { sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth'"$1"')$/{s/^/--/; N; /\n[-a-z0-9]+$/p;}'; } # |OTHER_NAME...
+setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+advice() { if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then login_advice; else echo "$1"; fi; } # UNLESS_LOGIN_FAILED
 libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
 # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
 modules_only_in() { # FILE OTHER_FILE

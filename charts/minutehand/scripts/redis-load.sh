@@ -1,7 +1,7 @@
 #!/bin/sh
-# Defines "restore", which replaces the data of the remote server with ./dump.
+# Prepares ./dump for the remote server, and compares the result. Shared by restores and their tests.
 # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-# shellcheck shell=dash
+# shellcheck shell=dash disable=SC2034
 . "${0%/*}/redis-common.sh"
 image_flag=", and run again with --parameter image=IMAGE"
 
@@ -13,9 +13,9 @@ encode='local function encode(...)
 end'
 
 # Runs Lua for each key, a page at a time, and prints the lines that it emits.
-each_key() { # SERVER LUA
-  local all database cursor
-  all=$(databases "$1") || return
+each_key() { # SERVER LUA [DATABASES]
+  local all="${3:-}" database cursor
+  [ -n "$all" ] || all=$(databases "$1") || return
   for database in $all; do
     cursor=0
     while :; do
@@ -38,8 +38,8 @@ each_key() { # SERVER LUA
         call("SELECT", database)
         local page = call("SCAN", ARGV[2], "COUNT", 1000)
         emit(page[1])
-        for _, key in ipairs(page[2]) do '"$2"' end
-        return out' 0 "$database" "$cursor" "$probe" >page || return
+        for _, key in ipairs(page[2]) do if key ~= ARGV[4] then '"$2"' end end
+        return out' 0 "$database" "$cursor" "$probe" $SCRATCH >page || return
       read -r cursor <page && tail -n +2 page || return
       [ "$cursor" != 0 ] || break
     done
@@ -124,16 +124,23 @@ runs_digest() {
       local reply = redis.pcall(unpack(words))
       if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
     end' 1 "$probe" \
-    'TYPE _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
+    'TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
 }
 
-throwaway=false
 # The message stays in the termination log if the container is killed.
 stage() {
-  $throwaway || outcome=" $1"
-  echo "The restore stopped early; check the pod's log and its memory limit.$outcome" >"$log"
+  outcome=${1:+ $1}
+  echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
 }
-setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
+data_memory() { echo $(($(number used_memory "$1") - $(number used_memory_startup "$1"))); } # INFO_FILE
+send() { remote --pipe --pipe-timeout 0 2>errors; }
+# Prints the command that gives a server the functions of this one.
+copy_functions() { # SERVER POLICY
+  "$1" -D '' function dump >payload || return
+  printf '*4\r\n' && bulk function && bulk restore
+  printf '$%d\r\n' "$(wc -c <payload)" && cat payload && printf '\r\n'
+  bulk "$2"
+}
 
 # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
 prepare_modules() {
@@ -141,7 +148,7 @@ prepare_modules() {
   [ -n "$(modules_only_in loaded /dev/null)" ] || return 0
   { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
     fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
-  if [ -s samples ] && ! remote --pipe --pipe-timeout 0 <samples >/dev/null 2>errors; then
+  if [ -s samples ] && ! send <samples >/dev/null; then
     missing=$(modules_only_in loaded info)
     # A full server does not look at the payload.
     if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
@@ -149,32 +156,34 @@ prepare_modules() {
   fi
 }
 
-# Checks the target, and writes the files "commands", "expected" and "functions".
-prepare() {
-  local options reason last limit
-  case $mode in merge | exact) ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
+# Loads the dump into the temporary server, checks the target, and writes the file "functions".
+# Sets "state" to the names of the module data that cannot be copied.
+check_target() {
+  local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy options reason last database
+  case $mode in merge) policy=replace ;; exact) policy=flush ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
   [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
   remote INFO >info 2>errors || true
   if [ -z "$(field role)" ]; then
     cat info >>errors
-    fail "Cannot read INFO from the target: $(cause). Check the application's Secret, and that INFO is allowed."
+    fail "Cannot read INFO from the target: $(cause). $(advice "Check the server's address, and that INFO is allowed.")"
   fi
   # With the target's encodings, the temporary server needs as much memory as the target will.
-  options=$(remote config get '*' 2>/dev/null |
-    sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth)$/{s/^/--/; N; p;}')
+  options=$(remote config get '*' 2>/dev/null | encodings '')
   # shellcheck disable=SC2086
   start temporary dump $options
+  for database in $(scratch_databases temporary); do temporary -n "$database" flushdb sync >/dev/null; done
   temporary info >loaded
-  reason=$(obstacle $(($(number used_memory loaded) - $(number used_memory_startup loaded))))
+  reason=$(obstacle "$(data_memory loaded)")
   [ -z "$reason" ] || fail "$reason"
   last=$(databases temporary | tail -n 1)
   remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $(cause). Raise the setting databases."
 
+  : >functions
   if [ -n "$(field number_of_libraries loaded)" ]; then
     libraries temporary >libraries.expected
     if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$(number number_of_libraries)" -gt 0 ]; }; then
       accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-      temporary -D '' function dump >functions
+      copy_functions temporary $policy >functions
     fi
   fi
 
@@ -186,90 +195,53 @@ prepare() {
       fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
     rm snapshot
   fi
-  limit=$(setting proto-max-bulk-len) || limit=
-  { each_key temporary "local limit = ${limit:-536870912} $as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
-    fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
-  prepare_modules
+  create_probe 0 | sed "s/$probe/$SCRATCH/" >mark-scratch
   create_probe 60000 >marker
-  stop temporary
+  state=
   if [ -n "$bundled" ]; then
     $program-check-rdb dump >report
     state=$(outside_keys)
   fi
 }
 
-# Deletes the keys one by one. redis-cli quotes their names, and the server accepts 64 KiB in a quoted command.
-delete_keys() {
-  local all database
-  all=$(databases remote) || return
-  for database in $all; do
-    remote -n "$database" --no-raw --scan >names || return
-    awk 'length($0) < 60000 { print "DEL " $0 }' names | remote -n "$database" --pipe --pipe-timeout 0 || return
-    awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
-  done
-}
-
-# Also sets "snapshots" to on, off or unknown.
-erase() {
-  local rules
-  if rules=$(setting save); then snapshots=${rules:+on}; else snapshots=unknown && sleep 1; fi
-  : "${snapshots:=off}"
-  remote info modules >before && remote info persistence >>before || return
-  # FLUSHALL also drops search indexes, which a restore cannot create again.
-  if [ -n "$state" ] || [ "$(number search_number_of_indexes before)" -gt 0 ] || ! remote flushall async >/dev/null 2>&1; then
-    delete_keys || return
-  elif [ "$snapshots" = unknown ]; then
-    # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
-    remote info persistence >after || return
-    [ "$(field rdb_last_save_time after)" = "$(field rdb_last_save_time before)" ] || snapshots=on
-  fi
-  # Memory that is still being freed counts towards maxmemory.
-  while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
-}
-
-compare() {
-  local now file missing extra
-  if [ "$reader" = temporary ]; then
-    snapshot snapshot || fail "The target sent no snapshot for the comparison. Restore again."
-    start temporary snapshot
-  fi
-  { each_key "$reader" "$as_digest" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors ||
-    fail "The result cannot be read: $(cause). Restore again."
+# Turns the temporary server's keys into the files "commands" and "expected".
+prepare() {
+  local limit
+  limit=$(setting proto-max-bulk-len) || limit=
+  as_command="local limit = ${limit:-536870912} $as_command"
+  { each_key temporary "$as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
+    fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
+  prepare_modules
   stop temporary
+}
+
+# Makes the target's keys readable through "$reader".
+open_target() { stop temporary && { [ "$reader" = remote ] || { snapshot snapshot && try_start temporary snapshot; }; }; }
+
+# These two set "difference" when they fail.
+has_keys() { # DIGEST_FILE [DATABASES]
+  local now file missing extra
+  if ! open_target || ! { each_key "$reader" "$as_digest" "${2:-}" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors; then
+    difference="The result cannot be read: $(cause). Restore again."
+    return 1
+  fi
+  stop temporary
+  difference="The result cannot be compared. Check the pod's disk."
   # Keys that have expired by now may be missing on either side.
   now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
-  for file in expected arrived; do
-    awk -v now="$now" '$1 == 0 || $1 > now' $file >live
-    sort -u -T . live >$file
+  for file in "$1" arrived; do
+    awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live && sort -u -T . live >"$file" || return
   done
-  sort -u -T . expected arrived >both
+  sort -u -T . "$1" arrived >both || return
   missing=$(($(wc -l <both) - $(wc -l <arrived)))
-  extra=$(($(wc -l <both) - $(wc -l <expected)))
+  extra=$(($(wc -l <both) - $(wc -l <"$1")))
+  difference="The target has $extra keys that are not in the Backup. Stop all writers and restore again."
   [ $missing = 0 ] ||
-    fail "$missing of $(wc -l <expected) keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
-  [ $extra = 0 ] || fail "The target has $extra keys that are not in the Backup. Stop all writers and restore again."
-  if [ -f functions ]; then
-    libraries remote >libraries.arrived 2>errors || fail "The functions cannot be read: $(cause). Restore again."
-    [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ] || fail "Functions are missing or different. Restore again."
-  fi
+    difference="$missing of $(wc -l <"$1") keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
+  [ $((missing + extra)) = 0 ]
 }
-
-# Sets "state" to the names of the module data that it did not copy.
-restore() {
-  local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy=replace reader
-  [ "$mode" != exact ] || policy=flush
-  state=
-  stage "The target was not changed."
-  prepare
-  stage "The target was changed: its previous data is gone."
-  erase 2>errors || fail "Erasing the target failed: $(cause). Fix that and restore again."
-  remote --pipe --pipe-timeout 0 <commands 2>errors || fail "Copying the keys failed: $(cause). Fix that and restore again."
-  if [ -f functions ]; then
-    {
-      printf '*4\r\n' && bulk function && bulk restore
-      printf '$%d\r\n' "$(wc -c <functions)" && cat functions && printf '\r\n'
-      bulk $policy
-    } | remote --pipe 2>errors || fail "Copying the functions failed: $(cause). Fix that and restore again."
-  fi
-  compare
+has_functions() {
+  [ -s functions ] || return 0
+  difference="The target did not take the functions. If another library uses their names, restore with restoreMode exact."
+  libraries remote >libraries.arrived && [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
 }

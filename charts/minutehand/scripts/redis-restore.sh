@@ -1,7 +1,7 @@
 #!/bin/sh
 # Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
 # shellcheck shell=dash
-. "${0%/*}/redis-load.sh"
+. "${0%/*}/redis-replace.sh"
 
 # Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
 refresh() {
@@ -60,13 +60,15 @@ persist() {
   fi
 }
 
+stage "$UNCHANGED"
 find_server
-[ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret. The target was not changed."
+[ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
 restore
 stage "The target was changed, and the restored keys may not be on disk."
 problem=
 persist
 : >"$log"
+[ -z "$remark" ] || echo "$remark" | tee -a "$log" >&2
 [ -z "$problem" ] || warn "$problem"
 [ -z "$state" ] ||
   warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."

@@ -4,11 +4,19 @@
 . "${0%/*}/redis-load.sh"
 
 unset REDISCLI_AUTH
-throwaway=true
 remote() { in_pod throwaway.sock "$@"; }
-start throwaway none
+stage ''
+# The dump records the limits of its server in ./roles. Older Backups have none.
+[ -f roles ] || : >roles
+reason=$(field "refuses-$program-$(minor "$version")" roles)
+[ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
+# shellcheck disable=SC2046
+start throwaway none $(encodings '|maxmemory|maxmemory-policy|proto-max-bulk-len' <roles)
 began=$(date +%s)
-restore
+check_target
+prepare
+cat commands functions | send || fail "Copying the keys failed: $(cause). Check the pod's memory."
+{ has_keys expected && has_functions; } || fail "$difference"
 seconds=$(($(date +%s) - began))
 
 if [ -n "${CHECK:-}" ]; then

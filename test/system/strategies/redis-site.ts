@@ -92,6 +92,7 @@ export async function siteOf(spec: ImageSpec) {
         send('debug digest', 'pexpiretime expiring', 'xpending stream3 workers', 'function list withcode'),
       shows: (text: string) =>
         until(`INFO shows ${text}`, async () => (await send('info')).includes(text) || undefined),
+      stop: () => running.stop('SIGKILL'),
       killAndRestart: async () => {
         await running.stop('SIGKILL');
         running = await launch();
@@ -139,7 +140,16 @@ export async function siteOf(spec: ImageSpec) {
     expect(result?.message).toContain('The target was not changed.');
     expect(await target.state()).toBe(before);
   }
-  return { startRedis, backUp, restore, verify, expectRejection, entryPoint: image.options };
+  return {
+    startRedis,
+    backUp,
+    restore,
+    verify,
+    expectRejection,
+    image,
+    directory,
+    entryPoint: image.options,
+  };
 }
 export type Site = Awaited<ReturnType<typeof siteOf>>;
 export type Server = Awaited<ReturnType<Site['startRedis']>>;
@@ -152,21 +162,38 @@ export const warning = (text: RegExp) => ({
   message: expect.stringMatching(`^warning: .*${text.source}.*\\n$`),
 });
 
-/** Returns a Secret for a proxy that runs `action` after the keys were copied and before they are compared. */
-export async function beforeComparison(server: Server, action: () => Promise<unknown>) {
-  let copied = false;
-  let acted: Promise<unknown> | undefined;
-  const proxy = createServer(async (client) => {
-    if (copied) acted ??= action();
-    await acted;
-    const upstream = connect(Number(server.secret['REDIS_PORT']), HOST);
+/** Returns the port of a proxy that runs `action` once, just before it forwards the first request that `matches`. */
+export async function intercept(server: Server, matches: (data: Buffer) => boolean, action: () => unknown) {
+  let hasActed = false;
+  const proxy = createServer({ noDelay: true }, (client) => {
+    const upstream = connect({ port: Number(server.secret['REDIS_PORT']), host: HOST, noDelay: true });
     for (const socket of [client, upstream]) socket.on('error', () => client.destroy());
-    client.on('data', (data) => {
-      copied ||= data.includes('REPLACE');
+    client.on('close', () => upstream.destroy());
+    client.on('data', async (data: Buffer) => {
+      client.pause();
+      if (!hasActed && matches(data)) {
+        hasActed = true;
+        if ((await action()) === 'cut') return client.destroy();
+      }
+      return upstream.write(data, () => client.resume());
     });
-    client.pipe(upstream).pipe(client);
+    upstream.pipe(client);
   });
   await once(proxy.listen(0, HOST), 'listening');
   onTestFinished(() => void proxy.close());
-  return { REDIS_PORT: `${(proxy.address() as AddressInfo).port}` };
+  return `${(proxy.address() as AddressInfo).port}`;
+}
+
+/** Runs `action` when the keys of DATA's first database were sent. If it returns "cut", the connection ends. */
+export const whileCopying = (server: Server, action: () => unknown) =>
+  intercept(server, (data) => data.includes('visitors\r\n'), action);
+
+/** Returns a Secret for a proxy that runs `action` after the keys were copied and before they are compared. */
+export async function beforeComparison(server: Server, action: () => Promise<unknown>) {
+  let copied = false;
+  const matches = (data: Buffer) => {
+    copied ||= data.includes('REPLACE\r\n');
+    return copied && data.includes('AUTH');
+  };
+  return { REDIS_PORT: await intercept(server, matches, action) };
 }

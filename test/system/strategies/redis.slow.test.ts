@@ -18,6 +18,7 @@ import {
   describeOn,
   failure,
   HOST,
+  library,
   loop,
   PASSED,
   PASSWORD,
@@ -60,7 +61,7 @@ async function define(spec: ImageSpec) {
         ),
       ],
     ],
-    ['full memory', [], ['debug populate 200 big 100000', 'config set maxmemory 8mb']],
+    ['all databases in use', [], Array.from({ length: 16 }, (_, at) => `select ${at}\nset a 1`)],
     ['a separate user for restores', user('-@write'), [], { REDIS_USER: 'test', REDISCLI_AUTH: 'test' }],
   ])('restores exactly into a server with %s', async (_, options, commands = [], secret = {}) => {
     const target = await startRedis([...STRAY, ...commands], options);
@@ -68,6 +69,13 @@ async function define(spec: ImageSpec) {
     expect(await restore(dump, target, secret)).toMatchObject(
       isKnownToSave ? SUCCESS : warning(/not on disk/),
     );
+    expect(await target.state()).toBe(await source.state());
+  });
+
+  test('a restore into a server with full memory is exact, and says that it was not atomic', async () => {
+    const target = await startRedis([...STRAY, 'debug populate 200 big 100000', 'config set maxmemory 8mb']);
+    const message = expect.stringMatching(/^note: .*not atomic.*no memory/);
+    expect(await restore(dump, target)).toMatchObject({ exitCode: 0, message });
     expect(await target.state()).toBe(await source.state());
   });
 
@@ -93,6 +101,7 @@ async function define(spec: ImageSpec) {
 
   test.each<[string, string[], RegExp, object?]>([
     ['too few databases', ['--databases', '4'], /database 9/],
+    ['no INFO', without('INFO'), /INFO/],
     ['no EVAL or SYNC', user('-eval -sync'), /could not be compared/],
     ['another password', [], /WRONGPASS/, { REDISCLI_AUTH: 'wrong' }],
     ['a misspelled mode', [], /mode 'exakt'/, { RESTORE_MODE: 'exakt' }],
@@ -102,7 +111,6 @@ async function define(spec: ImageSpec) {
 
   test.each<[string, () => Promise<Server>, RegExp]>([
     ['no RESTORE', () => startRedis(STRAY, without('RESTORE')), /rejects RESTORE/],
-    ['no INFO', () => startRedis(STRAY, without('INFO')), /INFO/],
     ['no FUNCTION RESTORE', () => startRedis(STRAY, user('-function|restore')), /FUNCTION RESTORE/],
     ['a read-only user', () => startRedis(STRAY, user('-@write')), /NOPERM/],
     [
@@ -159,9 +167,10 @@ async function define(spec: ImageSpec) {
     [
       'a concurrent change to each data type',
       [
+        'select 15',
         'del key:1',
         'set key:2 x',
-        'move key:3 1',
+        'move key:3 14',
         'pexpireat expiring 4102444800124',
         'lset list1200 1100 x',
         'srem set1200 7',
@@ -173,23 +182,40 @@ async function define(spec: ImageSpec) {
       ],
       /^10 of 1515 keys/,
     ],
-    ['a key deleted concurrently, without EVAL', ['del key:1'], /^1 of 1515 keys/, user('-eval')],
-    ['a key added concurrently', ['select 5', 'set new 1'], /1 keys that are not in the Backup/],
+    [
+      'a key deleted concurrently, without EVAL',
+      ['del key:1', 'select 15', 'del key:1'],
+      /^1 of 1515 keys/,
+      user('-eval'),
+    ],
+    [
+      'a key added concurrently, without SWAPDB',
+      ['select 5', 'set new 1'],
+      /1 keys that are not in.*put back/,
+      user('-swapdb'),
+    ],
+    [
+      'a key deleted concurrently, without MULTI or EVAL',
+      ['del key:1'],
+      /^1 of.*put back/,
+      user('-multi -eval'),
+    ],
     ['lost permissions', ['acl setuser default -scan'], /cannot be read/],
-    ['rejected functions', ['acl setuser default -function'], /functions failed/],
-  ])(
-    'a restore fails for %s, and reports that the target was changed',
-    async (_, commands, cause, options = []) => {
-      const target = await startRedis([], options);
-      const result = await restore(
-        dump,
-        target,
-        await beforeComparison(target, () => target.send(...commands)),
-      );
-      expect(result).toMatchObject(failure(cause));
-      expect(result?.message).toContain('The target was changed');
-    },
-  );
+    ['rejected functions', ['acl setuser default -function'], /Swapping the keys in failed/],
+  ])('a restore fails for %s, and leaves the previous data', async (_, commands, cause, options = []) => {
+    const target = await startRedis(STRAY, options);
+    await expectRejection(
+      dump,
+      target,
+      cause,
+      await beforeComparison(target, () => target.send(...commands)),
+    );
+  });
+
+  test('a merge of a function whose name is taken fails, and leaves the previous data', async () => {
+    const target = await startRedis(['set old 1', library('saved').replace('name=saved', 'name=other')]);
+    await expectRejection(dump, target, /did not take the functions/, { RESTORE_MODE: 'merge' });
+  });
 
   test('a restore succeeds while keys are expiring', async () => {
     const server = await startRedis(['set kept 1', loop(5000, "'SET', i, i, 'PX', i * 4")]);
