@@ -103,8 +103,8 @@ properties() {
 }
 
 # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
-unlogged() {
-  list dump | awk '$4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+unlogged() { # FILE with the oids of tables to skip
+  list dump | cat "$1" - | awk 'NF == 1 { filled[$1] } $4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
     END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
   definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
 }

@@ -58,9 +58,10 @@ cause() {
     *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
     *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
     *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-    *authentication* | 'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
+    *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
+    'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
   esac
-  echo "${error:0:330}. $fix."
+  echo "${error:0:330}. ${fix%.}."
 }
 
 leftovers() { :; }

@@ -4,29 +4,24 @@
 # shellcheck source-path=SCRIPTDIR
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/connection.sh"
+. "${0%/*}/contents.sh"
 trap on_exit EXIT
 script=$1 step=${1##*-}
 step=${step%.sh}
 
 # Variables from the restore Secret win.
+[ "${PGUSER:-}:${PGPASSWORD:-}" = "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ] || advice='Check the Secret <application>-restore.'
 if ! has_own_secret; then
-  read_server postgres
-  # Bitnami's Secret has both postgres-password and the password of another role.
-  keys_of_role=password,POSTGRES_PASSWORD,PGPASSWORD
-  [ "$DB_USER" != postgres ] || keys_of_role=postgres-password,$keys_of_role
-  read_password "$keys_of_role" required
+  find_login postgres
   export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
   # CloudNativePG's superuser Secret has the database "*".
   [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
 fi
+export LOGIN_ADVICE=${advice:-$(login_advice)}
 
 # The programs would read such a name as a connection string, which can name another server.
 is_plain() { [[ -n $1 && $1 != *=* && $1 != *://* && $1 != *$'\n'* ]]; }
 require_plain() { is_plain "$1" || fail "The database \"$1\" cannot be selected by name. Rename it, or give it its own Plan and Secret."; }
-run_alone() {
-  rm -rf "$tmp"
-  exec bash "$script" 2>&3
-}
 
 # Runs the script in a database's directory. Returns 1 if it fails.
 run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
@@ -52,31 +47,70 @@ finish() {
   succeed
 }
 
+# Lists the server's databases in $tmp/found. A name follows N if the Plan names it, X if the Plan leaves it out, C if it
+# is that of the connection, D if access is denied, and otherwise F.
+find_databases() { # DATABASE
+  sql "$1" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
+SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
+SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+SELECT CASE WHEN datname = ANY(:'unwanted'::text[]) THEN 'X' WHEN datname = ANY(:'wanted'::text[]) THEN 'N' WHEN '*' <> ALL(:'wanted'::text[]) THEN 'X'
+  WHEN datname = current_database() THEN 'C' WHEN has_database_privilege(oid, 'CONNECT') THEN 'F' ELSE 'D' END || datname
+FROM pg_database WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
+  -- The copies that a restore makes, and the databases of hosted services.
+  AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+ORDER BY datname;
+SQL
+}
+
+# Every server has the database postgres, so it counts only if it has tables.
+counts() { # NAME
+  local tables
+  [ "$1" = postgres ] || return 0
+  tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3) ||
+    record uncertain "The database postgres may have tables, but PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
+  [ "${tables:-0}" != 0 ]
+}
+exclude() { [ "$1" = postgres ] || record excluded "database $1"; }
+
+# A Backup without a table is more often of the wrong database or server than of a new application.
+expect_tables() { # DUMP...
+  local file
+  [[ ${DATABASES:-*} = *'*'* ]] || return 0
+  for file; do
+    [ "$(pg_restore -l "$file" | grep -acE '^[0-9]+; 1259 [0-9]+ TABLE ')" = 0 ] || return 0
+  done
+  record uncertain "The Backup has no table. Check the server and the Secret. If that is intended, name the databases in $ANNOTATION.databases."
+}
+
+# Dumps the Secret's database. Only in <application>-backup is that the user's choice for the backup.
+dump_one() {
+  local name others=()
+  find_databases "$PGDATABASE"
+  while IFS= read -rd '' -u4 name; do
+    [[ $name != C* ]] || continue
+    if has_own_secret || [[ $SECRET = *-backup ]]; then exclude "${name:1}"; elif counts "${name:1}"; then others+=("${name:1}"); fi
+  done 4<"$tmp/found"
+  [ ${#others[@]} = 0 ] ||
+    record missing "Secret $SECRET names only $PGDATABASE, so these databases were left out: $(printf '%s\n' "${others[@]}" | enumerate). Set $ANNOTATION.databases to \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
+  bash "$script" 2>&3 || { trap - EXIT && exit 1; }
+  expect_tables dump
+}
+
 # Prints the selected databases, each followed by a zero byte.
 select_databases() {
   local home name
   for home in ${PGDATABASE:+"$PGDATABASE"} postgres template1 ''; do
     [ -n "$home" ] || exit 1
-    ! sql "$home" </dev/null || break
+    ! find_databases "$home" || break
   done
   forget_errors
-  sql "$home" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
-SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
-SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
-SELECT CASE WHEN datname = ANY(:'wanted'::text[]) THEN 'N' WHEN has_database_privilege(oid, 'CONNECT') THEN 'F' ELSE 'D' END || datname
-FROM pg_database WHERE datname <> ALL(:'unwanted'::text[]) AND (datname = ANY(:'wanted'::text[]) OR ('*' = ANY(:'wanted'::text[])
-  AND datallowconn AND NOT datistemplate AND datconnlimit <> -2
-  -- The copies that a restore makes, and the databases of hosted services.
-  AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$'))
-ORDER BY datname;
-SQL
   name=$(tr -d '\0' <"$tmp/missing")
   [ -z "$name" ] || fail "The server has no database $name. Correct $ANNOTATION.databases."
-  # A name follows N if it was named, F if it was found, and D if access is denied.
   while IFS= read -rd '' -u4 name; do
+    [[ $name = [NX]* ]] || counts "${name:1}" || continue
     case $name in
-      D*) warn "The database ${name:1} was left out, because PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases." ;;
-      Fpostgres) [ "$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables')" = 0 ] || printf '%s\0' postgres ;;
+      X*) exclude "${name:1}" ;;
+      D*) record missing "The database ${name:1} was left out, because PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases." ;;
       *) printf '%s\0' "${name:1}" ;;
     esac
   done 4<"$tmp/found"
@@ -84,7 +118,6 @@ SQL
 
 dump_all() {
   local names name directory directories=()
-  [ -n "${DATABASES:-}${EXCLUDE_DATABASES:-}" ] || [ -z "${PGDATABASE:-}" ] || run_alone
   is_plain "${PGDATABASE:-unset}" || fail "PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead."
   select_databases >"$tmp/names"
   mapfile -d '' names <"$tmp/names"
@@ -98,6 +131,7 @@ dump_all() {
     run_in "$directory" "$name" PGDATABASE="$name" || pass_on "Database $name: $(<"$tmp/message")"
     if [ -f "$directory/data-bytes" ]; then cat "$directory/data-bytes" >>"$tmp/sizes" && rm "$directory/data-bytes"; fi
   done
+  expect_tables "${directories[@]/%//dump}"
   tar -cf dump "${directories[@]}"
   rm -r "${directories[@]}"
   # A restore test loads one database at a time.
@@ -169,7 +203,7 @@ verify_all() {
 }
 
 if [ "$step" = dump ]; then
-  dump_all
+  if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then dump_one; else dump_all; fi
   exit
 fi
 [ "$step" != restore ] || outcome=$UNCHANGED
@@ -188,4 +222,5 @@ if [ -n "${INTO:-}" ]; then
   is_plain "${PGDATABASE:-unset}" || fail 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
   export PGDATABASE=$INTO
 fi
-run_alone
+rm -rf "$tmp"
+exec bash "$script" 2>&3

@@ -6,13 +6,14 @@
 . "${0%/*}/postgres-archive.sh"
 . "${0%/*}/postgres-space.sh"
 . "${0%/*}/postgres-exclusions.sh"
+. "${0%/*}/contents.sh"
 trap on_exit EXIT
 use_image() { echo "Set the BackupClass parameter image to postgres:$1, or use the chart's class postgres-$1"; }
 
 # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
 # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
 inspect_standby() {
-  local target='' patience problem last age checked wait=${STANDBY_WAIT_SECONDS:-60}
+  local target='' patience problem last age checked lag wait=${STANDBY_WAIT_SECONDS:-60}
   [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
   SECONDS=0
   while true; do
@@ -23,7 +24,8 @@ SELECT coalesce(min(pid), 0) AS pid, coalesce(pg_last_xact_replay_timestamp(), '
   coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
 SELECT pg_sleep(1) \g /dev/null
 SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-  date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"')
+  date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+  CASE WHEN problem IS NULL THEN 0 ELSE greatest(0, extract(epoch FROM now() - last))::bigint END
 FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
     coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
     (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
@@ -35,11 +37,12 @@ LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
   (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
 ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
 SQL
-    IFS='|' read -r target patience problem last age checked <"$tmp/standby"
+    IFS='|' read -r target patience problem last age checked lag <"$tmp/standby"
     ((SECONDS < ${patience:-0})) || break
   done
+  record lagSeconds "$lag"
   if [ -n "$problem" ]; then
-    warn "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
+    record stale "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
     note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
     standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
   else
@@ -85,7 +88,9 @@ SHOW minutehand.size;
 SQL
 }
 
-standby=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END")
+answer=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END, current_database()")
+standby=${answer%%|*} database=${answer#*|}
+record databases "$database"
 [ -n "$standby" ] || inspect_standby
 
 prepare_exclusions
@@ -98,8 +103,9 @@ server=$(dumped from) client=$(dumped by)
 [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
 
 if [ "$standby" != null ]; then
-  tables=$(unlogged)
-  [ -z "$tables" ] || warn "A standby has no rows of unlogged tables, so a restore empties: $tables. Back up from the primary, or make them logged."
+  tables=$(unlogged "$tmp/chosen")
+  [ -z "$tables" ] ||
+    record missing "A standby has no rows of unlogged tables, so a restore of $database empties: $tables. Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows."
 fi
 
 # Without a size, a restore estimates it from the dump.

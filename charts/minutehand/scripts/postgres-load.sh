@@ -27,6 +27,9 @@ connect() {
     [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
     [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
     home=$admin
+    name=$(sql "$admin" <<<'SELECT quote_ident(rolname) FROM pg_roles WHERE rolname = current_user AND NOT (rolsuper OR rolcreatedb)')
+    [ -z "$name" ] ||
+      fail "The database $target does not exist, and role $name may not create it. Run ALTER ROLE $name CREATEDB as a superuser, or create the database with the owner $name."
     : >"$tmp/errors"
   fi
   forget_errors
@@ -267,6 +270,7 @@ in_place() {
       echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
       cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
     else
+      detach_kept
       drops dump "$tmp/mine"
     fi
     echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
@@ -274,11 +278,14 @@ in_place() {
     reset_default_privileges
     foundation "$tmp/mine"
     render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
+    attach_kept
     [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
     printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
   } | load "$home"
   stop_watching
   [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
+  [ ! -s "$tmp/unvalidated" ] ||
+    warn "Kept rows refer to rows that the Backup lacks, so these foreign keys are now NOT VALID: $(enumerate <"$tmp/unvalidated")."
   sql "$home" <<<'ANALYZE' 2>/dev/null || true
 }
 
@@ -323,7 +330,7 @@ restore() {
   fi >"$tmp/readers"
   [ -z "$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
   check_exclusions
-  found=$(unlogged)
+  found=$(unlogged /dev/null)
   [[ -z $found || -s $tmp/emptied ]] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
   [ "$(recorded standby,current)" != false ] ||
     warn "The backup was taken from a standby that was behind. Its data is from $(recorded standby,dataTime)."

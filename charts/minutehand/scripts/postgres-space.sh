@@ -25,9 +25,11 @@ FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' 
   SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
   FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
 \else
-  SELECT greatest(live, least(:lsn, pg_size_bytes(current_setting('min_wal_size')))) AS wal, 0 AS spare
-  FROM (SELECT :segment + greatest(:backlog, least(:lsn, :keep), :lsn - (redo_lsn - '0/0'),
-    (SELECT :lsn - (min(restart_lsn) - '0/0') FROM pg_replication_slots)) FROM pg_control_checkpoint()) l(live) \gset
+  -- Only a checkpoint removes files. It recycles as many as a recent burst has needed, such as a rewrite of the data.
+  SELECT live + spare AS wal, spare FROM pg_control_checkpoint(),
+    least(:lsn - :backlog, redo_lsn - '0/0', checkpoint_lsn - '0/0' - :keep, (SELECT min(restart_lsn) - '0/0' FROM pg_replication_slots)) oldest,
+    LATERAL (SELECT (div(:lsn, :segment) + 1 - greatest(1, div(oldest, :segment))) * :segment) l(live),
+    greatest(0, least(:lsn - live, least(:cycle, greatest(pg_size_bytes(current_setting('min_wal_size')), 2.0 * :data)) - (:lsn - (redo_lsn - '0/0')))) spare \gset
 \endif
 
 SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',

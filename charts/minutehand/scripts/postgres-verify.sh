@@ -4,7 +4,7 @@
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/postgres-archive.sh"
 . "${0%/*}/postgres-roles.sh"
-. "${0%/*}/postgres-exclusions.sh"
+. "${0%/*}/postgres-kept.sh"
 . "${0%/*}/postgres-load.sh"
 
 # Nothing outlives the pod, and its server has no other users.

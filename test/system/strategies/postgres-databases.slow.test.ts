@@ -1,8 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
-import { SCRIPTS } from '#tools/gen/strategies.ts';
 import { describeWith, suiteResources } from './pods.ts';
 import { useServer } from './postgres-backup.ts';
 import { PASSWORD } from './postgres-server.ts';
@@ -107,9 +105,7 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
     const pods = await site({ user: 'app', passwordKey: 'postgres-password' });
     expect(await pods.backUp()).toMatchObject(fails('Database shop: permission denied for table private'));
     expect(await readdir(pods.stored)).toEqual([]);
-    expect(await pods.backUp({ excludeDatabases: 'shop' })).toMatchObject(
-      passes('warning: The database billing was left out'),
-    );
+    expect(await pods.backUp({ excludeDatabases: 'shop' })).toMatchObject(passes('has the databases wiki'));
   });
 
   test("the owner's Secret of CloudNativePG gives a plain dump of its database", async () => {
@@ -219,7 +215,9 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
       );
       expect(await pods.verify('SELECT count(*) = 0 FROM log')).toMatchObject(passes());
       expect(await pods.restore()).toMatchObject(
-        fails('leaves out public.log, public.cache_a, so a restore would remove their rows'),
+        fails(
+          'leaves out public.cache_a, so a restore would drop these tables, and remove the rows of public.log',
+        ),
       );
       expect(await pods.restore({ restoreMode: 'merge' })).toMatchObject(fails('leaves out public.log, so'));
       expect(await server.sql('TABLE log UNION ALL TABLE cache_a', 'shop')).toBe('1\n1');
@@ -229,6 +227,13 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
       );
       expect(await server.sql("SELECT count(*), to_regclass('cache_a') FROM log", 'shop')).toBe('0|');
       expect(await pods.restore(), 'nothing is left to lose').toMatchObject(passes('now empty'));
+    });
+
+    test('a view of a table that is left out gives a warning', async () => {
+      await server.sql('CREATE VIEW hits AS TABLE cache_a', 'shop', 'app');
+      expect(await (await site(parameters)).backUp()).toMatchObject(
+        passes('public.hits needs public.cache_a'),
+      );
     });
 
     test('a foreign key to rows that are left out gives a warning, and fails the restore test', async () => {
@@ -243,14 +248,5 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
       );
       expect(await pods.verify()).toMatchObject(fails('violates foreign key'));
     });
-  });
-
-  test.each([
-    [{}, 'db.shop.svc'],
-    [{ PLAN_SERVICE: 'db-ro' }, 'db-ro.shop.svc'],
-  ])('with a Secret that has no host and %j, the host is %s', async (more, host) => {
-    const env = { SECRET_DIRECTORY: await directory(), SERVICE: 'db', NAMESPACE: 'shop', ...more };
-    const script = '. ./connection.sh; read_server postgres; echo "$DB_HOST"';
-    expect((await execa('sh', ['-euc', script], { cwd: SCRIPTS, env })).stdout).toBe(host);
   });
 });

@@ -33,6 +33,7 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
     const message = succeeded({ directory, ...result });
     return {
       warnings: linesOf('warning', message),
+      contents: await readFile(join(directory, 'contents'), 'utf8'),
       notes: linesOf('note', message),
       standby: JSON.parse(await readFile(join(directory, 'roles'), 'utf8')).standby,
       restore: async () => succeeded(await primary.script('restore', { PGDATABASE }, directory)),
@@ -76,17 +77,18 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
       await holds("pg_last_xact_replay_timestamp() < now() - interval '5s'");
       const backup = await dumpReplica(db.name, { PGUSER, STANDBY_WAIT_SECONDS: '1' });
       expect(backup.warnings).toBe('');
+      expect(backup.contents).toBe(`databases ${db.name}\nlagSeconds 0\n`);
       expect(backup.notes).toContain(`standby that was up to date at ${backup.standby.dataTime}`);
       expect(await backup.restore()).toBe('');
     },
   );
 
-  test('a backup of a busy, current standby has no warning', async () => {
+  test('a backup of a busy, current standby is not stale', async () => {
     const db = await backUp(primary, SMALL);
     await replayed();
     const writes = db.sql(`DO $$ BEGIN FOR i IN 1..200 LOOP
       INSERT INTO item DEFAULT VALUES; COMMIT; PERFORM pg_sleep(0.02); END LOOP; END $$`);
-    expect((await dumpReplica(db.name)).warnings).toBe('');
+    expect((await dumpReplica(db.name)).contents).not.toContain('stale');
     await writes;
   });
 
@@ -123,7 +125,9 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
       await db.sql(WRITES);
       const backup = await dumpReplica(db.name, { STANDBY_WAIT_SECONDS: '2' });
       const { dataTime } = backup.standby;
-      expect(backup.warnings).toMatch(new RegExp(`${problem}.* after ${dataTime} \\(00:0\\d:\\d\\d ago`));
+      expect(backup.contents).toMatch(
+        new RegExp(`lagSeconds [1-9]\\d*\nstale .*${problem}.* after ${dataTime} \\(00:0\\d:\\d\\d ago`),
+      );
       expect(backup.notes).toContain(`Its data is from ${dataTime}`);
       expect(await backup.restore()).toContain(`standby that was behind. Its data is from ${dataTime}`);
       expect(await db.sql('SELECT count(*) FROM item')).toBe('1');
@@ -142,7 +146,7 @@ describe.skipIf(!findPostgres(17))('with a streaming replica', () => {
     await replayed();
     const backup = await dumpReplica(db.name);
     const names = /unlogged tables.*: public\."Page cache", public\.cart\./;
-    expect(backup.warnings).toMatch(names);
+    expect(backup.contents).toMatch(names);
     expect(await backup.restore()).toMatch(names);
   });
 });

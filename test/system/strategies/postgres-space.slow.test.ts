@@ -98,7 +98,7 @@ describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', {
     const db = await backUp(await serverWith({ volume: '256m' }), SMALL, APP);
     const result = await db.restore();
     succeeded(result);
-    expect(result.stdout).toMatch(/^The restore needs about \d+ MB.*\n.*cannot see the free space.*capacity/);
+    expect(result.stdout).toMatch(/^The restore needs about \d+ MB.*\n.*is unknown.*--parameter capacity/);
   });
 
   test.each([

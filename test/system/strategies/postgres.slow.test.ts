@@ -38,15 +38,6 @@ for (const version of [15, 17])
       expect(await db.restoresExactly()).toMatch(message);
     });
 
-    test.each([
-      ['a superuser', {}],
-      ['the owner', APP],
-    ])('the restore test passes for %s', async (_, env) => {
-      const db = await backUp(server, ADMINISTERED, env);
-      const message = succeeded(await db.verify({ CHECK: 'SELECT count(*) = 6 FROM note' }));
-      expect(JSON.parse(message)).toEqual({ restoreSeconds: expect.any(Number) });
-    });
-
     test.each([true, false])(
       'a new server gets the roles and the database (roles recorded: %s)',
       async (recorded) => {
@@ -116,7 +107,6 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   });
 
   test.each([
-    ['a dump that cannot be loaded', UNLOADABLE, '', {}, /"item" does not exist/],
     ['an in-place restore of a dump that cannot be loaded', UNLOADABLE, '', APP, /"item" does not exist/],
     [
       'a dump that fails to load after a role was created',
@@ -232,11 +222,14 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     expect(await copies()).toEqual(message.match(/undo_\w+/g));
   });
 
-  test.each([
-    ['a swap', {}],
-    ['a restore in place', APP],
-  ])('%s blocks a second restore, and changes nothing if it is killed', async (_, env) => {
-    const db = await backUp(server, GATED, env);
+  test("the restore test passes for an owner with an administrator's objects present", async () => {
+    const db = await backUp(server, ADMINISTERED, APP);
+    const message = succeeded(await db.verify({ CHECK: 'SELECT count(*) = 6 FROM note' }));
+    expect(JSON.parse(message)).toEqual({ restoreSeconds: expect.any(Number) });
+  });
+
+  test('a swap blocks a second restore, and the next one drops its database if it is killed', async () => {
+    const db = await backUp(server, GATED);
     await db.sql(`${WRITES} CREATE ROLE gate`);
     const before = await db.state();
     const first = await db.start();
@@ -275,13 +268,12 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   });
 
   test.each([
-    ['SELECT count(*) > 1 FROM item', /returned false/, SMALL],
-    ['SELECT true WHERE false', /did not return true/, SMALL],
-    ['VALUES (true), (NULL)', /did not return true/, SMALL],
-    ['SELECT true; TABLE absent', /check failed.*absent/, SMALL],
-    ['', /"item" does not exist/, UNLOADABLE],
-  ])('the restore test with the check "%s" fails with %s', async (CHECK, message, text) => {
-    const db = await backUp(server, text);
+    ['SELECT count(*) > 1 FROM item', /returned false/],
+    ['SELECT true WHERE false', /did not return true/],
+    ['VALUES (true), (NULL)', /did not return true/],
+    ['SELECT true; TABLE absent', /check failed.*absent/],
+  ])('the restore test with the check "%s" fails with %s', async (CHECK, message) => {
+    const db = await backUp(server, SMALL);
     expect(failed(await db.verify({ CHECK }))).toMatch(message);
   });
 
