@@ -8,7 +8,6 @@ IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
 # The settings that decide whether a dump loads.
 SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
 SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
-SETTINGS+='|restrict_fk_on_non_standard_key|automatic_sp_privileges'
 
 server=(--protocol=tcp --host="${DB_HOST:-}" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
 options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
@@ -24,8 +23,10 @@ fail() {
   exit 1
 }
 client() { "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" --connect-timeout=30 --binary-mode --comments --skip-column-names "$@"; }
+# A server that was upgraded to MySQL 8.4 can have foreign keys that it would reject as new ones.
+ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
 SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
-  lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */;"
+  lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */ $ANY_KEY;"
 # Runs the SQL $1, or standard input, in the database $db if that is set.
 sql() { { echo "$SESSION" && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw ${db:+"--database=$db"}; }
 identifier() { printf '`%s`' "${1//\`/\`\`}"; }
@@ -40,7 +41,8 @@ connect() {
   local answer
   if ! answer=$(sql 'SELECT version(), current_user()' 2>error); then
     grep -q '^ERROR 1045' error || fail "$(cause)"
-    fail "$(cause). $(. "${0%/*}/connection.sh" && login_advice)"
+    . "${0%/*}/connection.sh"
+    fail "$(cause). $(login_advice)"
   fi
   account=${answer#*$'\t'} engine=mysql
   account=$(identifier "${account%@*}")@$(identifier "${account##*@}")

@@ -96,6 +96,8 @@ for db in "${names[@]}"; do
   check_whole
   check_privileges
   check_history
+  [ "$engine" = "$FORMAT" ] || [ -z "$(sql 'SELECT 1 FROM information_schema.triggers WHERE trigger_schema = database() AND action_order > 1')" ] ||
+    record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
   record databases "$db"
   readable[dumped++]=$db total=$((total + size))
   fact size <<<"$size"$'\t'"$db"

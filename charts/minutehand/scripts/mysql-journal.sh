@@ -90,6 +90,7 @@ put_back_script() {
   count=$(sql "SELECT count(*) $TABLES AND NOT $IS_OWN")
   back=$(sql "SELECT coalesce(concat('RENAME TABLE ', group_concat($ASIDE, ' TO ', $NAME)), 'DO 0') $TABLES AND NOT $IS_OWN")
   echo "$SESSION SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE); DO (SELECT 1 FROM $JOURNAL);"
+  dynamic "SELECT if(count(*) IN (0, $count), NULL, 'DO \`Some old tables are gone. Rename the others back by hand\`') $TABLES AND $IS_ASIDE"
   drop_tables "@aside AND NOT $IS_OWN"
   listed drop "$db" | in_mode
   drop_programs
@@ -127,8 +128,8 @@ put_back() { sql "SELECT script FROM $JOURNAL" >script && sql <script; }
 # Drops the restore's own objects, unless the journal needs them.
 clean_up() {
   local safe="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
-  drop_programs | sed "/\`$PROBE\`/!d" | sql || return
-  sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return
+  drop_programs | sed "/\`$PROBE\`/!d" | sql || return 1
+  sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return 0
   # Foreign keys in other databases have followed the old tables. They follow the new ones back from the same names.
   sql "SELECT concat('RENAME TABLE ', $NAME, ' TO ', $ASIDE, ', ', $ASIDE, ' TO ', $NAME, ';') $TABLES AND table_type <> 'VIEW'
     AND hex($ASIDE) IN (SELECT hex(table_name) $TABLES AND $safe)" >script && sql "$(drop_tables "$safe") $(<script)"

@@ -62,6 +62,16 @@ claim() {
   clean_up
 }
 
+# InnoDB can drop a table that it cannot open, but not rename it. Its file may still hold rows, so the user decides.
+check_damage() {
+  local damaged
+  sql "SELECT concat($(quoted table_schema), '.', $NAME) $TABLES AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
+  sed 's/.*/SHOW CREATE TABLE &;/' tables | client --force >/dev/null 2>error || true
+  damaged=$(sed -n "$(sed -nE 's/^ERROR (1030|1812|1877|1932) .* at line ([0-9]+):.*/\2p/p' error)" tables | sed '6,$d' | paste -sd,)
+  [ -z "$damaged" ] ||
+    fail "Damaged tables cannot be set aside. Copy their files if you need them, and restore again after: SET foreign_key_checks = 0; DROP TABLE $damaged;"
+}
+
 check_definers() {
   local db=${names[0]} definer missing=''
   while read -r definer; do
@@ -94,7 +104,7 @@ check_packet() {
 
 load() {
   sql "$raise" && {
-    echo "$lower SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */;"
+    echo "$lower SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ANY_KEY;"
     statements
   } | client
 }
@@ -137,6 +147,7 @@ restore() {
   lock
   each claim
   "$@"
+  each check_damage
   check_packet
   check_definers
   each check_programs

@@ -31,18 +31,15 @@ used_bytes() {
 }
 
 check_room() {
-  local capacity=${stated_capacity:-${declared_capacity:-}} free='' logged text need recorded
-  # The plugin DISKS of MariaDB measures it.
-  [ -n "${stated_capacity:-}" ] || free=$(sql "SELECT available * 1024 FROM information_schema.disks
-    WHERE locate(concat(trim(TRAILING '/' FROM path), '/'), @@datadir) = 1 ORDER BY length(path) DESC LIMIT 1" 2>error) || true
-  [ -n "$free$capacity" ] || { echo "${UNKNOWN_CAPACITY:-}" && return; }
+  local capacity=${stated_capacity:-${declared_capacity:-}} free logged text need recorded
+  [ -n "$capacity" ] || { echo "${UNKNOWN_CAPACITY:-}" && return; }
   logged=$(sql 'SELECT @@log_bin + 0')
-  [ -n "$free" ] || free=$((capacity - $(used_bytes)))
+  free=$((capacity - $(used_bytes)))
   text=$(listed text)
   recorded=$(listed size | awk -F '\t' 'ENVIRON["DATABASE"] == "" || ENVIRON["DATABASE"] == $2' | sum 1)
   need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
   # Pages are not filled, and files grow in steps.
-  need=$(((need > recorded ? need : recorded) * 5 / 4 + logged * text * 5 / 4 + (16 << 20)))
+  need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
   [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB beside the present data, and $((((need - free) >> 20) + 1)) MiB of room are missing. \
 Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
 }

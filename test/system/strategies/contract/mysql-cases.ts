@@ -120,6 +120,15 @@ export async function describeMysql(format: Format) {
     expect(await shop.sql('SHOW GRANTS FOR other')).toContain('report');
   });
 
+  test('with a table whose file is lost, the restore is exact after the statement that it names', async () => {
+    const shop = await given();
+    await shop.backUp();
+    await server.lose('shop/orders.ibd');
+    const { message } = await shop.site.restoreNewest();
+    await server.sql(/SET foreign_key_checks.*`orders`;/.exec(message)?.[0] ?? expect.fail(message));
+    await shop.restoresExactly();
+  });
+
   test('an open transaction stops the restore before any change', async () => {
     const shop = await given();
     await shop.use({ secrets: { ...shop.setup.secrets, 'db-restore': { LOCK_TIMEOUT_SECONDS: '1' } } });

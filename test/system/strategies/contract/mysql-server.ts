@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, symlink } from 'node:fs/promises';
+import { mkdir, rm, symlink } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -66,7 +66,6 @@ export async function startServer(
     '--skip-name-resolve',
     '--loose-mysqlx=OFF',
   ];
-  await start('env', [...inImage, `${format}d`, ...settings, ...network, ...options]);
   const login = [
     '--no-defaults',
     socket,
@@ -76,7 +75,18 @@ export async function startServer(
   ];
   const sql = (text: string, ...more: string[]) =>
     run([format, ...login, '-N', '--comments', '--binary-mode', ...more], text);
-  await until(`${format} starts`, () => sql('DO 0').catch(() => undefined), 120_000);
+  const launch = async () => {
+    const started = await start('env', [...inImage, `${format}d`, ...settings, ...network, ...options]);
+    await until(`${format} starts`, () => sql('DO 0').catch(() => undefined), 120_000);
+    return started;
+  };
+  let running = await launch();
+  /** Restarts the server without a file of its data directory. */
+  const lose = async (file: string) => {
+    await running.stop('SIGTERM');
+    await rm(join(root, 'data', file));
+    running = await launch();
+  };
   await sql(`SET sql_log_bin = 0; DROP USER IF EXISTS root@'127.0.0.1';
     CREATE USER root@'%' IDENTIFIED BY '${PASSWORD}'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION`);
   const databases = async () =>
@@ -103,5 +113,5 @@ export async function startServer(
     const lines = text.replaceAll(/ CHARACTER SET \w+(?= COLLATE)/g, '').split('\n');
     return lines.map((line) => (line.length > 2000 ? hash('sha1', line) : line));
   }
-  return { format, path, port, data: `${root}/data`, run, sql, databases, state };
+  return { format, path, port, lose, run, sql, databases, state };
 }

@@ -24,6 +24,9 @@ describeWith([...MISSING_MYSQL, 'mariadb-dump', 'helm'], 'MySQL', async () => {
       INSERT INTO labels (name) VALUES ('it''s, (a),(b) \\\\'), (NULL), (',')`);
     await shop.use({ className: 'mariadb', image: {} });
     await shop.backUp();
+    expect(shop.site.newest().contents.uncertain).toEqual([expect.stringContaining('order of the triggers')]);
+    await shop.sql('DROP TRIGGER scale');
+    await shop.backUp();
     expect(JSON.stringify(await shop.site.health())).toContain('Use the class mysql');
     await shop.change();
     await shop.restoresExactly();
