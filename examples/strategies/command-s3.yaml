@@ -880,7 +880,6 @@ spec:
       # The settings that decide whether a dump loads.
       SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
       SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
-      SETTINGS+='|restrict_fk_on_non_standard_key|automatic_sp_privileges'
 
       server=(--protocol=tcp --host="${DB_HOST:-}" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
       options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
@@ -896,8 +895,10 @@ spec:
         exit 1
       }
       client() { "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" --connect-timeout=30 --binary-mode --comments --skip-column-names "$@"; }
+      # A server that was upgraded to MySQL 8.4 can have foreign keys that it would reject as new ones.
+      ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
       SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
-        lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */;"
+        lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */ $ANY_KEY;"
       # Runs the SQL $1, or standard input, in the database $db if that is set.
       sql() { { echo "$SESSION" && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw ${db:+"--database=$db"}; }
       identifier() { printf '`%s`' "${1//\`/\`\`}"; }
@@ -912,7 +913,8 @@ spec:
         local answer
         if ! answer=$(sql 'SELECT version(), current_user()' 2>error); then
           grep -q '^ERROR 1045' error || fail "$(cause)"
-          fail "$(cause). $(. "${0%/*}/connection.sh" && login_advice)"
+          . "${0%/*}/connection.sh"
+          fail "$(cause). $(login_advice)"
         fi
         account=${answer#*$'\t'} engine=mysql
         account=$(identifier "${account%@*}")@$(identifier "${account##*@}")
@@ -1038,6 +1040,8 @@ spec:
         check_whole
         check_privileges
         check_history
+        [ "$engine" = "$FORMAT" ] || [ -z "$(sql 'SELECT 1 FROM information_schema.triggers WHERE trigger_schema = database() AND action_order > 1')" ] ||
+          record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
         record databases "$db"
         readable[dumped++]=$db total=$((total + size))
         fact size <<<"$size"$'\t'"$db"
@@ -1153,6 +1157,7 @@ spec:
         count=$(sql "SELECT count(*) $TABLES AND NOT $IS_OWN")
         back=$(sql "SELECT coalesce(concat('RENAME TABLE ', group_concat($ASIDE, ' TO ', $NAME)), 'DO 0') $TABLES AND NOT $IS_OWN")
         echo "$SESSION SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE); DO (SELECT 1 FROM $JOURNAL);"
+        dynamic "SELECT if(count(*) IN (0, $count), NULL, 'DO \`Some old tables are gone. Rename the others back by hand\`') $TABLES AND $IS_ASIDE"
         drop_tables "@aside AND NOT $IS_OWN"
         listed drop "$db" | in_mode
         drop_programs
@@ -1190,8 +1195,8 @@ spec:
       # Drops the restore's own objects, unless the journal needs them.
       clean_up() {
         local safe="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
-        drop_programs | sed "/\`$PROBE\`/!d" | sql || return
-        sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return
+        drop_programs | sed "/\`$PROBE\`/!d" | sql || return 1
+        sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return 0
         # Foreign keys in other databases have followed the old tables. They follow the new ones back from the same names.
         sql "SELECT concat('RENAME TABLE ', $NAME, ' TO ', $ASIDE, ', ', $ASIDE, ' TO ', $NAME, ';') $TABLES AND table_type <> 'VIEW'
           AND hex($ASIDE) IN (SELECT hex(table_name) $TABLES AND $safe)" >script && sql "$(drop_tables "$safe") $(<script)"
@@ -1261,6 +1266,16 @@ spec:
         clean_up
       }
 
+      # InnoDB can drop a table that it cannot open, but not rename it. Its file may still hold rows, so the user decides.
+      check_damage() {
+        local damaged
+        sql "SELECT concat($(quoted table_schema), '.', $NAME) $TABLES AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
+        sed 's/.*/SHOW CREATE TABLE &;/' tables | client --force >/dev/null 2>error || true
+        damaged=$(sed -n "$(sed -nE 's/^ERROR (1030|1812|1877|1932) .* at line ([0-9]+):.*/\2p/p' error)" tables | sed '6,$d' | paste -sd,)
+        [ -z "$damaged" ] ||
+          fail "Damaged tables cannot be set aside. Copy their files if you need them, and restore again after: SET foreign_key_checks = 0; DROP TABLE $damaged;"
+      }
+
       check_definers() {
         local db=${names[0]} definer missing=''
         while read -r definer; do
@@ -1293,7 +1308,7 @@ spec:
 
       load() {
         sql "$raise" && {
-          echo "$lower SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */;"
+          echo "$lower SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ANY_KEY;"
           statements
         } | client
       }
@@ -1336,6 +1351,7 @@ spec:
         lock
         each claim
         "$@"
+        each check_damage
         check_packet
         check_definers
         each check_programs
@@ -1403,18 +1419,15 @@ spec:
       }
 
       check_room() {
-        local capacity=${stated_capacity:-${declared_capacity:-}} free='' logged text need recorded
-        # The plugin DISKS of MariaDB measures it.
-        [ -n "${stated_capacity:-}" ] || free=$(sql "SELECT available * 1024 FROM information_schema.disks
-          WHERE locate(concat(trim(TRAILING '/' FROM path), '/'), @@datadir) = 1 ORDER BY length(path) DESC LIMIT 1" 2>error) || true
-        [ -n "$free$capacity" ] || { echo "${UNKNOWN_CAPACITY:-}" && return; }
+        local capacity=${stated_capacity:-${declared_capacity:-}} free logged text need recorded
+        [ -n "$capacity" ] || { echo "${UNKNOWN_CAPACITY:-}" && return; }
         logged=$(sql 'SELECT @@log_bin + 0')
-        [ -n "$free" ] || free=$((capacity - $(used_bytes)))
+        free=$((capacity - $(used_bytes)))
         text=$(listed text)
         recorded=$(listed size | awk -F '\t' 'ENVIRON["DATABASE"] == "" || ENVIRON["DATABASE"] == $2' | sum 1)
         need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
         # Pages are not filled, and files grow in steps.
-        need=$(((need > recorded ? need : recorded) * 5 / 4 + logged * text * 5 / 4 + (16 << 20)))
+        need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
         [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB beside the present data, and $((((need - free) >> 20) + 1)) MiB of room are missing. \
       Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
       }

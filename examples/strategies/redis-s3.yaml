@@ -1203,6 +1203,11 @@ spec:
           shift
         done >pairs
       }
+      # The module has one index of labels for all databases, so removing either copy would empty it.
+      may_have_series() { # SERVER INFO_FILE
+        [ -n "$(modules_only_in "$2" /dev/null)" ] || return
+        ! each_key "$1" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || [ -s series ]
+      }
       # Sets "hindrance" when it fails.
       can_swap() {
         if ! fits_memory $(($(data_memory info) + $(data_memory loaded))); then hindrance='has no memory for both copies'
@@ -1211,6 +1216,7 @@ spec:
         elif $flushes_all; then hindrance='rejects CONFIG GET'
         elif ! { allows swapdb x x && has_transactions && remote exists $SCRATCH >/dev/null 2>&1; }; then hindrance='rejects SWAPDB, MULTI or EXISTS'
         elif ! find_spares; then hindrance='has too few unused databases'
+        elif may_have_series temporary loaded || may_have_series remote info; then hindrance='cannot swap time series'
         else return 0; fi
         return 1
       }
@@ -1254,7 +1260,7 @@ spec:
         else
           [ -z "$all" ] || remark="note: The restore was not atomic, because the server $hindrance."
           echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
-          stage "The target was changed in place, because it $hindrance. Restore again to finish, or restore the latest Backup of its previous keys."
+          stage "The target was changed: its previous keys were erased first, because it $hindrance. Restore again to finish, or restore the latest Backup of those keys."
           erase "$all" && cat flush "$@" | send
         fi
       }

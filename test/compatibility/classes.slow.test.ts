@@ -6,7 +6,7 @@ import { locate, MISSING } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, contents, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
-import { missingFacts, released, unpacked } from './interfaces.ts';
+import { missingFacts, RELEASED, readAll, released, unpacked } from './interfaces.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const stack = new AsyncDisposableStack();
@@ -71,6 +71,19 @@ function define() {
   test('its Backups are restored without their Plans', async () => {
     await shop.reset(classes);
     expect(await restored(Object.values(await shop.addReleasedBackups(PLANS)))).toEqual(contents('thé'));
+  });
+
+  test("its MariaDB Backup with a row over the server's packet limit is restored whole", async () => {
+    await shop.reset(classes);
+    const { desk } = await shop.addReleasedBackups(['desk']);
+    await shop.mariadb.sql(readAll(RELEASED, '0.3.0/desk.sql'));
+    const state = () =>
+      shop.mariadb.sql('USE desk; CHECKSUM TABLE attachments, tickets, users; SELECT @@max_allowed_packet');
+    const original = await state();
+    await shop.mariadb.sql('DELETE FROM desk.attachments; DROP TABLE desk.users');
+    await restored([desk]);
+    expect(await state()).toBe(original);
+    await shop.mariadb.sql('DROP DATABASE desk');
   });
 
   test('the parameters database and into restore one database of its Backups', async () => {
