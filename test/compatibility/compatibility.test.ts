@@ -40,7 +40,9 @@ test.each(RELEASES.map((one) => `${one}/commands`))(
 test.each(RELEASES.map((one) => `${one}/names`))(
   '%s: keeps the names and defaults in published files',
   (name) => {
-    expect(missingFacts(released(name), nameFacts(ROOT))).toEqual([]);
+    // An image keeps its name and tag when it gains a digest.
+    const current = JSON.parse(JSON.stringify(nameFacts(ROOT)).replace(/@sha256:\w{64}/g, ''));
+    expect(missingFacts(released(name), current)).toEqual([]);
   },
 );
 

@@ -36,6 +36,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'imported',
   'warnings',
   'notes',
+  'contents',
   'data-bytes',
   'artifact-state',
   'storage-check',

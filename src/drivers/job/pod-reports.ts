@@ -12,6 +12,7 @@ import { parseJson } from '#core/object/parse-json.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import type { Order } from './order.ts';
 import { POD_JOB_LABEL } from './resources.ts';
+import { hasScript } from './scripts.ts';
 
 /** The kubelet truncates termination messages to this length. */
 const MAX_MESSAGE = 4096;
@@ -82,7 +83,7 @@ function measures(message: string): Omit<BackupArtifact, 'uri'> | undefined {
 }
 
 /** Takes the size and checksum from the first succeeded pod that reports them. */
-export function artifactOf(uri: string, pods: readonly KubeObject[], job: KubeObject): BackupArtifact {
+function artifactOf(uri: string, pods: readonly KubeObject[], job: KubeObject): BackupArtifact {
   return { uri, ...successMessages(pods, job).map(measures).find(Boolean) };
 }
 
@@ -96,12 +97,18 @@ function firstReport<T>(
     .find(Boolean);
 }
 
+/** A shipped strategy reports what it left out. Without that report, the Backup is not known to be complete. */
+function lostContents(pods: readonly KubeObject[], job: KubeObject): Contents | undefined {
+  if (successMessages(pods, job).length > 0 || !hasScript(job, 'contents.sh')) return undefined;
+  return { uncertain: ["The backup's pod was deleted before its report was read. Take a new backup."] };
+}
+
 export function backupReportOf(
   uri: string | undefined,
   pods: readonly KubeObject[],
   job: KubeObject,
 ): BackupReport {
-  const contents = firstReport(ContentsReport, pods, job)?.contents;
+  const contents = firstReport(ContentsReport, pods, job)?.contents ?? lostContents(pods, job);
   return {
     artifact: uri === undefined ? undefined : artifactOf(uri, pods, job),
     warnings: [...shortcomingsOf(contents), reportedLines('warning', pods, job)].join(' ').trim(),

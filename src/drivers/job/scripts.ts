@@ -1,4 +1,5 @@
-import type { Json, JsonObject } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { textAt } from '#core/object/value-at.ts';
 import { containersOf, withSettings } from './pod-settings.ts';
 import { JOB_DRIVER_GROUP } from './resources.ts';
 
@@ -8,6 +9,10 @@ const VOLUME = 'strategy-scripts';
 type Scripts = Readonly<Record<string, string>>;
 
 const annotationOf = (name: string): string => `scripts.${JOB_DRIVER_GROUP}/${name}`;
+
+export function hasScript({ spec }: KubeObject, name: string): boolean {
+  return textAt(spec, 'template', 'metadata', 'annotations', annotationOf(name)) !== undefined;
+}
 
 /** Selects the scripts that a text names by their path, and those that these scripts name as `/NAME`. */
 export function scriptsNamedIn(text: string, scripts: Scripts): Scripts {

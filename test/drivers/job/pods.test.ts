@@ -239,3 +239,16 @@ test.each([
     secret: { secretName: SECRET, optional: true },
   });
 });
+
+test('a Backup whose pod vanished before a tick read its report leaves the health unknown', async () => {
+  const site = new StorageCluster({}, SHIPPED);
+  site.requestBackup();
+  await site.tick();
+  await site.runPods();
+  site.store.remove(keyOf(site.first('Pod')));
+  await site.work();
+  expect(await site.health()).toMatchObject({
+    state: 'unknown',
+    warnings: [expect.stringContaining('before its report was read')],
+  });
+});

@@ -163,7 +163,7 @@ export const warning = (text: RegExp) => ({
 });
 
 /** Returns the port of a proxy that runs `action` once, just before it forwards the first request that `matches`. */
-export async function intercept(server: Server, matches: (data: Buffer) => boolean, action: () => unknown) {
+async function intercept(server: Server, matches: (data: Buffer) => boolean, action: () => unknown) {
   let hasActed = false;
   const proxy = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ port: Number(server.secret['REDIS_PORT']), host: HOST, noDelay: true });
