@@ -15,7 +15,7 @@ spec:
     - databases
     - dataClaim
     - path
-  overridableParameters: [ encryptionSecret, database ]
+  overridableParameters: [ encryptionSecret, database, discardExcluded ]
   artifact:
     uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
   defaults:
@@ -272,6 +272,8 @@ spec:
               value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
             - name: DATABASE
               value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
+            - name: DISCARD_EXCLUDED
+              value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
   verifyTemplate:
     metadata:
       annotations:
@@ -542,6 +544,7 @@ spec:
             administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
             login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
             [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
+            [ "$SECRET/${PLAN_PASSWORD_KEY:-}" != "${WORKLOAD_SECRET:-}/${WORKLOAD_PASSWORD_KEY:-?}" ] || login_user=${WORKLOAD_USER:-root}
             ;;
           *) login_keys=password ;;
         esac
@@ -949,6 +952,9 @@ spec:
 
       fact() { sed "s/^/-- minutehand $1 /" >>facts; }
 
+      # Tells a restore which kinds of object the dump of $db may lack.
+      lacks() { for kind; do printf '%s\t%s\n' "$db" "$kind"; done | fact lacks; }
+
       select_databases() {
         local name
         sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
@@ -997,13 +1003,16 @@ spec:
         may SELECT "$db" || kinds+=', tables' grant+=', SELECT'
         may TRIGGER "$db" || kinds+=', triggers' grant+=', TRIGGER'
         may EVENT "$db" || kinds+=', events' grant+=', EVENT' flags+=(--skip-events)
+        # shellcheck disable=SC2086
+        lacks ${kinds//,/}
         [ -z "$kinds" ] || record uncertain "Any ${kinds#, } of $db may be left out. Grant ${grant#, } on it to the user $DB_USER."
         grant=$([ "$engine" = mysql ] && echo 'SHOW_ROUTINE on *.*' || echo 'SELECT on mysql.proc')
         kinds=$(sql 'SELECT min(routine_name) FROM information_schema.routines WHERE routine_schema = database() AND routine_definition IS NULL')
         if [ "$kinds" != NULL ]; then
           flags+=(--skip-routines)
-          record missing "All routines are left out, because the user $DB_USER cannot read $db.$kinds. Grant it $grant."
+          record missing "All routines are left out, because the user $DB_USER cannot read $db.$kinds. Back up as root. Or grant it $grant, and restore as root."
         elif ! { may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" || sql 'DO (SELECT count(body) FROM mysql.proc)' 2>error; }; then
+          lacks routines
           record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
         fi
       }
@@ -1021,6 +1030,13 @@ spec:
         fi
       }
 
+      check_floats() {
+        local column
+        column=$(sql "SELECT concat(table_name, '.', column_name) FROM information_schema.columns
+          WHERE table_schema = database() AND data_type = 'float' AND numeric_scale IS NULL LIMIT 1")
+        [ -z "$column" ] || record unchecked "The dump rounds FLOAT columns, such as $db.$column, to six digits. Use DOUBLE for values with more."
+      }
+
       TABLES='FROM information_schema.tables t WHERE table_schema = database()'
       dumper=mariadb-dump flags=() total=0 dumped=0
       [ "$FORMAT" = mariadb ] || dumper=mysqldump flags=(--set-gtid-purged=OFF --column-statistics=0)
@@ -1033,13 +1049,14 @@ spec:
       sql 'SHOW GLOBAL VARIABLES' | grep -E "^($SETTINGS)"$'\t' | fact setting
       for db in "${names[@]}"; do
         if ! size=$(sql "SELECT coalesce(sum(data_length + index_length), 0) $TABLES" 2>error); then
-          if [ "${DATABASES:-*}" != '*' ] || ! grep -q '^ERROR 1044' error; then fail "$(cause)"; fi
+          if [ "${DATABASES:-*}" != '*' ] || ! grep -q '^ERROR 1044' error; then fail "$(cause). The user $DB_USER sees the databases $(paste -sd, visible | cut -c -200)"; fi
           record missing "The user $DB_USER cannot read the database $db. Back up as root, or name those to back up in the Plan's parameter databases."
           continue
         fi
         check_whole
         check_privileges
         check_history
+        check_floats
         [ "$engine" = "$FORMAT" ] || [ -z "$(sql 'SELECT 1 FROM information_schema.triggers WHERE trigger_schema = database() AND action_order > 1')" ] ||
           record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
         record databases "$db"
@@ -1050,6 +1067,10 @@ spec:
         mapfile -t -O ${#flags[@]} flags < <(sql "SELECT concat('--ignore-table=', table_schema, '.', table_name) $TABLES AND $IS_OWN")
       done
       [ $dumped != 0 ] || fail "The user $DB_USER cannot read any database"
+      for db in "${readable[@]}"; do
+        [[ " ${flags[*]} " != *' --skip-routines '* ]] || lacks routines
+        [[ " ${flags[*]} " != *' --skip-events '* ]] || lacks events
+      done
       # Definers that are missing already must not block a restore. Only an administrator can tell.
       for kind in views triggers routines events; do
         echo "SELECT DISTINCT definer FROM information_schema.$kind WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
@@ -1078,7 +1099,22 @@ spec:
         AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
       PROGRAMS="FROM (SELECT routine_type kind, $(quoted routine_name) name, 0 place FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
         UNION ALL SELECT 'EVENT', $(quoted event_name), 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
-        UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p ORDER BY kind, place"
+        UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p"
+
+      lacks() { grep -qx "$1" < <(listed lacks "$db"); } # routines|events|triggers|tables
+      # Whether the present objects of this kind stay as they are, because the dump could not read any.
+      keeps() { # KIND
+        local words='FUNCTION|PROCEDURE|PACKAGE'
+        case $1 in events) words=EVENT ;; routines) ;; *) return 1 ;; esac
+        lacks "$1" && ! grep -qE " DROP ($words) " < <(listed drop "$db")
+      }
+      # Selects the stored programs that the restore replaces.
+      programs() {
+        local replaced="kind = 'TRIGGER' OR name = '\`$PROBE\`'"
+        keeps events || replaced+=" OR kind = 'EVENT'"
+        keeps routines || replaced+=" OR kind <> 'EVENT'"
+        echo "$PROGRAMS WHERE $replaced ORDER BY kind, place"
+      }
 
       # Prints SQL that runs the statement which the query $1 returns, if any.
       dynamic() { printf "SET @s = coalesce((%s), 'DO 0'); PREPARE s FROM @s; EXECUTE s;\n" "$1"; }
@@ -1088,7 +1124,7 @@ spec:
       }
       # MariaDB knows packages only in this mode.
       in_mode() { sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"; }
-      drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $PROGRAMS" | in_mode; }
+      drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $(programs)" | in_mode; }
 
       # Each save function prints SQL that creates objects again, and on descriptor 3, SQL that tries this under the name PROBE.
       save_constraints() {
@@ -1111,7 +1147,7 @@ spec:
       }
       save_programs() {
         local kind table field text probe context
-        sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $PROGRAMS" | in_mode |
+        sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode |
           client --database="$db" --init-command='SET character_set_results = binary' | tr '\t' '\037' |
           while read -r kind && IFS=$'\037' read -ra field; do
             # The fields: name, mode, an event's time zone, text, character set, collation, and the database's collation.
@@ -1209,7 +1245,7 @@ spec:
       . "${0%/*}/mysql-journal.sh"
       shopt -s inherit_errexit
 
-      AS_ROOT='Use root, through the parameters user and passwordKey.'
+      AS_ROOT='Use root, through the parameters secret, user and passwordKey.'
       created=() claimed=() phase=checking
 
       each() { local db && for db in "${names[@]}"; do "$@"; done; }
@@ -1285,6 +1321,20 @@ spec:
         [ -z "$missing" ] || fail "The server lacks accounts that the Backup's objects run as. Run CREATE USER for ${missing#, }, and grant the privileges that they had."
       }
 
+      # Objects that the backup could not read must not be lost to its restore.
+      check_left_out() {
+        local kind
+        for kind in tables triggers routines events; do
+          lacks $kind || continue
+          [ "$(sql "SELECT count(*) FROM information_schema.$kind WHERE ${kind%s}_schema = database()")" != 0 ] || continue
+          if keeps $kind; then
+            echo "warning: The Backup lacks the $kind of $db, so the present ones were kept." >&2
+          elif [ "${DISCARD_EXCLUDED:-}" != true ]; then
+            fail "The Backup may lack $kind of $db, and a restore would drop the present ones. Save them, and pass --parameter discardExcluded=true."
+          fi
+        done
+      }
+
       check_programs() {
         local kind try
         for kind in $(listed kind "$db"); do
@@ -1352,6 +1402,7 @@ spec:
         each claim
         "$@"
         each check_damage
+        each check_left_out
         check_packet
         check_definers
         each check_programs
@@ -1428,7 +1479,7 @@ spec:
         need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
         # Pages are not filled, and files grow in steps.
         need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
-        [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB beside the present data, and $((((need - free) >> 20) + 1)) MiB of room are missing. \
+        [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB. The server uses about $(((capacity - free) >> 20)) of $((capacity >> 20)) MiB, so $((((need - free) >> 20) + 1)) MiB of room are missing. \
       Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
       }
     mysql-test.sh: |
@@ -1491,7 +1542,10 @@ spec:
       TERMINATION_LOG=/dev/null restore true
       TERMINATION_LOG=/dev/null restore_system
       each clean_up
-      [ -z "${CHECK:-}" ] || [ "$(client <<<"$CHECK")" = 1 ] || fail 'The check did not return 1'
+      [ -n "${CHECK:-}" ] || exit 0
+      [ ${#names[@]} != 1 ] || server+=(--database="${names[0]}")
+      answer=$(client <<<"$CHECK" 2>error) || fail "The check failed: $(cause)"
+      [ "$answer" = 1 ] || fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${names[0]}.TABLE"
     sqlite-common.sh: |
       #!/bin/sh
       # Shared by the SQLite steps, which command.sh runs.
@@ -1560,7 +1614,7 @@ spec:
       . "${0%/*}/sqlite-common.sh"
 
       find_file
-      [ -f "$file" ] || fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see."
+      [ -f "$file" ] || fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH. The path starts at the root of the claim, not of the application's container."
       (true <"$file") 2>/dev/null || fail "$(denied read "$file")"
       reason=$(obstacle)
 
@@ -1659,6 +1713,7 @@ spec:
         done
         mv "$new" "$file" 2>reply || fail "Cannot create $PLAN_PATH: $(cause). $moved"
         sync "$directory" || true
+        [ -n "$moved" ] || echo "warning: $PLAN_PATH did not exist and was created. Check that the application uses this path, and restart it." >&2
         [ -z "$moved" ] || echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
         [ -z "$owner" ] || [ "$owner" = "$(stat -c %u "$file")" ] ||
           echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u). Check that the application can write it." >&2
@@ -1695,7 +1750,7 @@ spec:
       ln -sf "$DUMP" copy
       check 'The Backup' integrity_check
       [ ! -s skipped ] || echo "note: $(skipped)" >&2
-      [ -z "${CHECK:-}" ] || [ "$(printf '%s\n' "$CHECK" | sqlite3 -safe -bail "$DUMP")" = 1 ] || fail 'The check did not return 1.'
+      [ -z "${CHECK:-}" ] || [ "$(printf '%s\n' "$CHECK" | sqlite3 -safe -bail "$DUMP")" = 1 ] || fail 'The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM TABLE.'
     storage.sh: |
       #!/bin/sh
       # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.

@@ -387,6 +387,7 @@ spec:
             administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
             login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
             [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
+            [ "$SECRET/${PLAN_PASSWORD_KEY:-}" != "${WORKLOAD_SECRET:-}/${WORKLOAD_PASSWORD_KEY:-?}" ] || login_user=${WORKLOAD_USER:-root}
             ;;
           *) login_keys=password ;;
         esac

@@ -348,6 +348,7 @@ spec:
             administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
             login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
             [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
+            [ "$SECRET/${PLAN_PASSWORD_KEY:-}" != "${WORKLOAD_SECRET:-}/${WORKLOAD_PASSWORD_KEY:-?}" ] || login_user=${WORKLOAD_USER:-root}
             ;;
           *) login_keys=password ;;
         esac
@@ -638,6 +639,8 @@ spec:
         find_login redis
         REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
         [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+        # The official image ignores REDIS_PASSWORD, so a workload can name a password that its server does not have.
+        if [ "$SECRET" = "${WORKLOAD_SECRET:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then unset REDISCLI_AUTH; fi
       }
       remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
       in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...

@@ -139,14 +139,18 @@ const DATABASES: readonly Database[] = [
       return ['sh', '/scripts/command.sh', name, json(`{% if Format %}"${script}"{% endif %}`)];
     },
     formatScripts: /^(mysql|sqlite)-/,
-    overridable: ['database'],
+    overridable: ['database', 'discardExcluded'],
     planParameters: ['databases', 'dataClaim', 'path'],
     steps: {
       dump: joined(DATA_CLAIM, commandOf('dump'), {
         env: { ATOMIC: parameter('atomic'), DATABASES: parameter('databases') },
       }),
       restore: joined(DATA_CLAIM, commandOf('restore'), {
-        env: { ATOMIC: parameter('atomic'), DATABASE: parameter('database') },
+        env: {
+          ATOMIC: parameter('atomic'),
+          DATABASE: parameter('database'),
+          DISCARD_EXCLUDED: parameter('discardExcluded'),
+        },
       }),
       verify: joined(PASSWD_FILE, commandOf('test'), { resources: disk('Backup', 384, 2) }),
     },

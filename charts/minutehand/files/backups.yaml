@@ -1136,7 +1136,7 @@ strategies:
       - databases
       - dataClaim
       - path
-    overridableParameters: [ encryptionSecret, database ]
+    overridableParameters: [ encryptionSecret, database, discardExcluded ]
     artifact:
       uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
     defaults:
@@ -1393,6 +1393,8 @@ strategies:
                 value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
               - name: DATABASE
                 value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
+              - name: DISCARD_EXCLUDED
+                value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
       metadata:
         annotations:
@@ -1522,7 +1524,7 @@ strategies:
       - databases
       - dataClaim
       - path
-    overridableParameters: [ encryptionSecret, database ]
+    overridableParameters: [ encryptionSecret, database, discardExcluded ]
     artifact:
       uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
     defaults:
@@ -1785,6 +1787,8 @@ strategies:
                 value: '{{ Parameters.atomic | default: "" | replace: "$", "$$" }}'
               - name: DATABASE
                 value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
+              - name: DISCARD_EXCLUDED
+                value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
       metadata:
         annotations:

@@ -5,6 +5,9 @@
 
 fact() { sed "s/^/-- minutehand $1 /" >>facts; }
 
+# Tells a restore which kinds of object the dump of $db may lack.
+lacks() { for kind; do printf '%s\t%s\n' "$db" "$kind"; done | fact lacks; }
+
 select_databases() {
   local name
   sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
@@ -53,13 +56,16 @@ check_privileges() {
   may SELECT "$db" || kinds+=', tables' grant+=', SELECT'
   may TRIGGER "$db" || kinds+=', triggers' grant+=', TRIGGER'
   may EVENT "$db" || kinds+=', events' grant+=', EVENT' flags+=(--skip-events)
+  # shellcheck disable=SC2086
+  lacks ${kinds//,/}
   [ -z "$kinds" ] || record uncertain "Any ${kinds#, } of $db may be left out. Grant ${grant#, } on it to the user $DB_USER."
   grant=$([ "$engine" = mysql ] && echo 'SHOW_ROUTINE on *.*' || echo 'SELECT on mysql.proc')
   kinds=$(sql 'SELECT min(routine_name) FROM information_schema.routines WHERE routine_schema = database() AND routine_definition IS NULL')
   if [ "$kinds" != NULL ]; then
     flags+=(--skip-routines)
-    record missing "All routines are left out, because the user $DB_USER cannot read $db.$kinds. Grant it $grant."
+    record missing "All routines are left out, because the user $DB_USER cannot read $db.$kinds. Back up as root. Or grant it $grant, and restore as root."
   elif ! { may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" || sql 'DO (SELECT count(body) FROM mysql.proc)' 2>error; }; then
+    lacks routines
     record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
   fi
 }
@@ -77,6 +83,13 @@ check_history() {
   fi
 }
 
+check_floats() {
+  local column
+  column=$(sql "SELECT concat(table_name, '.', column_name) FROM information_schema.columns
+    WHERE table_schema = database() AND data_type = 'float' AND numeric_scale IS NULL LIMIT 1")
+  [ -z "$column" ] || record unchecked "The dump rounds FLOAT columns, such as $db.$column, to six digits. Use DOUBLE for values with more."
+}
+
 TABLES='FROM information_schema.tables t WHERE table_schema = database()'
 dumper=mariadb-dump flags=() total=0 dumped=0
 [ "$FORMAT" = mariadb ] || dumper=mysqldump flags=(--set-gtid-purged=OFF --column-statistics=0)
@@ -89,13 +102,14 @@ fact grant <grants
 sql 'SHOW GLOBAL VARIABLES' | grep -E "^($SETTINGS)"$'\t' | fact setting
 for db in "${names[@]}"; do
   if ! size=$(sql "SELECT coalesce(sum(data_length + index_length), 0) $TABLES" 2>error); then
-    if [ "${DATABASES:-*}" != '*' ] || ! grep -q '^ERROR 1044' error; then fail "$(cause)"; fi
+    if [ "${DATABASES:-*}" != '*' ] || ! grep -q '^ERROR 1044' error; then fail "$(cause). The user $DB_USER sees the databases $(paste -sd, visible | cut -c -200)"; fi
     record missing "The user $DB_USER cannot read the database $db. Back up as root, or name those to back up in the Plan's parameter databases."
     continue
   fi
   check_whole
   check_privileges
   check_history
+  check_floats
   [ "$engine" = "$FORMAT" ] || [ -z "$(sql 'SELECT 1 FROM information_schema.triggers WHERE trigger_schema = database() AND action_order > 1')" ] ||
     record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
   record databases "$db"
@@ -106,6 +120,10 @@ for db in "${names[@]}"; do
   mapfile -t -O ${#flags[@]} flags < <(sql "SELECT concat('--ignore-table=', table_schema, '.', table_name) $TABLES AND $IS_OWN")
 done
 [ $dumped != 0 ] || fail "The user $DB_USER cannot read any database"
+for db in "${readable[@]}"; do
+  [[ " ${flags[*]} " != *' --skip-routines '* ]] || lacks routines
+  [[ " ${flags[*]} " != *' --skip-events '* ]] || lacks events
+done
 # Definers that are missing already must not block a restore. Only an administrator can tell.
 for kind in views triggers routines events; do
   echo "SELECT DISTINCT definer FROM information_schema.$kind WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"

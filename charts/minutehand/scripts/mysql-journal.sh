@@ -11,7 +11,22 @@ CONSTRAINTS="FROM information_schema.table_constraints WHERE table_schema = data
   AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
 PROGRAMS="FROM (SELECT routine_type kind, $(quoted routine_name) name, 0 place FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
   UNION ALL SELECT 'EVENT', $(quoted event_name), 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
-  UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p ORDER BY kind, place"
+  UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p"
+
+lacks() { grep -qx "$1" < <(listed lacks "$db"); } # routines|events|triggers|tables
+# Whether the present objects of this kind stay as they are, because the dump could not read any.
+keeps() { # KIND
+  local words='FUNCTION|PROCEDURE|PACKAGE'
+  case $1 in events) words=EVENT ;; routines) ;; *) return 1 ;; esac
+  lacks "$1" && ! grep -qE " DROP ($words) " < <(listed drop "$db")
+}
+# Selects the stored programs that the restore replaces.
+programs() {
+  local replaced="kind = 'TRIGGER' OR name = '\`$PROBE\`'"
+  keeps events || replaced+=" OR kind = 'EVENT'"
+  keeps routines || replaced+=" OR kind <> 'EVENT'"
+  echo "$PROGRAMS WHERE $replaced ORDER BY kind, place"
+}
 
 # Prints SQL that runs the statement which the query $1 returns, if any.
 dynamic() { printf "SET @s = coalesce((%s), 'DO 0'); PREPARE s FROM @s; EXECUTE s;\n" "$1"; }
@@ -21,7 +36,7 @@ drop_tables() { # CONDITION
 }
 # MariaDB knows packages only in this mode.
 in_mode() { sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"; }
-drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $PROGRAMS" | in_mode; }
+drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $(programs)" | in_mode; }
 
 # Each save function prints SQL that creates objects again, and on descriptor 3, SQL that tries this under the name PROBE.
 save_constraints() {
@@ -44,7 +59,7 @@ save_constraints() {
 }
 save_programs() {
   local kind table field text probe context
-  sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $PROGRAMS" | in_mode |
+  sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode |
     client --database="$db" --init-command='SET character_set_results = binary' | tr '\t' '\037' |
     while read -r kind && IFS=$'\037' read -ra field; do
       # The fields: name, mode, an event's time zone, text, character set, collation, and the database's collation.

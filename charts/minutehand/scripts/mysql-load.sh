@@ -5,7 +5,7 @@
 . "${0%/*}/mysql-journal.sh"
 shopt -s inherit_errexit
 
-AS_ROOT='Use root, through the parameters user and passwordKey.'
+AS_ROOT='Use root, through the parameters secret, user and passwordKey.'
 created=() claimed=() phase=checking
 
 each() { local db && for db in "${names[@]}"; do "$@"; done; }
@@ -81,6 +81,20 @@ check_definers() {
   [ -z "$missing" ] || fail "The server lacks accounts that the Backup's objects run as. Run CREATE USER for ${missing#, }, and grant the privileges that they had."
 }
 
+# Objects that the backup could not read must not be lost to its restore.
+check_left_out() {
+  local kind
+  for kind in tables triggers routines events; do
+    lacks $kind || continue
+    [ "$(sql "SELECT count(*) FROM information_schema.$kind WHERE ${kind%s}_schema = database()")" != 0 ] || continue
+    if keeps $kind; then
+      echo "warning: The Backup lacks the $kind of $db, so the present ones were kept." >&2
+    elif [ "${DISCARD_EXCLUDED:-}" != true ]; then
+      fail "The Backup may lack $kind of $db, and a restore would drop the present ones. Save them, and pass --parameter discardExcluded=true."
+    fi
+  done
+}
+
 check_programs() {
   local kind try
   for kind in $(listed kind "$db"); do
@@ -148,6 +162,7 @@ restore() {
   each claim
   "$@"
   each check_damage
+  each check_left_out
   check_packet
   check_definers
   each check_programs

@@ -40,6 +40,6 @@ check_room() {
   need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
   # Pages are not filled, and files grow in steps.
   need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
-  [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB beside the present data, and $((((need - free) >> 20) + 1)) MiB of room are missing. \
+  [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB. The server uses about $(((capacity - free) >> 20)) of $((capacity >> 20)) MiB, so $((((need - free) >> 20) + 1)) MiB of room are missing. \
 Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
 }

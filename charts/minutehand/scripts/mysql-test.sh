@@ -57,4 +57,7 @@ connect
 TERMINATION_LOG=/dev/null restore true
 TERMINATION_LOG=/dev/null restore_system
 each clean_up
-[ -z "${CHECK:-}" ] || [ "$(client <<<"$CHECK")" = 1 ] || fail 'The check did not return 1'
+[ -n "${CHECK:-}" ] || exit 0
+[ ${#names[@]} != 1 ] || server+=(--database="${names[0]}")
+answer=$(client <<<"$CHECK" 2>error) || fail "The check failed: $(cause)"
+[ "$answer" = 1 ] || fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${names[0]}.TABLE"

@@ -5,7 +5,7 @@
 . "${0%/*}/sqlite-common.sh"
 
 find_file
-[ -f "$file" ] || fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see."
+[ -f "$file" ] || fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH. The path starts at the root of the claim, not of the application's container."
 (true <"$file") 2>/dev/null || fail "$(denied read "$file")"
 reason=$(obstacle)
 

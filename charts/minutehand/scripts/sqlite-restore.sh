@@ -75,6 +75,7 @@ create() {
   done
   mv "$new" "$file" 2>reply || fail "Cannot create $PLAN_PATH: $(cause). $moved"
   sync "$directory" || true
+  [ -n "$moved" ] || echo "warning: $PLAN_PATH did not exist and was created. Check that the application uses this path, and restart it." >&2
   [ -z "$moved" ] || echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
   [ -z "$owner" ] || [ "$owner" = "$(stat -c %u "$file")" ] ||
     echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u). Check that the application can write it." >&2

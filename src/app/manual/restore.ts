@@ -17,6 +17,7 @@ import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { listed } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { findReadyBackup, warnIfDriverIsDisabled } from './find-backup.ts';
 import { assertNoConflictingOrder, restoreTargetOf } from './order-conflicts.ts';
@@ -88,7 +89,7 @@ function restoreJob(
 
 /** Warnings about a Backup that the user should see before it overwrites the target. */
 function noticesAbout(backup: RestorePoint, database: string | undefined): readonly Notice[] {
-  const { key, verification, warnings, notes } = backup;
+  const { key, verification, warnings, notes, contents } = backup;
   const loss = lossText(backup);
   return [
     loss && notice(`${key.name} is lost: ${loss}`, 'warning'),
@@ -96,8 +97,9 @@ function noticesAbout(backup: RestorePoint, database: string | undefined): reado
       notice(`${key.name} failed its restore test: ${verification.message}`, 'warning'),
     warnings && notice(`${key.name} was taken with a warning: ${warnings}`, 'warning'),
     database &&
-      lacksDatabase(database, backup.contents) &&
+      lacksDatabase(database, contents) &&
       notice(`${key.name} does not list the database ${database}; check its spelling`, 'warning'),
+    contents?.databases && notice(`${key.name} holds ${listed(contents.databases, 20)}`),
     notes && notice(notes),
   ].filter((one) => typeof one === 'object');
 }

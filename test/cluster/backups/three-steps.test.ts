@@ -127,6 +127,14 @@ function define() {
     ).rejects.toThrow('finished Jobs of a backup');
   });
 
+  test('with --wait, the warning about an unknown capacity is printed once, before the result', async () => {
+    const line = `run restorejob --backup ${(await items('backups'))[0].metadata.name} -n shop --name waited --despite-running --wait 1s`;
+    const { code, stderr } = await runInProcess([...line.split(' '), '--kubeconfig', server.kubeconfig]);
+    await kubectl('delete restorejob waited');
+    expect([code, stderr.match(/--parameter capacity/g).length]).toEqual([3, 1]);
+    expect(stderr).toMatch(/^warning: the capacity/);
+  });
+
   test("an upgrade adopts the strategies and classes, removes a class, and applies the administrator's settings", async () => {
     await kubectl('create serviceaccount backup');
     await install(`backups:

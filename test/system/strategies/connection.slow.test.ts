@@ -97,6 +97,14 @@ describeWith(['helm'], "the login of a backup's pod", async () => {
       importing('env', { name: 'POSTGRES_USER', value: 'shop' }),
       { env: { POSTGRES_PASSWORD: 'a' } },
     ],
+    [
+      'mysql',
+      "a Plan that repeats the workload's Secret and key",
+      'shop:a',
+      withEnv({ name: 'MYSQL_USER', value: 'shop' }, from('MYSQL_PASSWORD', 'login', 'pw')),
+      { login: { pw: 'a' } },
+      { secret: 'login', passwordKey: 'pw' },
+    ],
     ['mysql', 'a password file', 'root:a', WITH_FILE, { login: { pw: 'a' } }],
     [
       'mysql',

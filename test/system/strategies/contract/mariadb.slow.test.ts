@@ -41,6 +41,12 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
     expect(shop.site.newest().contents.excluded).toEqual(['database old']);
   });
 
+  test('a FLOAT column, which the dump rounds, is named in the record', async () => {
+    const { site } = await given('CREATE TABLE places (latitude float)');
+    succeeds(await site.take());
+    expect(site.newest().contents.unchecked).toEqual([expect.stringContaining('shop.places.latitude')]);
+  });
+
   test('a table that is versioned by transaction has its history recorded as missing', async () => {
     const { site } =
       await given(`CREATE TABLE exact (n int, s bigint unsigned AS ROW START, e bigint unsigned AS ROW END,

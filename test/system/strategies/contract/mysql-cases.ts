@@ -85,6 +85,39 @@ export async function describeMysql(format: Format) {
     await shop.refuses('could not be put back');
   });
 
+  test("root's routine, which the user's Backup lacks, survives a restore by either, as the test predicts", async () => {
+    const shop = await given(
+      'DROP DATABASE shop; CREATE DATABASE shop; USE shop; CREATE TABLE t AS SELECT 1; CREATE PROCEDURE hidden() DO 0',
+      APP,
+    );
+    await shop.backUp();
+    const original = await shop.state();
+    succeeds(await shop.site.verify('SELECT count(*) = 1 FROM t'));
+    for (const login of [{}, { user: 'root', passwordKey: 'password' }]) {
+      await shop.sql('DELETE FROM t');
+      expect(await shop.site.restoreNewest(login)).toMatchObject({
+        ok: true,
+        message: expect.stringContaining('were kept'),
+      });
+      expect(await shop.state()).toEqual(original);
+    }
+  });
+
+  test("a read-only user's Backup drops the present triggers only with discardExcluded", async () => {
+    const shop = await given(`DROP DATABASE shop; CREATE DATABASE shop; USE shop; CREATE TABLE t AS SELECT 1;
+      CREATE TRIGGER audit AFTER DELETE ON t FOR EACH ROW DO 0; CREATE EVENT tidy ON SCHEDULE EVERY 1 DAY DISABLE DO DO 0;
+      CREATE USER other IDENTIFIED BY '${PASSWORD}'; GRANT SELECT ON shop.* TO other`);
+    await shop.use({
+      parameters: { user: 'other' },
+      secrets: { db: { ...shop.setup.secrets.db, password: PASSWORD } },
+    });
+    await shop.backUp();
+    await shop.use({});
+    await shop.refuses('may lack triggers');
+    succeeds(await shop.site.restoreNewest({ discardExcluded: 'true' }));
+    expect(await shop.sql('SHOW TRIGGERS; SELECT event_name FROM information_schema.events')).toBe('tidy');
+  });
+
   test('broken views, a dangling foreign key and a definer that was missing already do not stop a restore', async () => {
     const shop = await given('CREATE DEFINER = gone PROCEDURE unused() DO 0');
     await shop.backUp();

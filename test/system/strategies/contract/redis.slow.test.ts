@@ -65,6 +65,16 @@ function defineCases(given: Given) {
     expect(await site.take()).toMatchObject(OK);
   });
 
+  test("a server that ignores its workload's REDIS_PASSWORD is backed up and restored", async () => {
+    const { site, setup, secret } = await given(({ server }) => server.send('acl setuser default nopass'));
+    const env = [
+      { name: 'REDIS_PASSWORD', valueFrom: { secretKeyRef: { name: 'unused', key: 'password' } } },
+    ];
+    await site.use({ ...setup, application: statefulSet('1Gi', { env }), secrets: { unused: secret } });
+    expect(await site.take()).toMatchObject(OK);
+    expect(await site.restoreNewest()).toMatchObject(OK);
+  });
+
   test("a killed restore's working copy is skipped in a later Backup, and removed by the next restore", async () => {
     const subject = await given();
     const { site, state } = subject;
