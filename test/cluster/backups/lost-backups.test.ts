@@ -124,8 +124,8 @@ function defineSources() {
     await postgres.sql('INSERT INTO item SELECT generate_series(2, 1000)', 'shop');
     await backUp();
     expect(await site.health()).toMatchObject({
-      health: 'unknown',
-      reason: 'BackupWarning',
+      health: 'failing',
+      reason: 'BackupStale',
       warnings: [expect.stringMatching(/is not receiving.* after \d{4}-/)],
     });
     expect((await site.run(STATUS)).code).toBe(3);

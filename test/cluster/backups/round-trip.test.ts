@@ -60,9 +60,7 @@ async function expectNoOrphans(): Promise<void> {
   const stored = (await readdir(directory)).map((name) => join(directory, name));
   expect(stored.sort()).toEqual(
     (await site.points()).flatMap((one) =>
-      ['', '.json', ...(one.uri?.endsWith('.pgdump') ? ['.roles'] : []), '.sha256'].map(
-        (suffix) => fileOf(one) + suffix,
-      ),
+      ['', '.json', '.roles', '.sha256'].map((suffix) => fileOf(one) + suffix),
     ),
   );
 }

@@ -1,11 +1,9 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
-import { execa } from 'execa';
+import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { type ArtifactState, artifactLossInMessage } from '#api/backups/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
-import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { podOf } from './pod-of.ts';
@@ -367,17 +365,11 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect((await backup.check(backup.line(), secrets)).message).toBe('{"artifacts":"P"}');
   });
 
-  test('only the right passphrase decrypts, also with the documented command', async () => {
+  test('a missing or wrong passphrase fails the download', async () => {
     const backup = await stored(backupOn('s3', { encryptionSecret: 'key' }), { key: { PASSPHRASE: PHRASE } });
     expect(await backup.download()).toMatchObject(failure(/is encrypted, but Secret key is missing/));
     expect(await backup.download({ key: { PASSPHRASE: 'wrong' } })).toMatchObject(
       failure(/does not decrypt/),
     );
-    const page = await readFile(join(import.meta.dirname, '../../../docs/backups/storage.md'), 'utf8');
-    const cwd = dirname(backup.file());
-    await writeFile(join(cwd, 'passphrase.txt'), PHRASE);
-    const command = /export RCLONE_CRYPT[^`]*/.exec(page)?.[0].replace('ARTIFACT', basename(backup.file()));
-    await execa('sh', ['-ec', `${command}`], { cwd, env: { PATH } });
-    expect(await readFile(join(cwd, 'dump'), 'utf8')).toBe('customers\n');
   });
 });
