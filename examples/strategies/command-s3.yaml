@@ -15,7 +15,7 @@ spec:
     - databases
     - dataClaim
     - path
-  overridableParameters: [ encryptionSecret, database, discardExcluded ]
+  overridableParameters: [ encryptionSecret, capacity, database, discardExcluded ]
   artifact:
     uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
   defaults:

@@ -17,7 +17,7 @@ spec:
     - databases
     - dataClaim
     - path
-  overridableParameters: [ encryptionSecret, database, discardExcluded ]
+  overridableParameters: [ encryptionSecret, capacity, database, discardExcluded ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
   defaults:

@@ -18,7 +18,14 @@ spec:
     - excludeDatabases
     - excludeTables
     - excludeRows
-  overridableParameters: [ encryptionSecret, restoreMode, preloadLibraries, database, into, discardExcluded ]
+  overridableParameters:
+    - encryptionSecret
+    - capacity
+    - restoreMode
+    - preloadLibraries
+    - database
+    - into
+    - discardExcluded
   artifact:
     uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
   defaults:

@@ -6,7 +6,7 @@ metadata: { name: redis-s3, annotations: { kustomize.toolkit.fluxcd.io/substitut
 spec:
   activeDeadlineSeconds: 14400
   planParameters: [ secret, passwordKey, user, service, port, capacity ]
-  overridableParameters: [ encryptionSecret, restoreMode ]
+  overridableParameters: [ encryptionSecret, capacity, restoreMode ]
   artifact:
     uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
   defaults:

@@ -8,7 +8,7 @@ metadata:
 spec:
   activeDeadlineSeconds: 14400
   planParameters: [ secret, passwordKey, user, service, port, capacity ]
-  overridableParameters: [ encryptionSecret, restoreMode ]
+  overridableParameters: [ encryptionSecret, capacity, restoreMode ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
   defaults:

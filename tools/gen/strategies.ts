@@ -308,7 +308,7 @@ function specOf(database: Database, destination: Destination): object {
   return {
     activeDeadlineSeconds: 14400,
     planParameters: [...CONNECTION_PARAMETERS, 'capacity', ...database.planParameters],
-    overridableParameters: ['encryptionSecret', ...database.overridable],
+    overridableParameters: ['encryptionSecret', 'capacity', ...database.overridable],
     artifact: { uri },
     defaults: defaults(onVolume),
     template: pod([client('dump', { resources: disk('Previous', 256) }), upload], steps.dump),

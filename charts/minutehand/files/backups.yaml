@@ -21,7 +21,14 @@ strategies:
       - excludeDatabases
       - excludeTables
       - excludeRows
-    overridableParameters: [ encryptionSecret, restoreMode, preloadLibraries, database, into, discardExcluded ]
+    overridableParameters:
+      - encryptionSecret
+      - capacity
+      - restoreMode
+      - preloadLibraries
+      - database
+      - into
+      - discardExcluded
     artifact:
       uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
     defaults:
@@ -317,7 +324,14 @@ strategies:
       - excludeDatabases
       - excludeTables
       - excludeRows
-    overridableParameters: [ encryptionSecret, restoreMode, preloadLibraries, database, into, discardExcluded ]
+    overridableParameters:
+      - encryptionSecret
+      - capacity
+      - restoreMode
+      - preloadLibraries
+      - database
+      - into
+      - discardExcluded
     artifact:
       uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
     defaults:
@@ -615,7 +629,7 @@ strategies:
   redis-s3:
     activeDeadlineSeconds: 14400
     planParameters: [ secret, passwordKey, user, service, port, capacity ]
-    overridableParameters: [ encryptionSecret, restoreMode ]
+    overridableParameters: [ encryptionSecret, capacity, restoreMode ]
     artifact:
       uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
     defaults:
@@ -865,7 +879,7 @@ strategies:
   redis-volume:
     activeDeadlineSeconds: 14400
     planParameters: [ secret, passwordKey, user, service, port, capacity ]
-    overridableParameters: [ encryptionSecret, restoreMode ]
+    overridableParameters: [ encryptionSecret, capacity, restoreMode ]
     artifact:
       uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
     defaults:
@@ -1136,7 +1150,7 @@ strategies:
       - databases
       - dataClaim
       - path
-    overridableParameters: [ encryptionSecret, database, discardExcluded ]
+    overridableParameters: [ encryptionSecret, capacity, database, discardExcluded ]
     artifact:
       uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
     defaults:
@@ -1524,7 +1538,7 @@ strategies:
       - databases
       - dataClaim
       - path
-    overridableParameters: [ encryptionSecret, database, discardExcluded ]
+    overridableParameters: [ encryptionSecret, capacity, database, discardExcluded ]
     artifact:
       uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
     defaults:

@@ -58,10 +58,8 @@ function overridableIn(strategy: KubeObject): readonly string[] {
     memberAt(spec, 'defaults'),
   ]);
   const used = new Set(restore.match(/(?<=Parameters\.)[\w-]+/g));
-  return [
-    ...namesIn(strategy, 'overridableParameters'),
-    ...namesIn(strategy, 'planParameters').filter((name) => used.has(name)),
-  ];
+  const ofPlan = namesIn(strategy, 'planParameters').filter((name) => used.has(name));
+  return [...new Set([...namesIn(strategy, 'overridableParameters'), ...ofPlan])];
 }
 
 /** Rejects a parameter that the strategy does not leave to Plans. */
