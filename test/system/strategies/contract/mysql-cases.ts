@@ -87,7 +87,8 @@ export async function describeMysql(format: Format) {
 
   test("root's routine, which the user's Backup lacks, survives a restore by either, as the test predicts", async () => {
     const shop = await given(
-      'DROP DATABASE shop; CREATE DATABASE shop; USE shop; CREATE TABLE t AS SELECT 1; CREATE PROCEDURE hidden() DO 0',
+      `DROP DATABASE shop; CREATE DATABASE shop; USE shop; CREATE TABLE t AS SELECT 1; CREATE PROCEDURE hidden() DO 0;
+      /*M!110301 REVOKE SHOW CREATE ROUTINE ON shop.* FROM app */`,
       APP,
     );
     await shop.backUp();
