@@ -136,7 +136,10 @@ async function tickOnce(cluster: Cluster, ledgers: Ledgers, trouble: Trouble, li
     if (verb === 'create' && result === 'done') dateCreated(cluster, key);
   }
   if (disturbed || tick === undefined) return;
-  checkUnrelatedRuns({ ...record, before: before.filter((one) => isStranger(one, orders)) });
+  // checkOrderWrites has judged the deletions of finished Jobs.
+  const deleted = orders.writes.filter(({ verb }) => verb === 'delete').map(({ live }) => live?.metadata.uid);
+  const strangers = before.filter((one) => isStranger(one, orders) && !deleted.includes(one.metadata.uid));
+  checkUnrelatedRuns({ ...record, before: strangers });
   const leftOut = uidsLeftOut(needed);
   checkCleanTick(record, tick.changeSet, tick.report, leftOut);
   checkOrders(orders, tick.changeSet);

@@ -55,10 +55,10 @@ const PINNED = 'minutehand.dev/pinned-strategy';
 const OWNER_MARK = 'minutehand.dev/owner-uid';
 
 /** Whether a write belongs to an order rather than a schedule. */
-export function isForOrder({ verb, key, object }: Write): boolean {
+export function isForOrder({ verb, key, object, live }: Write): boolean {
   if (key.kind === 'Backup' || key.kind === 'RestoreJob') return verb !== 'delete';
   if (key.kind === 'BackupJob') return verb !== 'create' && verb !== 'delete';
-  const owner = object?.metadata.ownerReferences?.find(({ controller }) => controller === true);
+  const owner = (object ?? live)?.metadata.ownerReferences?.find(({ controller }) => controller === true);
   return key.kind === 'Job' && (owner?.kind === 'BackupJob' || owner?.kind === 'RestoreJob');
 }
 
@@ -197,6 +197,22 @@ function checkRelease(record: OrderRecord, { key, live }: Write): void {
   );
 }
 
+/** A Job may be deleted only after it has ended, and its order has the result or is gone. */
+function checkDeletedJobs(record: OrderRecord): void {
+  for (const { verb, result, key, live } of record.writes) {
+    if (verb !== 'delete' || result !== 'done') continue;
+    const order = orderWith(record, controllerUid(live));
+    assertInvariant(
+      ['Complete', 'Failed'].includes(jobEnd(live)),
+      `Job ${key.name} was deleted while it ran`,
+    );
+    assertInvariant(
+      order === undefined || isOver(order),
+      `Job ${key.name} was deleted before its result was recorded`,
+    );
+  }
+}
+
 /** Marks Jobs as unrecorded if their order has lost its status. */
 function forget(record: OrderRecord, ledger: OrderLedger): void {
   for (const order of record.before.filter(isOrder)) {
@@ -208,6 +224,7 @@ function forget(record: OrderRecord, ledger: OrderLedger): void {
 /** Checks the invariants that hold for every write for an order, even with faults. */
 export function checkOrderWrites(record: OrderRecord, ledger: OrderLedger): void {
   forget(record, ledger);
+  checkDeletedJobs(record);
   for (const write of record.writes) {
     const { verb, key, object, result } = write;
     if (result !== 'done') continue;
