@@ -73,6 +73,8 @@ export interface OpenedStore extends Store {
   /** The namespace of the kubeconfig context, if it sets one. */
   readonly contextNamespace?: string | undefined;
   readonly diagnostics: () => readonly Diagnostic[];
+  /** Changes the namespaces that later lists read. Cluster only. */
+  readonly limitTo?: (scope: ClusterReadScope) => void;
   /** Counts the API requests so far. Cluster only. */
   readonly requests?: () => Requests;
   /** Takes sole ownership of status fields without changing their values. Cluster only. */

@@ -85,3 +85,10 @@ export function didYouMean(name: string, known: readonly string[]): string {
   const nearest = nearestName(name, known);
   return nearest === undefined ? '' : `; did you mean ${nearest}?`;
 }
+
+/** Joins the notices of several clusters or overlays. */
+export function distinctNotices(results: readonly Pick<UseCaseResult, 'notices'>[]): readonly Notice[] {
+  return [
+    ...new Map(results.flatMap(({ notices = [] }) => notices).map((one) => [one.message, one])).values(),
+  ];
+}

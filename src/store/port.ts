@@ -36,7 +36,8 @@ export type WriteResult =
 export type ReadResult =
   | { readonly state: 'found'; readonly object: KubeObject }
   | { readonly state: 'missing' }
-  | { readonly state: 'failed'; readonly message: string };
+  /** `denied`: the caller lacks the permission. */
+  | { readonly state: 'failed'; readonly message: string; readonly denied?: true };
 
 export type PrepareResult =
   | { readonly ok: true; readonly diagnostics: readonly Diagnostic[] }

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
@@ -69,6 +69,7 @@ const results = await Promise.all([
     outExtension: { '.js': '.cjs' },
     format: 'cjs',
     plugins: [separate],
+    define: { ...COMMON.define, IS_BUILT: 'true', 'import.meta.dirname': '__dirname' },
     // Node prints the source line of an uncaught error.
     lineLimit: 120,
     supported: { 'dynamic-import': false },
@@ -88,6 +89,10 @@ const results = await Promise.all([
 const program = join(directory, 'program.cjs');
 const escaped = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 writeFileSync(program, readFileSync(program, 'utf8').replace(/[\u0080-\uffff]/g, escaped));
+
+// A repository's release of Minutehand is rendered with this copy if its chart is elsewhere.
+rmSync(join(directory, 'chart'), { recursive: true, force: true });
+cpSync('charts/minutehand', join(directory, 'chart'), { recursive: true });
 
 const lock = readLockFile();
 const bundled = bundledPackages(

@@ -95,7 +95,7 @@ function compareUnrelated(
 
 function compareReferent(
   id: string,
-  type: ResourceType | undefined,
+  type: ReferentDiff['type'] | undefined,
   context: DiffContext,
   prunes: readonly ObjectKey[],
 ): ReferentDiff | undefined {
@@ -118,7 +118,12 @@ function referentsOf(input: CompareInput & TargetSides, context: DiffContext): r
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
   const byId = new Map(input.types.map((type) => [typeId(type), type]));
   const ids = new Set([...before.sources.keys(), ...after.sources.keys()]);
+  const configurations = [input.base, input.head]
+    .flatMap((side) => side.configurations ?? [])
+    .map(({ object }) => keyId(keyOf(object)));
   return [...ids].sort(compareText).flatMap((id) => {
+    if (configurations.includes(id))
+      return compareReferent(id, { group: '', version: 'v1' }, context, NO_RUNS) ?? [];
     const object = (after.sources.get(id) ?? before.sources.get(id))?.object;
     const type = object === undefined ? undefined : byId.get(typeId(keyOf(object)));
     if (type === undefined ? before.sides.has(id) || after.sides.has(id) : schedules.has(typeId(type)))

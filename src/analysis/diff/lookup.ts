@@ -1,6 +1,7 @@
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
+import type { Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 
@@ -11,6 +12,10 @@ export interface ComparedSide {
   readonly reconciliation: Reconciliation;
   /** The declared objects that are compared field by field. */
   readonly sources: readonly SourcedObject[];
+  /** The ConfigMaps of Minutehand's installations, with their settings as fields. */
+  readonly configurations?: readonly SourcedObject[];
+  /** Whether nothing runs a schedule, because the side's ticks do not read it. */
+  readonly isIgnored?: ((schedule: KubeObject) => boolean) | undefined;
   /** Declared objects that could not be parsed. */
   readonly unusable: readonly ObjectKey[];
   /** Declared schedules that were not evaluated because their live objects could not be listed. */
@@ -41,6 +46,12 @@ export interface ProblemChanges {
   readonly broken: readonly Diagnostic[];
   readonly mended: readonly Diagnostic[];
 }
+
+const IGNORED: Verdict = {
+  code: 'suspended',
+  reason: 'NotSelected',
+  detail: "Minutehand's configuration leaves it out",
+};
 
 const NONE: readonly Diagnostic[] = [];
 
@@ -73,10 +84,19 @@ export function indexDiffSide(side: ComparedSide): Lookup {
   const sides = new Map(
     changeSet.schedules.map((changes) => {
       const id = keyId(changes.key);
-      return [id, { changes, entry: entries.get(id) }];
+      const entry = entries.get(id);
+      const isIgnored = entry !== undefined && side.isIgnored?.(entry.schedule.object);
+      return [
+        id,
+        isIgnored
+          ? { changes: { ...changes, verdict: IGNORED, changes: [] }, entry: undefined }
+          : { changes, entry },
+      ];
     }),
   );
-  const byId = new Map(sources.map((source) => [keyId(keyOf(source.object)), source]));
+  const byId = new Map(
+    [...sources, ...(side.configurations ?? [])].map((source) => [keyId(keyOf(source.object)), source]),
+  );
   const illegible = new Set(unusable.map(keyId));
   const unseen = new Set(side.unseen.map(keyId));
   return {

@@ -1,7 +1,7 @@
-import { capturedConfig } from '#app/config/captured-config.ts';
+import { withOptions } from '#app/config/overrides.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { selectionOf } from '#app/load/select.ts';
-import { loadCall, type StoreRef, withSession } from '#app/load/session.ts';
+import { type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { notice, type UseCaseResult } from '#app/result.ts';
@@ -15,6 +15,7 @@ import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
+import { omit } from '#source/repository/fields.ts';
 import { recordingStore } from '#store/recording-store.ts';
 import { openCapture } from './read-capture.ts';
 
@@ -40,8 +41,8 @@ export async function capture(
   options: CommonOptions,
   serialize: (document: unknown) => string = canonicalJson,
 ): Promise<CaptureResult> {
-  return withSession(await loadCall(ports, ref, options), async (session) => {
-    const { input, now, origin, kinds, drivers, notices } = session;
+  return withSession({ ports, ref, options, scope: 'tick' }, async (session) => {
+    const { input, now, origin, kinds, drivers, notices, config, settings } = session;
     const recorder = recordingStore(session.store);
     const evaluation = await evaluate({ ...session, store: recorder.store });
     const recording: Capture = {
@@ -49,7 +50,13 @@ export async function capture(
       program: VERSION,
       now,
       origin,
-      config: await capturedConfig(options, ports),
+      // These settings do not affect decisions, and their URLs may be secret.
+      config: omit(
+        withOptions(config.data, { ...options, maxDeletes: settings.maxDeletes }),
+        'retries',
+        'telemetry',
+        'notifications',
+      ),
       findings: { input: input.diagnostics, store: evaluation.tick.diagnostics },
       failedReads: input.failedReads,
     };

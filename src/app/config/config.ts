@@ -20,6 +20,8 @@ export type ManagementMode = 'manage' | 'observe' | 'off';
 
 /** The parsed configuration. */
 export interface Config {
+  /** The settings as written. */
+  readonly data: JsonObject;
   /** By kind or driver ID. */
   readonly modes: Readonly<Record<string, ManagementMode>>;
   /** By retention policy ID. */
@@ -59,7 +61,7 @@ export type ReadConfig =
   | { readonly ok: true; readonly config: Config; readonly diagnostics: readonly Diagnostic[] }
   | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] };
 
-export const NO_CONFIG: Config = { modes: {}, retention: {} };
+export const NO_CONFIG: Config = { data: {}, modes: {}, retention: {} };
 
 type File = z.infer<ReturnType<typeof configSchema>>;
 
@@ -132,6 +134,7 @@ function configOf(
 ): Config {
   const { defaults = {}, budgets: { cleanupTime, healthTime, ...budgets } = {}, retries = {} } = file;
   return {
+    data: value,
     modes: modesOf(registry, value),
     retention: retentionOf(registry, value),
     deadlines: deadlinesOf(registry, value),

@@ -73,7 +73,15 @@ export async function readSettings(
   checkNumbers(options);
   const read = await readConfig(ports, options.config, fallback);
   if (!read.ok) throw diagnosticError('InvalidConfig', read.diagnostics);
-  const { config, diagnostics: configWarnings } = read;
+  return { ...settingsOf(ports, options, origin, read.config), configWarnings: read.diagnostics };
+}
+
+export function settingsOf(
+  ports: Registry,
+  options: CommonOptions,
+  origin: Origin,
+  config: Config,
+): TickSettings {
   const dst = options.dst ?? config.dst;
   const maxCreates = options.maxCreates ?? config.maxCreates;
   const maxCreatesPerLane = options.maxCreatesPerLane ?? config.maxCreatesPerLane;
@@ -100,6 +108,11 @@ export async function readSettings(
     drivers: ports.drivers.filter(isOn),
     forecastKinds: forecastKindsOf(ports.forecastRecords, config.forecastKinds),
     config,
-    configWarnings,
+    configWarnings: [],
   };
+}
+
+/** Whether the caller's configuration replaces the installation's. One that only describes a repository does not. */
+export function isConfigGiven(options: CommonOptions, { data }: Config): boolean {
+  return options.config !== undefined && Object.keys(data).join() !== 'repository';
 }

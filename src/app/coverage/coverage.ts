@@ -6,18 +6,10 @@ import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#analysis/coverage/longest-gap.ts';
 import { readSettings } from '#app/config/settings.ts';
-import { withInstalledConfig } from '#app/load/installed-config.ts';
 import type { RepositorySource } from '#app/load/manifest-source.ts';
 import { buildErrors, distinctDiagnostics, renderRepositories, toSource } from '#app/load/repository.ts';
 import { isSelected } from '#app/load/select.ts';
-import {
-  type Loaded,
-  loadCall,
-  resolveNow,
-  type Session,
-  type StoreRef,
-  withSession,
-} from '#app/load/session.ts';
+import { resolveNow, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
@@ -167,13 +159,13 @@ async function assessRepository(
   const results: (readonly [string, CoverageResult])[] = [];
   for (const target of targets) {
     const store = { kind: 'directory', manifests: toSource(target, [], true) } as const;
-    const loaded = await loadCall(ports, store, { ...options, now: new Date(now * 1000) });
+    const call = { ports, ref: store, options: { ...options, now: new Date(now * 1000) } };
     const rendered = {
       objects: target.collected().map(fromCollected),
       unresolved: target.unresolved,
       gapOf,
     };
-    results.push([target.name, await withSession(loaded, (session) => assessSession(session, rendered))]);
+    results.push([target.name, await withSession(call, (session) => assessSession(session, rendered))]);
   }
   const joined = <T>(pick: (result: CoverageResult) => readonly T[]): T[] =>
     results.flatMap(([target, result]) =>
@@ -217,7 +209,5 @@ export async function coverage(
   if (store.kind === 'directory' && store.manifests.kind === 'repository')
     return assessRepository(ports, store.manifests, options);
   const inputOptions = { ...options, keepsTexts: true };
-  return withInstalledConfig(await loadCall(ports, store, inputOptions), (loaded: Loaded) =>
-    withSession(loaded, assessSession),
-  );
+  return withSession({ ports, ref: store, options: inputOptions }, assessSession);
 }

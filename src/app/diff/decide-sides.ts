@@ -1,12 +1,8 @@
 import { type AssumedState, assumeLatestSlotsRan } from '#analysis/diff/assume-settled.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
-import type { Input } from '#app/load/input.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
-import { connectCluster } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { diagnosticError } from '#app/result.ts';
-import { observeForecastKinds } from '#app/tick/read-forecast-kinds.ts';
-import { listTypes } from '#app/tick/staged-read.ts';
 import { decideTick, type Tick, unreachableDiagnostics, wholeChangeSet } from '#app/tick/tick.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
@@ -16,7 +12,6 @@ import { type Listing, listingOf, type Observed, typeId } from '#core/model/obse
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
-import { unreadLists } from '#core/reconcile/unread-lists.ts';
 import {
   idOf,
   indexLiveObjects,
@@ -25,8 +20,8 @@ import {
   sourcedObjectIds,
   withAssumedStatus,
 } from './live-state.ts';
-import type { DiffRequest } from './request.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
+import { type ConfiguredSide, configurationsOf } from './side-settings.ts';
 
 /** A missing referent is only a warning, because it may be defined elsewhere. */
 function absentReferents({ reconciliation }: Tick): readonly Diagnostic[] {
@@ -36,22 +31,27 @@ function absentReferents({ reconciliation }: Tick): readonly Diagnostic[] {
 }
 
 function buildComparedSide(
-  { side, other }: { readonly side: SideInput; readonly other: SideInput },
+  { side, other }: { readonly side: ConfiguredSide; readonly other: SideInput },
   tick: Tick,
   sources: readonly SourcedObject[],
-  { selection, read }: DiffRequest,
 ): ComparedSide {
-  const { source, input } = side;
-
+  const { source, input, isIgnored } = side;
+  const { selection, read } = side.request;
   return {
     name: sideName(source),
     reconciliation: tick.reconciliation,
     sources,
+    isIgnored,
+    configurations: configurationsOf(side, other),
     unusable: keysOfMalformedObjects(input),
     unseen: unseenKeys(sources, scheduleKinds(read), tick, selection),
     complete: isSideComplete(side, other),
     diagnostics: stripRevisionFromMessages(
-      [...wholeChangeSet(tick, input).diagnostics, ...absentReferents(tick)],
+      [
+        ...wholeChangeSet(tick, input).diagnostics,
+        ...absentReferents(tick),
+        ...input.installations.flatMap(({ errors }) => errors),
+      ],
       source,
     ),
   };
@@ -72,30 +72,6 @@ function unseenKeys(
     .map(({ object }) => keyOf(object));
 }
 
-/** Reads the objects in the cluster or capture that supplies the statuses, if there is one. */
-async function readLive({
-  ports,
-  options,
-  read,
-  statuses,
-  captured,
-}: DiffRequest): Promise<Observed | undefined> {
-  const { config, kinds, drivers } = read;
-  if (statuses?.kind !== 'cluster') return captured && listTypes(captured.store, typesOf(kinds, drivers));
-  const store = await connectCluster(ports, statuses, options, config);
-  try {
-    const observed = await listTypes(store, typesOf(kinds, drivers));
-    if ([...observed.values()].some(({ state }) => state !== 'unreadable')) {
-      const optional = await observeForecastKinds(store, read.forecastKinds, observed);
-      // A kind that is not installed yet is compared from its manifests.
-      return new Map([...observed, ...[...optional].filter(([, { state }]) => state !== 'absent')]);
-    }
-    throw diagnosticError('Unavailable', [...store.diagnostics(), ...unreadLists(observed, kinds, drivers)]);
-  } finally {
-    await store.close();
-  }
-}
-
 /** Restores the `assumedCreation` marker of captured objects, which the directory store drops. */
 function withAges(listing: Listing, live: Listing | undefined): Listing {
   if (listing.state !== 'read' || live?.state !== 'read') return listing;
@@ -110,10 +86,10 @@ function withAges(listing: Listing, live: Listing | undefined): Listing {
 /** Decides a tick for the manifests. An unreadable live list stays unreadable. */
 async function decide(
   manifests: readonly SourcedObject[],
-  input: Input,
+  { input, request }: ConfiguredSide,
   live: Observed | undefined,
-  { ports, read, now, state, selection }: DiffRequest,
 ): Promise<Tick> {
+  const { ports, read, now, state, selection } = request;
   const { paths: sources, complete, unusable } = input;
 
   const store = await ports.openStore({
@@ -139,8 +115,14 @@ async function decide(
   try {
     // Drivers do not run in a comparison, but Plans refer to their BackupClasses.
     const besides = typesOf([], read.drivers);
-    const request = { ...read, drivers: [], besides, forecasts: read.forecastKinds, selection, now };
-    return await decideTick(over, request);
+    return await decideTick(over, {
+      ...read,
+      drivers: [],
+      besides,
+      forecasts: read.forecastKinds,
+      selection,
+      now,
+    });
   } finally {
     await store.close();
   }
@@ -150,16 +132,15 @@ type DecidedSides = readonly [ComparedSide, ComparedSide, readonly [Tick, Tick]]
 
 /** Decides both sides from their manifests and the state directory, if any. */
 async function overManifests(
-  base: SideInput,
-  head: SideInput,
-  request: DiffRequest,
+  base: ConfiguredSide,
+  head: ConfiguredSide,
   assumed: ReadonlyMap<string, AssumedState> = new Map(),
 ): Promise<DecidedSides> {
-  const sideOf = async (side: SideInput): Promise<[ComparedSide, Tick]> => {
+  const sideOf = async (side: ConfiguredSide): Promise<[ComparedSide, Tick]> => {
     const { input } = side;
-    const decided = await decide(withAssumedStatus(input.objects, assumed), input, undefined, request);
+    const decided = await decide(withAssumedStatus(input.objects, assumed), side, undefined);
     const sides = { side, other: side === base ? head : base };
-    return [buildComparedSide(sides, decided, input.objects, request), decided];
+    return [buildComparedSide(sides, decided, input.objects), decided];
   };
   const [old, before] = await sideOf(base);
   const [fresh, after] = await sideOf(head);
@@ -167,22 +148,18 @@ async function overManifests(
 }
 
 /** Decides both sides, assuming that every past slot of the base has run. */
-async function withoutStatuses(
-  base: SideInput,
-  head: SideInput,
-  request: DiffRequest,
-): Promise<DecidedSides> {
-  const tick = await decide(base.input.objects, base.input, undefined, request);
-  return overManifests(base, head, request, assumeLatestSlotsRan(tick.reconciliation, request.read.settings));
+async function withoutStatuses(base: ConfiguredSide, head: ConfiguredSide): Promise<DecidedSides> {
+  const tick = await decide(base.input.objects, base, undefined);
+  return overManifests(base, head, assumeLatestSlotsRan(tick.reconciliation, base.request.read.settings));
 }
 
 /** Decides both sides on top of live objects. Undeclared objects are the same on both. */
 async function overLive(
-  base: SideInput,
-  head: SideInput,
+  base: ConfiguredSide,
+  head: ConfiguredSide,
   observed: Observed,
-  request: DiffRequest,
 ): Promise<DecidedSides> {
+  const { request } = head;
   const live = indexLiveObjects(observed);
   const kinds = scheduleKinds(request.read);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
@@ -203,14 +180,14 @@ async function overLive(
         }),
     head: overlayLive({ declared: head.input.objects, live, mode, isKept: (source) => !isGone(source) }),
   };
-  const before = await decide(merged.base, base.input, observed, request);
-  const after = await decide(merged.head, head.input, observed, request);
+  const before = await decide(merged.base, base, observed);
+  const after = await decide(merged.head, head, observed);
   const isCompared = (source: SourcedObject): boolean => inHead.has(idOf(source)) || isGone(source);
   const old = isCluster ? merged.base.filter(isCompared) : base.input.objects;
   const fresh = isCluster ? merged.head.filter(isCompared) : head.input.objects;
   return [
-    buildComparedSide({ side: base, other: head }, before, old, request),
-    buildComparedSide({ side: head, other: base }, after, fresh, request),
+    buildComparedSide({ side: base, other: head }, before, old),
+    buildComparedSide({ side: head, other: base }, after, fresh),
     [before, after],
   ];
 }
@@ -223,15 +200,13 @@ function isUnreadable({ kinds, observed }: Tick): boolean {
 
 /** Decides a tick for each side. Throws if no schedule of a side can be read. */
 export async function decideTickForEachSide(
-  base: SideInput,
-  head: SideInput,
-  request: DiffRequest,
+  base: ConfiguredSide,
+  head: ConfiguredSide,
 ): Promise<DecidedSides> {
-  const live = await readLive(request);
+  const { request } = head;
+  const live = request.live?.observed;
   const offline = request.state === undefined ? withoutStatuses : overManifests;
-  const sides = await (live === undefined
-    ? offline(base, head, request)
-    : overLive(base, head, live, request));
+  const sides = await (live === undefined ? offline(base, head) : overLive(base, head, live));
   const unreadable = sides[2].find(isUnreadable);
   if (unreadable === undefined) return sides;
   if (request.state !== undefined) throw diagnosticError('InvalidOptions', unreadable.diagnostics);

@@ -24,19 +24,17 @@ import { EVENT, isOfType, type ResourceType } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#source/unevaluated.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
-
 import { addedOrChangedObjects, type ChangedObject } from './changed-objects.ts';
-
 import { readCommitTrailers } from './commit-trailers.ts';
-
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
 import { idOf, withDefaultNamespaces } from './live-state.ts';
-import { guardNotices, nothingComparedNotices } from './notices.ts';
+import { configurationNotices, guardNotices, nothingComparedNotices } from './notices.ts';
 import { repositorySides, type TargetSides } from './repository-sides.ts';
 import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
 import { sameMeaning } from './same-meaning.ts';
 import { hasFailedReads, revisionOf, type SideInput, type SideSource } from './side.ts';
+import { type ConfiguredSide, configureSides } from './side-settings.ts';
 import { unevaluatedProblems, withRuleViolations, withValidation } from './validate-changes.ts';
 
 export interface DiffResult extends UseCaseResult<ReturnType<typeof toDiffDocument>> {
@@ -56,7 +54,7 @@ interface DiffSide {
 interface DecidedTarget extends Pick<TargetSides, 'target' | 'targets' | 'merge'> {
   readonly base: ComparedSide;
   readonly head: ComparedSide;
-  readonly inputs: readonly [SideInput, SideInput];
+  readonly inputs: readonly [ConfiguredSide, ConfiguredSide];
   readonly ticks: readonly Tick[];
   readonly policyErrors: readonly Diagnostic[];
 }
@@ -106,13 +104,15 @@ export async function diff(
   );
   const problems = targets.map((one) => readProblems(comparison, one.inputs, one.ticks, one.policyErrors));
   const diagnostics = distinctDiagnostics(problems.flatMap((one) => one.diagnostics));
-  const failedReads = problems.some((one) => one.failedReads);
+  const failedReads =
+    problems.some((one) => one.failedReads) || comparison.broken.some(({ code }) => code === 'InvalidConfig');
   // No acknowledgement makes up for a failed read.
   const tripped = guarded.tripped.map((one) => (failedReads ? { ...one, trailers: [] } : one));
   return {
     status: failedReads || tripped.length > 0 ? 'partial' : 'complete',
     diagnostics: [...read.configWarnings, ...diagnostics, ...warnings],
     notices: [
+      ...configurationNotices(targets.map(({ inputs }) => inputs[1])),
       ...(comparison.unresolved.length > 0 ? [] : nothingComparedNotices(request.selection, ticks)),
       ...guardNotices(comparison, request.guards, acknowledgements),
     ],
@@ -162,11 +162,12 @@ function rejectedIds({ diagnostics }: ComparedSide, touched: readonly ChangedObj
 
 async function decideTarget(
   sides: Omit<TargetSides, 'head'> & { readonly head: ManifestSource },
-  request: DiffRequest,
+  shared: DiffRequest,
 ): Promise<DecidedTarget> {
   const { merge } = sides;
-  const inputs = await readSides(sides.base, sides.head, request);
-  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, request);
+  const inputs = configureSides(...(await readSides(sides.base, sides.head, shared)), shared);
+  const { request } = inputs[1];
+  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs);
   // The rules for updates do not apply to an object that is deleted first.
   const touched = addedOrChangedObjects(decidedBase, decidedHead, request).map((one) =>
     merge?.outcomes.get(idOf(one.source))?.deletion?.isCertain ? { ...one, old: undefined } : one,

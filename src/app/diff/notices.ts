@@ -1,10 +1,19 @@
 import { type Acknowledgement, acknowledgementText, isGuardName } from '#analysis/diff/acknowledgement.ts';
 import type { Diff, Guard } from '#analysis/diff/diff.ts';
 import type { TrailerAcknowledgement } from '#analysis/diff/trailers.ts';
+import { isConfigGiven } from '#app/config/settings.ts';
+import { sourceNotices } from '#app/load/installed-settings.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';
-import { type Notice, notice } from '#app/result.ts';
+import { distinctNotices, type Notice, notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { keyId, keyText } from '#core/object/key.ts';
+import type { ConfiguredSide } from './side-settings.ts';
+
+/** Names the source of each head's configuration. */
+export function configurationNotices(heads: readonly ConfiguredSide[]): readonly Notice[] {
+  const own = heads.filter(({ request }) => !isConfigGiven(request.options, request.read.config));
+  return distinctNotices(own.map(({ installation }) => ({ notices: sourceNotices(installation, 'all') })));
+}
 
 /** Reports an empty comparison, so that a mistyped path or selector does not look like "no change". */
 export function nothingComparedNotices(selection: Selection, ticks: readonly Tick[]): Notice[] {

@@ -1,7 +1,7 @@
 import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
 import { expandGuards } from '#analysis/diff/guard.ts';
-import { type OpenedCapture, openCapture } from '#app/capture/read-capture.ts';
+import { openCapture } from '#app/capture/read-capture.ts';
 import { readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
 import { type Selection, selectionOf } from '#app/load/select.ts';
@@ -9,9 +9,11 @@ import { type DirectoryStoreRef, resolveNow, type StoreRef } from '#app/load/ses
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions } from '#app/result.ts';
+import { listTypes } from '#app/tick/staged-read.ts';
 import type { ValidateOptions } from '#app/validate/validate.ts';
-import { scheduleKinds } from '#core/kind/types-of.ts';
+import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { type Live, readCluster } from './read-live.ts';
 import type { SideSource } from './side.ts';
 
 /** Where the status and runs of the schedules come from. */
@@ -44,7 +46,7 @@ export interface DiffRequest {
   readonly selection: Selection;
   readonly statuses: StatusSource | undefined;
   readonly state: string | undefined;
-  readonly captured: OpenedCapture | undefined;
+  readonly live: Live | undefined;
 }
 
 export async function loadDiffRequest(
@@ -59,7 +61,12 @@ export async function loadDiffRequest(
     throw invalidOptions(`\`state\`: directory ${state} does not exist`);
   const captured = statuses?.kind === 'capture' ? await openCapture(ports, statuses.file) : undefined;
   const origin = statuses?.kind === 'capture' ? captured?.capture.origin : statuses?.kind;
-  const read = await readSettings(ports, options, origin ?? 'manifests');
+  const read = await readSettings(
+    ports,
+    options,
+    origin ?? 'manifests',
+    captured && { ...captured.config, repository: undefined },
+  );
   const now = resolveNow(ports, options, captured);
   return {
     ports,
@@ -73,6 +80,9 @@ export async function loadDiffRequest(
     selection: selectionOf(options, read.config),
     statuses,
     state,
-    captured,
+    live:
+      statuses?.kind === 'cluster'
+        ? await readCluster(ports, statuses, options, read)
+        : captured && { observed: await listTypes(captured.store, typesOf(read.kinds, read.drivers)) },
   };
 }

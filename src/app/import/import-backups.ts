@@ -3,7 +3,7 @@ import { isOpenOrder } from '#api/backups/open-restores.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { isSelected } from '#app/load/select.ts';
-import { loadCall, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
@@ -222,26 +222,23 @@ export async function importBackups(
   options: ImportOptions,
 ): Promise<UseCaseResult<ImportDocument>> {
   if (ref.kind !== 'cluster') throw invalidOptions('Backups can only be imported into a cluster');
-  return withSession(
-    await loadCall(ports, ref, options),
-    async (session): Promise<UseCaseResult<ImportDocument>> => {
-      const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
-      const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));
-      if (groups.length === 0)
-        throw new MinutehandError(
-          'NotFound',
-          `no usable Plan of the Job driver was found: ${all.size > 0 ? 'check the selector' : 'apply your Plans, BackupClasses and strategies first'}`,
-        );
-      const artifacts: ImportRow[] = [];
-      for (const group of groups)
-        artifacts.push(...(await importDirectory(session, group, { ...options, env: ports.env })));
-      const complete = !session.notices.some(({ severity }) => severity === 'error');
-      const isInOrder = complete && artifacts.every(({ state }) => IN_ORDER.some((one) => one === state));
-      return {
-        status: isInOrder ? 'complete' : artifacts.length > 0 ? 'partial' : 'failed',
-        diagnostics: [],
-        document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, complete, artifacts }),
-      };
-    },
-  );
+  return withSession({ ports, ref, options }, async (session): Promise<UseCaseResult<ImportDocument>> => {
+    const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
+    const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));
+    if (groups.length === 0)
+      throw new MinutehandError(
+        'NotFound',
+        `no usable Plan of the Job driver was found: ${all.size > 0 ? 'check the selector' : 'apply your Plans, BackupClasses and strategies first'}`,
+      );
+    const artifacts: ImportRow[] = [];
+    for (const group of groups)
+      artifacts.push(...(await importDirectory(session, group, { ...options, env: ports.env })));
+    const complete = !session.notices.some(({ severity }) => severity === 'error');
+    const isInOrder = complete && artifacts.every(({ state }) => IN_ORDER.some((one) => one === state));
+    return {
+      status: isInOrder ? 'complete' : artifacts.length > 0 ? 'partial' : 'failed',
+      diagnostics: [],
+      document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, complete, artifacts }),
+    };
+  });
 }

@@ -4,14 +4,17 @@ import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { typesOf } from '#core/kind/types-of.ts';
+import { knownTypes, typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
+import { builtInResource } from '#core/object/built-in-resources.ts';
 import { guessIntendedType } from '#core/object/intended-type.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { SourcedObject } from '#core/object/object.ts';
+import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, isOfType, type ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Manifests, ReadOptions, SourceText } from '#source/manifests.ts';
+import { rejectDuplicates } from '#source/objects/duplicates.ts';
+import { type Candidate, candidatesAmong } from './installation.ts';
 import { type ManifestSource, readSource } from './manifest-source.ts';
 import { loadOneTarget } from './repository.ts';
 
@@ -29,6 +32,8 @@ export interface Input {
   readonly failedReads: boolean;
   /** Input paths that do not exist and were allowed to be missing. */
   readonly absent: readonly string[];
+  /** The installations of Minutehand that the manifests declare. */
+  readonly installations: readonly Candidate[];
   readonly texts?: readonly SourceText[] | undefined;
 }
 
@@ -39,7 +44,7 @@ export const NO_INPUT: Input = {
   unusable: [],
   complete: true,
   failedReads: false,
-
+  installations: [],
   absent: [],
 };
 
@@ -52,6 +57,8 @@ export interface EnabledKinds {
 export interface InputOptions extends Pick<ReadOptions, 'exclude' | 'keepsTexts'> {
   /** The name of the object that the command is about. It selects among the targets of a repository. */
   readonly focus?: string | undefined;
+  /** The namespace of the objects that have none. */
+  readonly namespace?: string | undefined;
   /** A missing path is not an error. */
   readonly mayBeAbsent?: boolean;
   /** The state directory, which is skipped if it is inside a manifest directory. */
@@ -136,11 +143,42 @@ export async function readInput(
       : source;
   const manifests = await readSource(plain, { ...common, ...(state === undefined ? {} : { state }) });
   const paths = source.kind === 'paths' ? source.paths.filter((path) => path !== '-') : [];
-  const input = inputOf(manifests, enabled, options);
+  const input = inputOf(
+    plain.kind === 'rendered' ? manifests : inNamespace(manifests, options.namespace, enabled),
+    enabled,
+    options,
+  );
   return {
     ...input,
     paths,
+    installations: candidatesAmong(ports, input.objects),
     diagnostics: [...input.diagnostics, ...(paths.length > 0 ? repositoryHint(manifests) : [])],
+  };
+}
+
+/** Fills in missing namespaces, as kubectl apply -n does. */
+function inNamespace(manifests: Manifests, namespace: string | undefined, enabled: EnabledKinds): Manifests {
+  if (namespace === undefined) return manifests;
+  const types = knownTypes(enabled);
+  const lacksNamespace = ({ group, kind, namespace: own }: ObjectKey): boolean =>
+    !own &&
+    (types.find((one) => one.group === group && one.kind === kind) ?? builtInResource(group, kind))
+      ?.namespaced !== false;
+  const { objects, diagnostics, unusable } = rejectDuplicates(
+    manifests.objects.map((source) => {
+      const { object } = source;
+      return lacksNamespace(keyOf(object))
+        ? { ...source, object: { ...object, metadata: { ...object.metadata, namespace } } }
+        : source;
+    }),
+  );
+  return {
+    ...manifests,
+    objects,
+    diagnostics: [...manifests.diagnostics, ...diagnostics],
+    unusable: [...manifests.unusable, ...unusable].map((one) =>
+      lacksNamespace(one.key) ? { ...one, key: { ...one.key, namespace } } : one,
+    ),
   };
 }
 
@@ -173,7 +211,7 @@ function inputOf(
   read: Manifests,
   enabled: EnabledKinds,
   { verbose, checksOtherKinds }: InputOptions = {},
-): Input {
+): Omit<Input, 'paths' | 'installations'> {
   const { kinds, drivers } = enabled;
   const types = typesOf(kinds, drivers);
   const misnamed = read.objects.flatMap(
@@ -182,7 +220,6 @@ function inputOf(
   const aside = read.objects.flatMap((source) => misnamedAsUnusable(source, types));
   const forecasts = misspelledForecasts(checksOtherKinds ? read.objects : [], enabled);
   return {
-    paths: [],
     objects: read.objects.filter((source) => !isOtherVersion(source, types)),
     unusable: [...read.unusable, ...aside, ...forecasts.unusable],
     diagnostics: [

@@ -15,11 +15,14 @@ import {
 } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import type { SourcedObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { shortTargetName } from '#core/text/target-name.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
+import { readObject } from '#source/objects/read-object.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { Target, TargetObject } from '#source/repository/targets.ts';
+import { CONFIG_MAP, mountedConfigMaps } from './installation.ts';
 import type { RenderedSource, RepositorySource } from './manifest-source.ts';
 
 type Settings = Pick<TickSettings, 'kinds' | 'drivers'> &
@@ -178,12 +181,23 @@ function unresolvedNotes(
   ];
 }
 
-export function toSource(
-  { name, objects, diagnostics }: Target,
-  more: readonly Diagnostic[],
-  complete: boolean,
-): RenderedSource {
-  const unique = rejectDuplicates(objects);
+/** A target keeps ConfigMaps unparsed. A finding in one that a chart renders points to the release, which has the values. */
+function tickConfigMaps({ objects, manifests, locate }: Target): readonly SourcedObject[] {
+  return [...new Set(objects.flatMap(({ object }) => mountedConfigMaps(object)))].flatMap((id) => {
+    const found = manifests.find(
+      ({ key }) => key.kind === CONFIG_MAP.kind && `${key.namespace}/${key.name}` === id,
+    );
+    if (found === undefined) return [];
+    const reading = readObject(found.value);
+    const isTemplate = found.document.text.includes('# Source: ');
+    const place = locate((isTemplate && found.parent) || found, []);
+    return 'object' in reading ? { object: reading.object, ...(place && { placeOf: () => place }) } : [];
+  });
+}
+
+export function toSource(target: Target, more: readonly Diagnostic[], complete: boolean): RenderedSource {
+  const { name, objects, diagnostics } = target;
+  const unique = rejectDuplicates([...objects, ...tickConfigMaps(target)]);
   const malformed = diagnostics.flatMap(({ object }) =>
     object === undefined ? [] : { key: object, hasNamespace: true },
   );

@@ -6,7 +6,7 @@ import { type Notice, notice, parseOption } from '#app/result.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { filterListing, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
-import { keyOf } from '#core/object/key.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { listed, plural } from '#core/text/plural.ts';
 
@@ -14,6 +14,8 @@ import { listed, plural } from '#core/text/plural.ts';
 export interface Selection {
   readonly namespaces?: readonly string[] | undefined;
   readonly selector?: LabelPredicate | undefined;
+  /** Whether nothing runs a schedule, because the installed ticks do not read it. */
+  readonly isIgnored?: ((schedule: KubeObject) => boolean) | undefined;
 }
 
 /** The options take precedence over the configured namespaces and selector. */
@@ -52,8 +54,9 @@ export function hasFilters({ namespaces, selector }: Selection): boolean {
 }
 
 /** Whether the tick acts on an object. Referents are read either way. */
-export function isSelected({ metadata }: KubeObject, { namespaces, selector }: Selection): boolean {
-  if (namespaces?.includes(metadata.namespace ?? '') === false) return false;
+export function isSelected(object: KubeObject, { namespaces, selector, isIgnored }: Selection): boolean {
+  const { metadata } = object;
+  if (isIgnored?.(object) || namespaces?.includes(metadata.namespace ?? '') === false) return false;
   return selector === undefined || selector(metadata.labels ?? {});
 }
 
@@ -63,7 +66,7 @@ export function unselectedSchedules(
   kinds: readonly BaseKind[],
   selection: Selection,
 ): readonly ObjectKey[] {
-  if (!hasFilters(selection)) return [];
+  if (!hasFilters(selection) && !selection.isIgnored) return [];
   return kinds
     .flatMap(({ resource }) => objectsOf(observed, resource))
     .flatMap(({ object }) => (isSelected(object, selection) ? [] : [keyOf(object)]));
@@ -93,10 +96,14 @@ export function unselectedCountText(leftOut: readonly ObjectKey[]): string {
 
 /** Reports a selection that matches nothing, so that a typo does not look like an idle cluster. */
 export function emptySelectionNotices(
-  { namespaces, selector }: Selection,
+  { namespaces, selector, isIgnored }: Selection,
   schedules: readonly ScheduleChanges[],
   leftOut: readonly ObjectKey[],
 ): Notice[] {
+  if (isIgnored && leftOut.length > 0 && !hasFilters({ namespaces, selector }))
+    return [
+      notice(`the configuration leaves out ${listed(leftOut.map(keyText))}; minutehand status says why`),
+    ];
   const found = new Set(schedules.map(({ key }) => key.namespace));
   const empty = namespaces?.filter((name) => !found.has(name)) ?? [];
   const none = `no schedules${selector === undefined ? '' : ' with these labels'} were found`;

@@ -1,6 +1,6 @@
 import type { OpenedCapture } from '#app/capture/read-capture.ts';
 import type { Config } from '#app/config/config.ts';
-import { readSettings, type TickSettings } from '#app/config/settings.ts';
+import { isConfigGiven, readSettings } from '#app/config/settings.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
 import { type CommonOptions, toInstant, type WriteOptions } from '#app/options.ts';
 import type { ClusterOptions, OpenedStore, OrphanRemoval, Ports } from '#app/ports.ts';
@@ -14,9 +14,18 @@ import {
 import type { Origin } from '#core/capture/capture.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { findInstallation } from './cluster-installation.ts';
 import { type Input, NO_INPUT, readInput } from './input.ts';
+import { chooseInstallation, type Installation } from './installation.ts';
+import {
+  installedSettings,
+  type Scope,
+  type ScopedSettings,
+  sourceNotices,
+  usableFor,
+} from './installed-settings.ts';
 import type { ManifestSource } from './manifest-source.ts';
-import { namespacesToRead, type Selection, selectionOf } from './select.ts';
+import { namespacesToRead, selectionOf } from './select.ts';
 
 /** Manifests, plus a state directory for status, runs and events. Writing requires `state`. */
 export interface DirectoryStoreRef {
@@ -35,21 +44,35 @@ export type StoreRef =
   | ClusterStoreRef
   | { readonly kind: 'capture'; readonly file: string };
 
-/** The settings, manifests and current time of one command or library call, before its store is opened. */
-export interface Loaded extends TickSettings {
+/** One command or library call. */
+export interface Call {
   readonly ports: Ports;
   readonly ref: StoreRef;
   readonly options: WriteOptions;
+  /** Default: `all`. */
+  readonly scope?: Scope | undefined;
+  /** The call starts runs or takes over schedules, so it must not guess the configuration. */
+  readonly startsRuns?: boolean;
+  /** The name of the object that the call is about. It selects among the targets of a repository. */
+  readonly focus?: string | undefined;
+  /** Runs before the store is opened, and so before a cluster's configuration is known. */
+  readonly beforeOpen?: (
+    loaded: Loaded,
+  ) => Promise<Partial<Pick<Loaded, 'now' | 'prune' | 'contextFallback'>>>;
+}
+
+/** The settings, manifests and current time of a call. */
+export interface Loaded extends Call, ScopedSettings {
   readonly origin: Origin;
   readonly input: Input;
   readonly now: Instant;
-  readonly selection: Selection;
+  readonly installation: Installation;
+  /** Whether the caller's configuration replaces the installation's. */
+  readonly hasConfig: boolean;
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback: boolean;
   readonly captured?: OpenedCapture | undefined;
   readonly prune?: OrphanRemoval | undefined;
-  /** An open connection to reuse, so that a login plugin runs only once. */
-  readonly connected?: OpenedStore;
 }
 
 export interface Session extends Loaded {
@@ -69,12 +92,17 @@ function originOf(ref: StoreRef): Origin {
   return ref.state === undefined ? 'manifests' : 'state';
 }
 
-export async function loadCall(
-  ports: Ports,
-  ref: StoreRef,
-  options: WriteOptions,
-  focus?: string,
-): Promise<Loaded> {
+function withInstallation(loaded: Loaded, found: Installation): Loaded {
+  const { ports, options, hasConfig, startsRuns, scope = 'all' } = loaded;
+  const installation = hasConfig ? found : usableFor(found, scope, startsRuns);
+  const settings =
+    !hasConfig && installation.state === 'found' && installedSettings(ports, installation, options, scope);
+  return { ...loaded, ...settings, installation };
+}
+
+/** Reads everything that needs no store: the given configuration, and the manifests with their installation. */
+export async function loadCall(call: Call): Promise<Loaded> {
+  const { ports, ref, options, focus } = call;
   const { dryRun = 'client' } = options;
   if (dryRun !== 'client' && (dryRun !== 'server' || ref.kind !== 'cluster'))
     throw invalidOptions('`dryRun` must be "client", or "server" with a cluster');
@@ -90,18 +118,24 @@ export async function loadCall(
       ? await readInput(ports, ref.manifests, settings, { ...options, state: ref.state, focus })
       : (captured?.input ?? NO_INPUT);
   const now = resolveNow(ports, options, captured);
-  return {
-    ...settings,
-    ports,
-    ref,
-    options,
-    origin,
-    input,
-    now,
-    selection,
-    captured,
-    contextFallback: !options.allNamespaces,
-  };
+  const installation = chooseInstallation(input.installations, options.namespace);
+  const hasConfig = isConfigGiven(options, settings.config);
+  const contextFallback = !options.allNamespaces;
+  return withInstallation(
+    {
+      ...call,
+      ...settings,
+      origin,
+      input,
+      now,
+      selection,
+      captured,
+      installation,
+      hasConfig,
+      contextFallback,
+    },
+    installation,
+  );
 }
 
 export async function connectCluster(
@@ -149,25 +183,72 @@ function fallbackWarning(store: OpenedStore, reported: readonly Diagnostic[]): r
   return reported.some(isFallback) ? [] : store.diagnostics().filter(isFallback);
 }
 
-/** Keeps the store open while `use` runs. */
+/** The cluster's installation is only read on demand if the caller gave a configuration, as each tick does. */
+export async function installationOf({
+  ports,
+  ref,
+  store,
+  options,
+  hasConfig,
+  installation,
+}: Session): Promise<Installation> {
+  return ref.kind === 'cluster' && hasConfig
+    ? findInstallation(ports, store, options.namespace)
+    : installation;
+}
+
+/** Throws if the call starts runs, and the configuration of the ticks is invalid or ambiguous. */
+export function assertConfigIsCertain({ startsRuns, hasConfig, installation }: Loaded): void {
+  if (!startsRuns || hasConfig || installation.state !== 'unusable') return;
+  throw new MinutehandError(
+    'InvalidConfig',
+    `nothing was written, because ${installation.problem}`,
+    [],
+    [
+      'fix: save the configuration that you want, correct it if necessary, and pass --config config.yaml:',
+      "kubectl get configmap NAME -n NAMESPACE -o jsonpath='{.data.config\\.yaml}' > config.yaml",
+    ],
+  );
+}
+
+async function withClusterInstallation(loaded: Loaded, store: OpenedStore): Promise<Loaded> {
+  const { ports, ref, options, hasConfig, scope } = loaded;
+  if (ref.kind !== 'cluster' || hasConfig) return loaded;
+  const installed = withInstallation(loaded, await findInstallation(ports, store, options.namespace));
+  if (scope === 'tick') store.limitTo?.(namespacesToRead(options, installed.config));
+  return installed;
+}
+
+/**
+ * Opens the store of a call, and keeps it open while `use` runs. The configuration is the caller's, else that of the
+ * installation in the cluster or the input, else the default.
+ */
 export async function withSession<R extends UseCaseResult>(
-  loaded: Loaded,
+  call: Call,
   use: (session: Session) => Promise<R>,
 ): Promise<R> {
-  const store = loaded.connected ?? (await openStore(loaded));
+  const given = await loadCall(call);
+  const loaded = { ...given, ...(await call.beforeOpen?.(given)) };
+  const store = await openStore(loaded);
   const notices: Notice[] = [];
+  let source: readonly Notice[] = [];
   try {
-    const result = await use({ ...loaded, store, notices });
+    const session = { ...(await withClusterInstallation(loaded, store)), store, notices };
+    if (!session.hasConfig) source = sourceNotices(session.installation, call.scope ?? 'all');
+    const result = await use(session);
     const diagnostics = [
       ...loaded.configWarnings,
       ...fallbackWarning(store, result.diagnostics),
       ...result.diagnostics,
     ];
-    return { ...result, diagnostics, notices: [...(result.notices ?? []), ...notices] };
+    return { ...result, diagnostics, notices: [...source, ...(result.notices ?? []), ...notices] };
   } catch (error) {
     if (error instanceof MinutehandError && error.code !== 'InvalidOptions') {
       error.diagnostics.unshift(...loaded.configWarnings, ...fallbackWarning(store, error.diagnostics));
-      error.notices.push(...notices);
+      error.notices.push(
+        ...(['Unavailable', 'InvalidConfig', 'Stopped'].includes(error.code) ? [] : source),
+        ...notices,
+      );
     }
     throw error;
   } finally {

@@ -1,4 +1,4 @@
-import { loadCall, type StoreRef } from '#app/load/session.ts';
+import type { StoreRef } from '#app/load/session.ts';
 import type { WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findSchedule } from '#app/query/find-schedule.ts';
@@ -40,7 +40,7 @@ export async function adopt(
   options: WriteOptions,
 ): Promise<AdoptResult> {
   const ref = parseScheduleRef(ports, name);
-  return withEvaluation(await loadCall(ports, store, options), async (evaluation) => {
+  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (evaluation) => {
     const schedule = findSchedule(evaluation, ref);
     const entry = adoptable(evaluation, schedule);
     const document = await takeOwnership(evaluation, entry);
@@ -65,7 +65,7 @@ export async function adoptMany(
 ): Promise<UseCaseResult<AdoptManyDocument>> {
   const refs = 'all' in which ? undefined : which.map((name) => parseScheduleRef(ports, name));
   const types = 'all' in which && which.kind !== undefined ? parseScheduleKind(ports, which.kind) : undefined;
-  return withEvaluation(await loadCall(ports, store, options), async (evaluation) => {
+  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (evaluation) => {
     const { reconciliation, settings } = evaluation.tick;
     const isCandidate = ({ kind, schedule }: Entry): boolean => {
       const writer = writerOf(kind, schedule.object, settings);

@@ -1,6 +1,6 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import { type Loaded, loadCall, type StoreRef } from '#app/load/session.ts';
+import type { Loaded, StoreRef } from '#app/load/session.ts';
 import { toInstant } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
@@ -67,9 +67,8 @@ export async function backfill(
   options: BackfillOptions,
 ): Promise<AppliedBackfill> {
   const ref = parseScheduleRef(ports, name);
-  const loaded = await loadCall(ports, store, options);
-  const range = rangeOf(loaded, options);
-  return withEvaluation(loaded, async (unlocked) => {
+  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (unlocked) => {
+    const range = rangeOf(unlocked, options);
     const planned = await decide(unlocked, ref, range);
     const evaluation =
       planned.reconciliation.changeSet.counts.creates > 0 ? await lockForWriting(unlocked) : unlocked;

@@ -2,7 +2,6 @@ import { recoveryAdvice } from '#api/backups/backup-status.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
-import { installedTickSettings } from '#app/load/installed-config.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { preferContextNamespace } from '#app/query/context-namespace.ts';
@@ -75,8 +74,9 @@ async function readRestorePoints(
 export async function warnIfDriverIsDisabled(session: Session, { strategy }: RestorePoint): Promise<void> {
   const driver = session.ports.drivers.find(({ types }) => types.includes(JOB_BACKUP_STRATEGY));
   if (driver === undefined || strategy.group !== JOB_DRIVER_GROUP) return;
-  const settings = await installedTickSettings(session);
-  if (settings === undefined || settings.writers[driver.id] === 'manage') return;
+  const { settings, hasConfig, installation, origin } = session;
+  const isKnown = origin !== 'cluster' || hasConfig || installation.state === 'found';
+  if (!isKnown || settings.writers[driver.id] === 'manage') return;
   const fix = `set ${configKeyOf(driver.id)}: manage in their configuration`;
   session.notices.push(notice(`the ticks will not run this request until you ${fix}`, 'warning'));
 }

@@ -6,7 +6,7 @@ import type { Application } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
-import { loadCall, prepareStore, type StoreRef, withSession } from '#app/load/session.ts';
+import { prepareStore, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { type ApplicationRef, parseApplicationRef } from '#app/query/application-ref.ts';
@@ -116,9 +116,9 @@ export async function restore(
   if (problem !== undefined) throw invalidOptions(`\`name\`: ${problem}`);
   const isAwaited = options.waitSeconds !== undefined;
   assertCanWait(ref, options);
-  const loaded = await loadCall(ports, ref, options);
-  const diagnostics = loaded.input.diagnostics.filter(isError);
-  return withSession(loaded, async (session): Promise<RestoreResult> => {
+  let diagnostics: RestoreResult['diagnostics'] = [];
+  return withSession({ ports, ref, options }, async (session): Promise<RestoreResult> => {
+    diagnostics = session.input.diagnostics.filter(isError);
     const { store, now } = session;
     const backup = await findReadyBackup(session, backupName);
     warnOutsideContext(session, backup.key);

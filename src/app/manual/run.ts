@@ -1,4 +1,4 @@
-import { loadCall, prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
+import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
@@ -68,7 +68,7 @@ export async function runSchedule(
   const { despiteRunning = false } = options;
   const find = (evaluation: Evaluation): Entry =>
     startableEntry(evaluation, findStoredSchedule(evaluation, ref).changes);
-  return withEvaluation(await loadCall(ports, store, options), async (unlocked) => {
+  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (unlocked) => {
     // Fail before a state directory is created.
     find(unlocked);
     const evaluation = await lockForWriting(unlocked);

@@ -1,7 +1,6 @@
 import { valueAt } from '#api/field.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import { installedTickSettings } from '#app/load/installed-config.ts';
-import { loadCall, prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
+import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { type FoundSchedule, findStoredSchedule } from '#app/query/find-schedule.ts';
@@ -54,7 +53,7 @@ export async function setSuspended(
   options: SuspendOptions,
 ): Promise<SuspendResult> {
   const ref = parseScheduleRef(ports, name);
-  return withEvaluation(await loadCall(ports, store, options), async (evaluation): Promise<SuspendResult> => {
+  return withEvaluation({ ports, ref: store, options }, async (evaluation): Promise<SuspendResult> => {
     const schedule = findStoredSchedule(evaluation, ref);
     const { kind, changes } = schedule;
     const { object } = schedule.source;
@@ -116,8 +115,7 @@ async function warnIfIgnored(
 ): Promise<string | undefined> {
   // Every controller honours a field of its own API.
   if (kind.suspension.field !== undefined) return undefined;
-  const { tick, now } = evaluation;
-  const settings = (await installedTickSettings(evaluation)) ?? evaluation.settings;
+  const { tick, now, settings } = evaluation;
   const opened = openSchedule(kind, source, { settings, now, referents: referentsOf(tick.observed) });
   const ignored = opened.state === 'open' ? opened.schedule.ignoredSuspension : undefined;
   if (ignored === undefined) return undefined;

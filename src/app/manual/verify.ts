@@ -8,7 +8,7 @@ import { planSettings } from '#api/backups/plan-settings.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
 import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#api/backups/restore-point.ts';
 import { testParameters } from '#api/backups/verification.ts';
-import { loadCall, prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { warnOutsideContext } from '#app/query/context-namespace.ts';
@@ -119,7 +119,7 @@ export async function verifyBackup(
 ): Promise<VerifyResult> {
   const { waitSeconds, dryRun, parameters = {} } = options;
   assertCanWait(ref, options);
-  return withSession(await loadCall(ports, ref, options), async (session): Promise<VerifyResult> => {
+  return withSession({ ports, ref, options }, async (session): Promise<VerifyResult> => {
     const found = await findReadyBackup(session, name);
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);

@@ -7,7 +7,7 @@ import {
   toRestorePointDocument,
 } from '#api/backups/restore-point.ts';
 import { orphanWarning } from '#api/backups/retention.ts';
-import { loadCall, type StoreRef, withSession } from '#app/load/session.ts';
+import { type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
@@ -147,7 +147,7 @@ export async function listBackups(
   const filter = { namespace, plan, application: parseApplicationRef('application', options.application) };
   const bounds = ref.kind === 'cluster' && namespace !== undefined ? { namespaces: [namespace] } : {};
   return withSession(
-    await loadCall(ports, ref, options),
+    { ports, ref, options },
     async ({ store, input, now, origin }): Promise<BackupsResult> => {
       const listing = await store.list(BACKUP, { ...bounds, records: 'none', reduce: pageFilter(filter) });
       const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);

@@ -11,9 +11,8 @@ import { toHealthDocument } from '#analysis/health/status-document.ts';
 import { toHistoryDocument } from '#analysis/history/history-document.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
 import { historyState, withStoredHistory } from '#app/history/command-history.ts';
-import { withInstalledConfig } from '#app/load/installed-config.ts';
 import { isSelected } from '#app/load/select.ts';
-import { loadCall, type StoreRef } from '#app/load/session.ts';
+import type { Loaded, StoreRef } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { didYouMean, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
@@ -94,16 +93,16 @@ export async function explainObject(
   options: CommonOptions,
 ): Promise<ExplainResult> {
   const order = parseOrderRef(ports, name);
-  return withInstalledConfig(await loadCall(ports, store, options, name.split('/')[1]), (loaded) => {
-    const ref = order ?? parseScheduleRef({ ...ports, forecastKinds: loaded.forecastKinds }, name, true);
-    return withEvaluation(
-      loaded,
-      (evaluation) =>
-        order === undefined ? explainSchedule(evaluation, ref) : explainOrder(evaluation, ref),
-      kindsFor(loaded, ref),
-      async (session) => narrowSessionToBackupObject(order ? session : await withStoredHistory(session), ref),
-    );
-  });
+  const refIn = ({ forecastKinds }: Loaded): ObjectRef =>
+    order ?? parseScheduleRef({ ...ports, forecastKinds }, name, true);
+  return withEvaluation(
+    { ports, ref: store, options, focus: name.split('/')[1] },
+    (evaluation) => (order ? explainOrder : explainSchedule)(evaluation, refIn(evaluation)),
+    async (session) => [
+      await narrowSessionToBackupObject(order ? session : await withStoredHistory(session), refIn(session)),
+      kindsFor(session, refIn(session)),
+    ],
+  );
 }
 
 /** The schedule's unfinished orders, or its latest one if all have finished. */

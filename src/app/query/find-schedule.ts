@@ -1,7 +1,7 @@
 import { JOB } from '#api/resources.ts';
 import { withStoredHistory } from '#app/history/command-history.ts';
-import { withInstalledConfig } from '#app/load/installed-config.ts';
-import { type Loaded, loadCall, type StoreRef } from '#app/load/session.ts';
+import type { Scope } from '#app/load/installed-settings.ts';
+import type { Loaded, StoreRef } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { didYouMean, MinutehandError, type UseCaseResult } from '#app/result.ts';
@@ -24,7 +24,10 @@ export interface FoundSchedule {
   readonly changes: ScheduleChanges;
 }
 
-function notFoundMessage({ ports, tick, changeSet: { schedules } }: Evaluation, ref: ObjectRef): string {
+function notFoundMessage(
+  { ports, tick, config, changeSet: { schedules } }: Evaluation,
+  ref: ObjectRef,
+): string {
   const unselected = tick.leftOut.filter((key) => matchesRef(key, ref)).sort(compareKeys);
   const names = schedules
     .filter(({ key }) => ref.types.some(({ kind }) => kind === key.kind))
@@ -36,7 +39,7 @@ function notFoundMessage({ ports, tick, changeSet: { schedules } }: Evaluation, 
       ? didYouMean(ref.name, names)
       : `; excluded by the namespace or selector: ${unselected.map(keyText).join(', ')}`,
     ...ports.kinds
-      .filter((kind) => ref.types.includes(kind.resource) && !tick.kinds.includes(kind))
+      .filter((kind) => ref.types.includes(kind.resource) && config.modes[kind.id] === 'off')
       .map(({ id }) => `; the configuration sets ${configKeyOf(id)}: off`),
   ].join('');
 }
@@ -89,25 +92,20 @@ export async function withAllSchedules<R extends UseCaseResult>(
   use: (evaluation: Evaluation, ref: ObjectRef | undefined) => R | Promise<R>,
   {
     overrides,
-    installedConfig,
+    scope = 'forecast',
     history,
-  }: { overrides?: (loaded: Loaded) => EvaluateOptions; installedConfig?: true; history?: true } = {},
+  }: { overrides?: (loaded: Loaded) => EvaluateOptions; scope?: Scope; history?: true } = {},
 ): Promise<R> {
-  const evaluate = (loaded: Loaded): Promise<R> => {
-    const { forecastKinds } = loaded;
-    const ref = schedule === undefined ? undefined : parseScheduleRef({ ...ports, forecastKinds }, schedule);
-    return withEvaluation(
-      loaded,
-      (evaluation) => use(evaluation, ref),
-      {
-        ...kindsFor(loaded, ref),
-        ...overrides?.(loaded),
-      },
-      history && withStoredHistory,
-    );
-  };
-  const given = await loadCall(ports, store, options, schedule?.split('/')[1]);
-  return installedConfig ? withInstalledConfig(given, evaluate) : evaluate(given);
+  const refIn = ({ forecastKinds }: Loaded): ObjectRef | undefined =>
+    schedule === undefined ? undefined : parseScheduleRef({ ...ports, forecastKinds }, schedule);
+  return withEvaluation(
+    { ports, ref: store, options, scope, focus: schedule?.split('/')[1] },
+    (evaluation) => use(evaluation, refIn(evaluation)),
+    async (session) => [
+      history ? await withStoredHistory(session) : session,
+      { ...kindsFor(session, refIn(session)), ...overrides?.(session) },
+    ],
+  );
 }
 
 /** On a cluster, a named schedule needs only the lists of its own kind, so that others need not be readable. */

@@ -1,5 +1,5 @@
 import { hasFilters, isSelected } from '#app/load/select.ts';
-import { loadCall, type StoreRef, withSession } from '#app/load/session.ts';
+import { type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
@@ -45,7 +45,7 @@ export async function listHandovers(
   ref: StoreRef,
   options: CommonOptions,
 ): Promise<HandoversResult> {
-  return withSession(await loadCall(ports, ref, options), async ({ store, input, kinds, selection }) => {
+  return withSession({ ports, ref, options }, async ({ store, input, kinds, selection }) => {
     const lists = await Promise.all(
       kinds.filter(({ rules }) => rules.handover).map((kind) => readKind(store, kind)),
     );

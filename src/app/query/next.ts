@@ -4,7 +4,7 @@ import { distinctDiagnostics, loadRepository, targetsWith, toSource } from '#app
 import { resolveNow, type StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
+import { distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
 import { forecastSchedules } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
@@ -62,7 +62,10 @@ async function nextInRepository(
     status: failedReads ? failure : 'complete',
     failedReads,
     diagnostics: distinctDiagnostics(results.flatMap((result) => result.diagnostics)),
-    notices: forecasts.length === 0 ? (results[0]?.notices ?? []) : [],
+    notices:
+      forecasts.length === 0
+        ? (results[0]?.notices ?? [])
+        : distinctNotices(results.filter((one) => one.forecasts.length > 0)),
     forecasts,
     now,
     document: () => ({ ...toForecastDocument(forecasts, now), unresolved }),

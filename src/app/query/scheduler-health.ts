@@ -6,8 +6,11 @@ import {
   type Installation,
   withSchedulerProblem,
 } from '#analysis/health/scheduler.ts';
-import { listTickCronJobs, listTickPods, readChartPermissions } from '#app/load/installed-config.ts';
+import { POD } from '#api/resources.ts';
+import { listTickCronJobs } from '#app/load/cluster-installation.ts';
+import { TICK_LABELS } from '#app/load/installation.ts';
 import { isSelected } from '#app/load/select.ts';
+import { installationOf } from '#app/load/session.ts';
 import type { Evaluation } from '#app/tick/evaluate.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
@@ -19,21 +22,22 @@ function objectsIn(listing: Listing): readonly KubeObject[] {
   return listing.state === 'read' ? listing.objects.map(({ object }) => object) : [];
 }
 
-async function readInstallation(
-  { store, options, config, now }: Evaluation,
-  entries: readonly Entry[],
-): Promise<Installation> {
+async function readInstallation(evaluation: Evaluation, entries: readonly Entry[]): Promise<Installation> {
+  const { store, options, config, now } = evaluation;
   const listing = await listTickCronJobs(store);
   const hasHandover = entries.some(({ kind, schedule }) => isHandedOver(kind, schedule.object));
   const cronJobs = objectsIn(listing);
   const failing = cronJobs.filter((cronJob) => !hasRecentSuccess(cronJob, now));
   const namespaces = new Set(failing.map(({ metadata }) => metadata.namespace ?? ''));
-  const pods = await Promise.all([...namespaces].map((namespace) => listTickPods(store, namespace)));
+  const pods = await Promise.all(
+    [...namespaces].map((namespace) => store.listLabelled({ type: POD, namespace, labels: TICK_LABELS })),
+  );
+  const installation = hasHandover ? await installationOf(evaluation) : undefined;
   return {
     cronJobs,
     pods: pods.flatMap(objectsIn),
     isComplete: listing.state === 'read' && !listing.scope && !listing.incomplete,
-    chart: hasHandover ? await readChartPermissions(store) : undefined,
+    chart: installation?.state === 'found' ? installation.permissions : undefined,
     hasConfig: options.config !== undefined,
     isSelected: (schedule) => isSelected(schedule, config),
   };

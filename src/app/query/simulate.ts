@@ -4,7 +4,7 @@ import type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
 import { type ScheduleSimulation, type Simulation, simulateStepwise } from '#analysis/simulation/simulate.ts';
 import { type SimulationRemarks, toSimulationDocument } from '#analysis/simulation/simulation-document.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
-import { loadCall, type StoreRef } from '#app/load/session.ts';
+import type { StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports, Registry } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
@@ -132,21 +132,24 @@ export async function simulateStore(
   const order = object === undefined ? undefined : parseOrderRef({ ...ports, drivers }, object);
   const ref = object === undefined || order !== undefined ? undefined : parseScheduleRef(ports, object);
   const durations = durationsOf(ports, options);
-  return withEvaluation(await loadCall(ports, store, options, ref?.name), async (evaluation) => {
-    const changeSet = findSchedules(evaluation, ref);
-    const { diagnostics } = changeSet;
-    const all = await runTicks(evaluation, durations, options);
-    const simulation =
-      order === undefined
-        ? onlySchedules(all, changeSet, ref !== undefined)
-        : onlyOrder(all, order, diagnostics);
-    const remarksOf = remarksFrom(evaluation);
-    return {
-      status: resultStatusOfReads(evaluation),
-      diagnostics: [...diagnostics, ...droppedRunWarnings(simulation.schedules)],
-      simulation,
-      remarksOf,
-      document: () => toSimulationDocument(simulation, { tickOffsetSeconds, outcome, remarksOf }),
-    };
-  });
+  return withEvaluation(
+    { ports, ref: store, options, scope: 'forecast', focus: ref?.name },
+    async (evaluation) => {
+      const changeSet = findSchedules(evaluation, ref);
+      const { diagnostics } = changeSet;
+      const all = await runTicks(evaluation, durations, options);
+      const simulation =
+        order === undefined
+          ? onlySchedules(all, changeSet, ref !== undefined)
+          : onlyOrder(all, order, diagnostics);
+      const remarksOf = remarksFrom(evaluation);
+      return {
+        status: resultStatusOfReads(evaluation),
+        diagnostics: [...diagnostics, ...droppedRunWarnings(simulation.schedules)],
+        simulation,
+        remarksOf,
+        document: () => toSimulationDocument(simulation, { tickOffsetSeconds, outcome, remarksOf }),
+      };
+    },
+  );
 }

@@ -57,6 +57,6 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
       reading: options.history ? 'history' : 'health',
     }),
     history: true,
-    installedConfig: true,
+    scope: 'all',
   });
 }

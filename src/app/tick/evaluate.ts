@@ -1,5 +1,5 @@
 import { emptySelectionNotices } from '#app/load/select.ts';
-import { type Loaded, type Session, withSession } from '#app/load/session.ts';
+import { assertConfigIsCertain, type Call, type Session, withSession } from '#app/load/session.ts';
 import { diagnosticError, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -20,6 +20,8 @@ export async function evaluate(session: Session, options: EvaluateOptions = {}):
   const tick = await decideTick(session.store, { ...session, ...options });
   if (session.origin === 'cluster' && tick.unreachable)
     throw diagnosticError('Unavailable', unreachableDiagnostics(tick));
+  // An unreachable cluster is reported first, because it also hides the configuration.
+  assertConfigIsCertain(session);
   const changeSet = wholeChangeSet(tick, session.input);
   const failedReads = session.input.failedReads || tick.failedReads;
   return { ...session, tick, changeSet, diagnostics: changeSet.diagnostics, failedReads };
@@ -38,15 +40,17 @@ export function noteEmptySelection({ selection, changeSet, tick, failedReads, no
   if (!failedReads) notices.push(...emptySelectionNotices(selection, changeSet.schedules, tick.leftOut));
 }
 
-/** Evaluates a tick, and keeps the store open while `use` runs. */
+/**
+ * Evaluates a tick, and keeps the store open while `use` runs.
+ * @param narrow limits what is read
+ */
 export function withEvaluation<R extends UseCaseResult>(
-  loaded: Loaded,
+  call: Call,
   use: (evaluation: Evaluation) => R | Promise<R>,
-  options: EvaluateOptions = {},
-  scope = async (session: Session): Promise<Session> => session,
+  narrow = async (session: Session): Promise<readonly [Session, EvaluateOptions?]> => [session],
 ): Promise<R> {
-  return withSession(loaded, async (session) => {
-    const evaluation = await evaluate(await scope(session), options);
+  return withSession(call, async (session) => {
+    const evaluation = await evaluate(...(await narrow(session)));
     noteEmptySelection(evaluation);
     return { failedReads: evaluation.failedReads, ...(await use(evaluation)) };
   });

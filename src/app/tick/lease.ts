@@ -66,8 +66,37 @@ function readLag(
   return undefined;
 }
 
-/** Holds the Lease while `use` runs. Throws at once if another process holds it. */
-export async function withLease<R extends UseCaseResult & { readonly outcome: TickOutcome }>(
+type Completed = UseCaseResult & { readonly outcome: TickOutcome };
+
+function joinLeases(a: HeldLease, b: HeldLease): HeldLease {
+  return {
+    lag: a.lag,
+    isLost: () => a.isLost() || b.isLost(),
+    renewIfDue: () => a.renewIfDue().then(b.renewIfDue),
+  };
+}
+
+/**
+ * Holds the Lease while `use` runs. Throws at once if another process holds it. A single tick with the configuration
+ * of a sharded installation holds the Lease of every shard.
+ */
+export function withLease<R extends Completed>(
+  session: Session,
+  request: LeaseRequest,
+  use: (held?: HeldLease) => Promise<R>,
+): Promise<R> {
+  const { installation } = session;
+  const count = installation.state === 'found' && !request.shard ? installation.shards : 1;
+  const holdFrom = (index: number, earlier?: HeldLease): Promise<R> =>
+    index >= count
+      ? use(earlier)
+      : withOneLease(session, { ...request, shard: { index, count } }, (held) =>
+          holdFrom(index + 1, earlier && held ? joinLeases(earlier, held) : held),
+        );
+  return count > 1 ? holdFrom(0) : withOneLease(session, request, use);
+}
+
+async function withOneLease<R extends Completed>(
   session: Session,
   { lease, shard, coversAll }: LeaseRequest,
   use: (held?: HeldLease) => Promise<R>,

@@ -1,6 +1,6 @@
 import { readShard } from '#app/config/parsers.ts';
 import { hasFilters } from '#app/load/select.ts';
-import { type Loaded, loadCall, type StoreRef, withSession } from '#app/load/session.ts';
+import { type Call, type Loaded, type StoreRef, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { OrphanRemoval, Ports } from '#app/ports.ts';
 import { diagnosticError, invalidOptions, parseOption, type UseCaseResult } from '#app/result.ts';
@@ -12,7 +12,7 @@ import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { type EvaluateOptions, evaluate, noteEmptySelection, resultStatusOfReads } from './evaluate.ts';
-import { assertPlanIsCurrent, loadSavedPlan } from './saved-plan.ts';
+import { assertPlanIsCurrent, loadSavedPlan, type PlanFile } from './saved-plan.ts';
 
 export type PlanOptions = CommonOptions &
   Optional<{
@@ -61,11 +61,14 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
 
 /** Makes the same decision as `reconcile`, without writing. */
 export async function plan(ports: Ports, ref: StoreRef, options: PlanOptions): Promise<PlanResult> {
-  const loaded = await loadCall(ports, ref, options);
-  const prune = pruneOptionsOf(loaded, options, true);
-  const saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
-  return withSession({ ...loaded, prune, now: saved?.now ?? loaded.now }, async (session) => {
-    const evaluation = await evaluate(session, evaluateOptionsOf(loaded, options));
+  let saved: PlanFile | undefined;
+  const beforeOpen: Call['beforeOpen'] = async (loaded) => {
+    const prune = pruneOptionsOf(loaded, options, true);
+    saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
+    return { prune, now: saved?.now ?? loaded.now };
+  };
+  return withSession({ ports, ref, options, scope: 'tick', beforeOpen }, async (session) => {
+    const evaluation = await evaluate(session, evaluateOptionsOf(session, options));
     if (saved !== undefined) assertPlanIsCurrent(saved, evaluation, false);
     if (options.shard === undefined) noteEmptySelection(evaluation);
     const { tick, failedReads } = evaluation;

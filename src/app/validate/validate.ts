@@ -1,11 +1,10 @@
 import type { UnevaluatedRule } from '#admission/tally.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { fromCollected, kindsNeededForCoverage } from '#app/coverage/objects.ts';
-import { readInput } from '#app/load/input.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import { distinctDiagnostics, loadRepository, toSource } from '#app/load/repository.ts';
-import { resolveNow } from '#app/load/session.ts';
+import { loadCall } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
@@ -175,17 +174,15 @@ async function validateManifests(
   options: ValidateOptions,
   selectAdvice: (notes: readonly Diagnostic[]) => readonly Diagnostic[],
 ): Promise<ValidateResult> {
-  const { settings, kinds, drivers, forecastKinds, configWarnings } = await readSettings(
+  const inputOptions = { ...options, checksOtherKinds: true, keepsTexts: true };
+  const loaded = await loadCall({
     ports,
-    options,
-    'manifests',
-  );
-  const input = await readInput(
-    ports,
-    source,
-    { kinds, drivers, forecastKinds },
-    { ...options, checksOtherKinds: true, keepsTexts: true },
-  );
+    ref: { kind: 'directory', manifests: source },
+    options: inputOptions,
+  });
+  const { settings, kinds, forecastKinds, configWarnings, input } = loaded;
+  // A declared installation cannot turn off a check.
+  const { drivers } = loaded.hasConfig ? loaded : ports;
   const { objects } = input;
   const types = typesOf(kinds, drivers);
   const context = await buildCheckContext({
@@ -194,7 +191,7 @@ async function validateManifests(
     kinds,
     drivers,
     settings,
-    now: resolveNow(ports, options),
+    now: loaded.now,
     observed: observedOf(objects),
     objects,
     checked: objects,
@@ -214,6 +211,7 @@ async function validateManifests(
     unevaluatedIn({ texts: input.texts ?? [], objects }, knownTypes(context));
   const diagnostics = [
     ...withObsoleteAsErrors(input.diagnostics),
+    ...input.installations.flatMap(({ errors }) => errors),
     ...policies.diagnostics,
     ...findings,
     ...objects.flatMap((object) => admission.check(object, reported)),

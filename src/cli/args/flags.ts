@@ -60,7 +60,7 @@ export const selectionFlags = {
   namespace: optionalFlag(
     readNamespace,
     'NAME',
-    'Select schedules in this namespace; manifests without one are in "default"',
+    'Select schedules in this namespace; manifests without one are put in it',
   ),
   'all-namespaces': switchFlag('Select schedules in all namespaces (default)'),
   selector: optionalFlag(
@@ -84,7 +84,11 @@ export const decisionFlags = {
     optional: true,
     brief: 'Handle daylight saving changes like Vixie cron: no skipped or repeated runs',
   },
-  config: optionalFlag(readText, 'FILE', 'YAML configuration file; flags take precedence'),
+  config: optionalFlag(
+    readText,
+    'FILE',
+    "YAML configuration file (default: the installation's); flags take precedence",
+  ),
 } as const;
 
 export const fullReadAndEventFlags = {

@@ -311,6 +311,7 @@ function verdictLines({ before, after, change, merge, unknown }: ScheduleDiff): 
   if (unknown !== undefined) return [];
   const isReported =
     merge.firesNow !== undefined || merge.holds !== undefined || merge.releases !== undefined;
+  if (after?.reason === 'NotSelected') return [{ label: 'now', text: `not run: ${after.detail}` }];
   if (change === 'added' && fresh === 'suspended') return [{ label: 'now', text: fresh }];
   if (isReported || change === 'added' || fresh === undefined || old === fresh) return [];
   return [{ label: 'now', text: `${old ?? 'unknown'} → ${fresh}${expiredText(after)}` }];

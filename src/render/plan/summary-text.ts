@@ -75,5 +75,9 @@ export function summaryText(
   const end = missing === undefined ? '' : `\n${missing}`;
   if (writes === undefined) return `${verdicts}\nNo changes.${end}`;
   const unchanged = schedules.filter(({ changes }) => changes.length === 0).length;
-  return `${verdicts}\n${writes}; ${grouped(unchanged)} unchanged.${end}`;
+  const expiring = changeSet.works.filter(({ changes }) =>
+    changes.some((one) => one.verb === 'annotate' && one.reason === 'Retention'),
+  ).length;
+  const data = expiring === 0 ? '' : `\nThis starts to delete the data of ${plural(expiring, 'Backup')}.`;
+  return `${verdicts}\n${writes}; ${grouped(unchanged)} unchanged.${data}${end}`;
 }

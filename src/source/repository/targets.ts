@@ -5,9 +5,10 @@ import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import { registeredClusters } from './argo-cd/destination.ts';
+import { isOwnChart } from './builders/own-chart.ts';
 import { type Delivery, nameClusters, targetName } from './clusters.ts';
 import type { RenderedEntryPoint } from './entry-points.ts';
-import { at, omit } from './fields.ts';
+import { at, mapAt, omit } from './fields.ts';
 import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
 import { createSourceLocator, type SourceLocator } from './source-locator.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
@@ -252,7 +253,7 @@ function toUnresolved(
     file,
     line,
     placeOf,
-    holdsSchedule: owner !== undefined && isSchedule(owner, context),
+    holdsSchedule: owner !== undefined && (isSchedule(owner, context) || isOwnChart(mapAt(content))),
     lineage: ownerChainIds(owner),
     ...(owner && { object: owner.key }),
   };

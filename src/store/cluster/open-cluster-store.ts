@@ -59,6 +59,8 @@ export interface ClusterStore extends Store {
   /** The namespace of the kubeconfig context, if it sets one. */
   readonly contextNamespace: string | undefined;
   readonly diagnostics: () => readonly Diagnostic[];
+  /** Changes the namespaces that later lists read. */
+  readonly limitTo: (scope: NamespaceScope) => void;
   /** Request statistics so far. */
   readonly requests: () => Requests;
   /** Takes sole ownership of status fields without changing their values. */
@@ -130,7 +132,8 @@ function absentNote(types: readonly ResourceType[]): Diagnostic {
 
 /** A store backed by the Kubernetes API. It has no lock: run names and preconditions make concurrent ticks safe. */
 export function openClusterStore(options: ClusterOptions): ClusterStore {
-  const { connection, clock, reach = { namespaces: [], fallback: [] }, onLargeList } = options;
+  const { connection, clock, onLargeList } = options;
+  const reach: NamespaceScope = { namespaces: [], fallback: [], ...options.reach };
   const { server } = connection;
   const found = new Map<string, Diagnostic>();
   const absent = new Map<string, ResourceType>();
@@ -187,6 +190,9 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
       ...(absent.size === 0 ? [] : [absentNote([...absent.values()])]),
     ],
     requests: client.requests,
+    limitTo: (scope) => {
+      Object.assign(reach, scope);
+    },
     prepare: async () => ({ ok: true, diagnostics: [] }),
     list: async (type, narrowing): Promise<Listing> => {
       const listing = await list(type, narrowing);

@@ -216,6 +216,7 @@ function continueDeletion(backup: KubeObject, group: BackupGroup, input: OrderIn
     );
   if (settings.findings.length > 0) return blocked('its Plan has an invalid or unknown setting');
   if (settings.suspend === 'true') return { state: 'deleting', detail: 'its Plan is suspended' };
+  if (input.settings.maxDeletes === 0) return { state: 'deleting', detail: 'this tick may delete nothing' };
   if (backupsInUse(input.referents, namespace)?.has(name) !== false)
     return blocked('an unfinished RestoreJob or BackupJob may be using it');
   if (backupsIn(input.referents, namespace) === undefined)

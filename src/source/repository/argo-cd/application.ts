@@ -14,6 +14,7 @@ import {
   readKustomizationFile,
 } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
+import { withOwnChart } from '#source/repository/builders/own-chart.ts';
 import { ancestors, filesBelow, joinPaths } from '#source/repository/checkout.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import {
@@ -218,7 +219,12 @@ function renderPath(given: JsonObject, app: App, scope: Scope): RenderResult | P
   return renderDirectory(directory, overridden, scope);
 }
 
-async function render(given: JsonObject, source: ApplicationSource, app: App): Promise<RenderOutput> {
+async function render(
+  given: JsonObject,
+  source: ApplicationSource,
+  app: App,
+  copy?: Scope,
+): Promise<RenderOutput> {
   const { destination, home } = app;
   home.content['spec'] = { source: given, destination: pick(destination, 'name', 'server', 'namespace') };
   // An OCI source names its chart at the end of the URL.
@@ -229,10 +235,10 @@ async function render(given: JsonObject, source: ApplicationSource, app: App): P
     name,
     version: source.targetRevision,
   };
-  const scope = name === '' ? await gitSource(url, source.targetRevision, home) : home;
-  const rendering = await (name === ''
+  const scope = copy ?? (name === '' ? await gitSource(url, source.targetRevision, home) : home);
+  const rendering = await (name === '' && !copy
     ? renderPath(given, app, scope)
-    : renderHelm(chart, source, app, scope));
+    : renderHelm(copy ? '.' : chart, source, app, scope));
   return {
     ...dropExternalFilePaths(scope, rendering),
     namespace: destination.namespace,
@@ -252,7 +258,7 @@ export function planApplicationRender({ key: { name }, value }: RenderedObject):
       .map(
         ({ given, source }) =>
           (home) =>
-            render(given, source, { name, destination, sources, home }),
+            withOwnChart(home, (copy) => render(given, source, { name, destination, sources, home }, copy)),
       ),
   };
 }

@@ -11,6 +11,7 @@ import {
 } from '#source/repository/builders/helm.ts';
 import { applyKustomizationEdits } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
+import { withOwnChart } from '#source/repository/builders/own-chart.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { parseMap, type RenderResult } from '#source/repository/documents.ts';
@@ -163,7 +164,12 @@ function packagedChart(chart: string, scope: Scope): PackagedChart {
   };
 }
 
-async function render(spec: HelmRelease, object: RenderedObject, home: Scope): Promise<RenderOutput> {
+async function render(
+  spec: HelmRelease,
+  object: RenderedObject,
+  home: Scope,
+  copy?: Scope,
+): Promise<RenderOutput> {
   home.content['spec'] = pick(
     mapAt(object.value, 'spec'),
     'values',
@@ -173,7 +179,9 @@ async function render(spec: HelmRelease, object: RenderedObject, home: Scope): P
     'chartRef',
   );
   const { values, flags, doubts } = valuesFrom(spec, object, home);
-  const { scope, followsVersion, ...source } = await chartOf(spec, object, home);
+  const { scope, followsVersion, ...source }: ChartSource = copy
+    ? { chart: '.', values: [], scope: copy }
+    : await chartOf(spec, object, home);
   const local = typeof source.chart === 'string' ? source.chart : undefined;
   if (doubts.length > 0) {
     if (local !== undefined) scope.deployed.add(local);
@@ -209,6 +217,6 @@ export function planHelmReleaseRender(object: RenderedObject): RenderPlan {
       countMissing(references, object, find) > 0 || spec.chartRef?.kind === 'HelmChart'
         ? Number.MAX_SAFE_INTEGER
         : 0,
-    renders: [(scope) => render(spec, object, scope)],
+    renders: [(scope) => withOwnChart(scope, (copy) => render(spec, object, scope, copy))],
   };
 }

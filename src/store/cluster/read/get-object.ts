@@ -13,6 +13,7 @@ export async function getObject(
   const answer = await client.send({ method: 'GET', path: resourcePath(type, { namespace, name }) });
   if (answer.state === 'failed') return { state: 'failed', message: answer.message };
   if (answer.state === 'refused') {
+    if (answer.status === 403) return { state: 'failed', message: answer.message, denied: true };
     return answer.status === 404 ? { state: 'missing' } : { state: 'failed', message: answer.message };
   }
   const object = readObject(answer.body, type);

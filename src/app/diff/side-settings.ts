@@ -1,0 +1,91 @@
+import { isConfigGiven } from '#app/config/settings.ts';
+import {
+  type Candidate,
+  chooseInstallation,
+  type Installation,
+  NOT_DECLARED,
+} from '#app/load/installation.ts';
+import { ignoredBy, installedSettings } from '#app/load/installed-settings.ts';
+import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
+import { mapAt, omit, pick } from '#source/repository/fields.ts';
+import type { DiffRequest } from './request.ts';
+import type { SideInput } from './side.ts';
+
+/** A side with the configuration of its own ticks. */
+export interface ConfiguredSide extends SideInput {
+  readonly installation: Installation;
+  /** Has the side's settings. What the check reads and selects is the same on both sides. */
+  readonly request: DiffRequest;
+  readonly isIgnored?: (schedule: KubeObject) => boolean;
+}
+
+function configure(
+  side: SideInput,
+  installation: Installation,
+  base: Installation,
+  request: DiffRequest,
+): ConfiguredSide {
+  const { ports, options, read } = request;
+  if (installation.state !== 'found' || isConfigGiven(options, read.config))
+    return { ...side, installation, request };
+  const own = installedSettings(ports, installation, options, 'all');
+  // A change must not hide its own effects by turning off a forecast-only kind.
+  const { forecastKinds } = base.state === 'found' ? installedSettings(ports, base, options, 'all') : read;
+  // Budgets only delay a write, so they must not hide one either.
+  const { maxCreates: _creates, maxCreatesPerLane: _lanes, maxDeletes: _deletes, ...settings } = own.settings;
+  return {
+    ...side,
+    installation,
+    request: { ...request, read: { ...read, forecastKinds, settings: { ...read.settings, ...settings } } },
+    isIgnored: ignoredBy(ports, own),
+  };
+}
+
+/** Each side has the installation that it declares, or else that of the cluster which supplies the statuses. */
+export function configureSides(
+  base: SideInput,
+  head: SideInput,
+  request: DiffRequest,
+): readonly [ConfiguredSide, ConfiguredSide] {
+  const installationOf = ({ input: { installations } }: SideInput): Installation =>
+    installations.length > 0
+      ? chooseInstallation(installations, request.options.namespace)
+      : (request.live?.installation ?? NOT_DECLARED);
+  // An invalid configuration is reported by itself. The defaults in its place would show changes that nobody made.
+  const usable = (own: Installation, other: Installation): Installation =>
+    own.state === 'unusable' && other.state === 'found' ? other : own;
+  const [old, fresh] = [installationOf(base), installationOf(head)];
+  const [before, after] = [usable(old, fresh), usable(fresh, old)];
+  return [configure(base, before, before, request), configure(head, after, before, request)];
+}
+
+/** The ConfigMap with its settings as fields, so that each is compared by itself. URLs in `telemetry` may be secret. */
+function comparable({ configMap, data }: Pick<Candidate, 'configMap' | 'data'>): SourcedObject {
+  const {
+    apiVersion,
+    kind,
+    metadata: { namespace = 'default', name },
+  } = configMap.object;
+  const permissions = pick(mapAt(configMap.object['data'] as Json), 'handover', 'workloadNamespaces');
+  return {
+    ...configMap,
+    object: {
+      apiVersion,
+      kind,
+      metadata: { namespace, name },
+      ...permissions,
+      config: omit(data, 'telemetry'),
+    },
+  };
+}
+
+/** The configurations to compare. A cluster's is compared only if the head declares one. */
+export function configurationsOf(
+  { source, input, installation }: ConfiguredSide,
+  other: SideInput,
+): readonly SourcedObject[] {
+  if (source.kind !== 'cluster') return input.installations.map(comparable);
+  return installation.state === 'found' && other.input.installations.length > 0
+    ? [comparable({ configMap: installation.configMap, data: installation.config.data })]
+    : [];
+}

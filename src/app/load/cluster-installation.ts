@@ -1,0 +1,100 @@
+import type { OpenedStore, Registry } from '#app/ports.ts';
+import type { Listing } from '#core/model/observed.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
+import { itemsAt, textAt } from '#core/object/value-at.ts';
+import type { ReadResult } from '#store/port.ts';
+import {
+  type Candidate,
+  CONFIG_MAP,
+  candidatesAmong,
+  chooseInstallation,
+  DEFAULT_INSTALLATION,
+  type Installation,
+  mountedConfigMaps,
+  POD_SPEC,
+  TICK_LABELS,
+} from './installation.ts';
+
+const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
+const CLUSTER_ROLE_BINDING = {
+  ...resourceType('rbac.authorization.k8s.io', 'v1', 'ClusterRoleBinding', 'clusterrolebindings'),
+  namespaced: false,
+};
+
+/** Lists Minutehand's own CronJobs. */
+export function listTickCronJobs(store: OpenedStore): Promise<Listing> {
+  return store.listLabelled({ type: CRON_JOB, namespace: '', labels: TICK_LABELS });
+}
+
+async function getConfigMap(store: OpenedStore, id: string): Promise<ReadResult> {
+  const [namespace = '', name = ''] = id.split('/');
+  const read = await store.get(CONFIG_MAP, { group: '', kind: CONFIG_MAP.kind, namespace, name });
+  return read.state === 'failed'
+    ? { ...read, message: `the ConfigMap ${id} cannot be read: ${read.message}` }
+    : read;
+}
+
+/** Whether the binding gives the CronJob's account a role for ticks. Roles that only read are also given to tenants. */
+function authorizes(binding: KubeObject, cronJob: KubeObject): boolean {
+  const { namespace } = cronJob.metadata;
+  const account = textAt(cronJob.spec, ...POD_SPEC, 'serviceAccountName') ?? 'default';
+  const role = textAt(binding['roleRef'] as Json, 'name') ?? '';
+  const isAccount = (subject: Json): boolean =>
+    textAt(subject, 'namespace') === namespace && textAt(subject, 'name') === account;
+  return (
+    (role.startsWith(`minutehand.${namespace}.`) || /minutehand-reconcile|^cluster-admin$/.test(role)) &&
+    itemsAt(binding['subjects'] as Json).some(isAccount)
+  );
+}
+
+/** Any tenant can create a CronJob and a ConfigMap, but only an administrator can bind a role cluster-wide. */
+async function chooseTrusted(
+  store: OpenedStore,
+  all: readonly Candidate[],
+  namespace: string | undefined,
+): Promise<Installation> {
+  const usual = all.filter(({ name }) => name === DEFAULT_INSTALLATION);
+  if (usual.length === all.length) return chooseInstallation(usual, namespace);
+  const listing = await store.list(CLUSTER_ROLE_BINDING, { optional: true });
+  const bindings = listing.state === 'read' ? listing.objects : [];
+  const bound = all.filter(
+    ({ cronJob }) => cronJob && bindings.some(({ object }) => authorizes(object, cronJob)),
+  );
+  if (bound.length + usual.length > 0) return chooseInstallation(bound.length > 0 ? bound : usual, namespace);
+  const chosen = chooseInstallation(all, namespace);
+  if (chosen.state !== 'found') return chosen;
+  const isUnauthorized = listing.state !== 'unreadable';
+  const evidence = isUnauthorized
+    ? 'no ClusterRoleBinding shows'
+    : 'you may not list the ClusterRoleBindings that show';
+  return { ...chosen, isUnauthorized, doubt: `${evidence} that an administrator installed ${chosen.name}` };
+}
+
+/** @param namespace chooses among several installations */
+export async function findInstallation(
+  registry: Registry,
+  store: OpenedStore,
+  namespace: string | undefined,
+): Promise<Installation> {
+  const [usual, listing] = await Promise.all([
+    getConfigMap(store, DEFAULT_INSTALLATION),
+    listTickCronJobs(store),
+  ]);
+  const cronJobs = listing.state === 'read' ? listing.objects : [];
+  const mounted = new Set(cronJobs.flatMap(({ object }) => mountedConfigMaps(object)));
+  mounted.delete(DEFAULT_INSTALLATION);
+  const reads = [...(await Promise.all([...mounted].map((id) => getConfigMap(store, id)))), usual];
+  const failures = reads.filter((read) => read.state === 'failed');
+  const outage = failures.find(({ denied }) => !denied);
+  if (outage) return { state: 'unusable', problem: outage.message };
+
+  const all = candidatesAmong(registry, [...cronJobs, ...reads.filter((read) => read.state === 'found')]);
+  if (all.length > 0) return chooseTrusted(store, all, namespace);
+  if (failures[0]) return { state: 'unknown', problem: failures[0].message };
+  const isAbsent = listing.state === 'read' && !listing.scope && !listing.incomplete && cronJobs.length === 0;
+  return {
+    state: isAbsent ? 'none' : 'unknown',
+    problem: `the ConfigMap ${DEFAULT_INSTALLATION} does not exist`,
+  };
+}

@@ -1,0 +1,160 @@
+/** An installation is a CronJob that runs ticks, with the ConfigMap that it mounts. */
+
+import { posix } from 'node:path';
+import { type Config, parseConfig, readConfigData } from '#app/config/config.ts';
+import { parseTickFlags, withFlags } from '#app/config/overrides.ts';
+import type { Registry } from '#app/ports.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
+import { resourceType } from '#core/object/resource.ts';
+import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import { parseData } from '#source/parse-data.ts';
+import { mapAt } from '#source/repository/fields.ts';
+
+export const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
+export const TICK_LABELS = { 'app.kubernetes.io/name': 'minutehand' };
+export const DEFAULT_INSTALLATION = 'minutehand/minutehand';
+export const POD_SPEC = ['jobTemplate', 'spec', 'template', 'spec'];
+
+export interface FoundInstallation {
+  readonly state: 'found';
+  /** `NAMESPACE/NAME` of the ConfigMap. */
+  readonly name: string;
+  readonly configMap: SourcedObject;
+  /** Includes the CronJob's flags. */
+  readonly config: Config;
+  /** The chart's values of these names. Undefined unless the chart created the roles. */
+  readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;
+  /** Undefined if it is missing or cannot be read. */
+  readonly cronJob?: KubeObject | undefined;
+  /** The CronJob is suspended, or only previews changes. */
+  readonly suspended: boolean;
+  readonly shards: number;
+  /** Why this may be the wrong installation. No run is started with its configuration then. */
+  readonly doubt?: string;
+  /** The caller can see that no administrator authorized it, so a tenant may have written it. */
+  readonly isUnauthorized?: boolean;
+}
+
+export type Installation =
+  | FoundInstallation
+  /** `none`: the cluster has none. `unknown`: it cannot be seen. `unusable`: it is invalid or ambiguous. */
+  | { readonly state: 'none' | 'unknown' | 'unusable'; readonly problem: string };
+
+/** A ConfigMap with the configuration of ticks. */
+export interface Candidate {
+  readonly name: string;
+  readonly configMap: SourcedObject;
+  readonly cronJob: KubeObject | undefined;
+  /** The settings as written, with the CronJob's flags. They may be invalid. */
+  readonly data: JsonObject;
+  readonly installation: Installation;
+  readonly errors: readonly Diagnostic[];
+}
+
+export const NOT_DECLARED: Installation = { state: 'unknown', problem: 'the input declares no installation' };
+
+function idOf({ metadata }: KubeObject, name = metadata.name): string {
+  return `${metadata.namespace || 'default'}/${name}`;
+}
+
+/** `NAMESPACE/NAME` of each ConfigMap that the object mounts, if it is a CronJob that runs ticks. */
+export function mountedConfigMaps(object: KubeObject): readonly string[] {
+  const { kind, metadata, spec } = object;
+  if (kind !== 'CronJob' || metadata.labels?.['app.kubernetes.io/name'] !== 'minutehand') return [];
+  const names = itemsAt(spec, ...POD_SPEC, 'volumes').flatMap(
+    (one) => textAt(one, 'configMap', 'name') ?? [],
+  );
+  return names.map((name) => idOf(object, name));
+}
+
+function containerItems(cronJob: KubeObject | undefined, field: string): readonly Json[] {
+  return itemsAt(cronJob?.spec, ...POD_SPEC, 'containers', '0', field);
+}
+
+function isSuspended(cronJob: KubeObject | undefined): boolean {
+  const args = containerItems(cronJob, 'args').map(String);
+  const isPreview = args[0] === 'plan' || args.some((arg) => arg.startsWith('--dry-run'));
+  return isPreview || memberAt(cronJob?.spec, 'suspend') === true;
+}
+
+function shardsOf(cronJob: KubeObject | undefined): number {
+  const variable = containerItems(cronJob, 'env').find((one) => textAt(one, 'name') === 'MINUTEHAND_SHARDS');
+  return Number(textAt(variable, 'value')) || 1;
+}
+
+function permissionsOf(files: Json): FoundInstallation['permissions'] {
+  const [handover, workloadNamespaces = []] = ['handover', 'workloadNamespaces'].map((key) =>
+    textAt(files, key)?.split(' ').filter(Boolean),
+  );
+  return handover && { handover, workloadNamespaces };
+}
+
+function readCandidate(
+  registry: Registry,
+  configMap: SourcedObject,
+  cronJob: KubeObject | undefined,
+): Candidate | undefined {
+  const name = idOf(configMap.object);
+  const files = configMap.object['data'] as Json;
+  const flags = parseTickFlags(containerItems(cronJob, 'args').map(String));
+  const file = posix.basename(String(flags['config'] ?? 'config.yaml'));
+  const text = textAt(files, file);
+  if (text === undefined) return undefined;
+  const { value, placeOf } = parseData(file, text);
+  const data = withFlags(mapAt(value), flags);
+  const written = parseConfig(registry, file, text);
+  const read = written.ok ? readConfigData(registry, data, placeOf) : written;
+  const candidate = { name, configMap, cronJob, data, errors: [] };
+  if (
+    text.includes(PLACEHOLDER_PREFIX) ||
+    (!read.ok && /\$\{\w+/.test(text) && !configMap.object.metadata.uid)
+  ) {
+    const problem = `the ConfigMap ${name} depends on a variable whose value is not known`;
+    return { ...candidate, installation: { state: 'unknown', problem } };
+  }
+  if (read.ok) {
+    const ticks = { cronJob, suspended: isSuspended(cronJob), shards: shardsOf(cronJob) };
+    const permissions = permissionsOf(files);
+    return {
+      ...candidate,
+      installation: { state: 'found', name, configMap, config: read.config, permissions, ...ticks },
+    };
+  }
+  const place = configMap.placeOf?.(['data', file]);
+  const errors = read.diagnostics.filter(isError).map(
+    (one): Diagnostic => ({
+      ...one,
+      ...(place && { place }),
+      code: 'InvalidConfig',
+      what: `the ConfigMap ${name} is invalid, which stops every tick: ${one.what}`,
+    }),
+  );
+  return { ...candidate, errors, installation: { state: 'unusable', problem: errors[0]?.what ?? '' } };
+}
+
+/** Finds the installations among the objects of a cluster or of manifests. */
+export function candidatesAmong(registry: Registry, objects: readonly SourcedObject[]): readonly Candidate[] {
+  const cronJobs = objects.map(({ object }) => object).filter((one) => mountedConfigMaps(one).length > 0);
+  return objects.flatMap((source) => {
+    if (source.object.kind !== CONFIG_MAP.kind) return [];
+    const name = idOf(source.object);
+    const users = cronJobs.filter((one) => mountedConfigMaps(one).includes(name));
+    if (users.length === 0 && name !== DEFAULT_INSTALLATION) return [];
+    return readCandidate(registry, source, users.find((one) => !isSuspended(one)) ?? users[0]) ?? [];
+  });
+}
+
+/** Of several installations, chooses the only one that covers the namespace. */
+export function chooseInstallation(all: readonly Candidate[], namespace: string | undefined): Installation {
+  const covering = all.filter(
+    ({ installation: one }) =>
+      !namespace || one.state !== 'found' || one.config.namespaces?.includes(namespace) !== false,
+  );
+  const [first, ...others] = covering.length > 0 ? covering : all;
+  if (others.length === 0) return first?.installation ?? NOT_DECLARED;
+  const usual = covering.find(({ name }) => name === DEFAULT_INSTALLATION)?.installation;
+  const doubt = `there are several installations: ${all.map(({ name }) => name).join(', ')}`;
+  return usual?.state === 'found' ? { ...usual, doubt } : { state: 'unusable', problem: doubt };
+}

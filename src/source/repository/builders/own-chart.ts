@@ -1,0 +1,65 @@
+/** The values of Minutehand's own chart decide what runs, so they are evaluated even if the chart is elsewhere. */
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { JsonObject } from '#core/object/object.ts';
+import { openCheckout } from '#source/repository/checkout.ts';
+import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
+import { at, mapAt, pick, textAt } from '#source/repository/fields.ts';
+import type { RenderOutput, Scope } from '#source/repository/rendered-object.ts';
+
+/** The build copies the chart next to the bundle. */
+const DIRECTORY = join(
+  import.meta.dirname,
+  typeof IS_BUILT === 'undefined' ? '../../../../charts/minutehand' : 'chart',
+);
+
+declare const IS_BUILT: true | undefined;
+
+/** The chart and its version, from the recorded inputs of a HelmRelease or an Application. */
+function originOf(content: JsonObject): JsonObject {
+  return {
+    ...mapAt(content, 'source'),
+    ...mapAt(content, 'chart'),
+    ...pick(mapAt(content, 'spec', 'source'), 'repoURL', 'targetRevision', 'chart', 'path'),
+  };
+}
+
+/** @param content the recorded inputs of a HelmRelease or an Application */
+export function isOwnChart(content: JsonObject): boolean {
+  const origin = originOf(content);
+  const path = textAt(origin, 'path').replace(/\/$/, '');
+  const url = textAt(origin, 'repoURL') || (at(content, 'spec', 'chartRef') ? textAt(origin, 'url') : '');
+  const name = textAt(origin, 'chart') || (url.startsWith('oci://') ? url : '');
+  return /(?:^|\/)minutehand\/?$/.test(name) || path.endsWith('charts/minutehand');
+}
+
+/**
+ * Renders a release. If it is Minutehand's and its chart is not available, this program's copy takes its place. The
+ * version of the chart then stays unresolved.
+ * @param render gets the scope in which that copy is the directory `.`
+ */
+export async function withOwnChart(
+  home: Scope,
+  render: (copy?: Scope) => Promise<RenderOutput>,
+): Promise<RenderOutput> {
+  try {
+    return await render();
+  } catch (error) {
+    const isElsewhere =
+      error instanceof Unresolvable && ['other-repository', 'remote-chart'].includes(error.reason);
+    if (!isElsewhere || !isOwnChart(home.content) || !existsSync(DIRECTORY)) throw error;
+    const checkout = home.workspace.once('own chart', () => openCheckout(DIRECTORY));
+    const copy: Scope = { ...home, checkout, home: home.checkout, inputs: new Set(), deployed: new Set() };
+    const output = await render(copy).catch((failure: unknown) => {
+      // Only the chart's own rejection of the values is news. Helm may be missing, or a values file elsewhere.
+      const isExpected = failure instanceof Unresolvable || failure instanceof RepositoryError;
+      throw isExpected && !failure.message.startsWith('helm failed') ? error : failure;
+    });
+    const message = `${error.message}; its values were evaluated with this program's own chart`;
+    return {
+      ...output,
+      gaps: [{ id: 'chart', reason: error.reason, message, content: originOf(home.content) }],
+    };
+  }
+}
