@@ -103,8 +103,8 @@ async function configurationReference(): Promise<string> {
 
 ${BANNER}
 
-Pass a YAML file with \`--config FILE\`. Every setting is optional, and [flags](cli.md) take
-precedence. An unknown setting is an error (exit code 64). Editors can check the file against the
+Commands use the [installed configuration](configuration-source.md), or the YAML file in \`--config FILE\`. Every
+setting is optional. An unknown setting is an error (exit code 64). Editors can check the file against the
 [JSON Schema](../../examples/config.schema.json).
 
 \`\`\`yaml

@@ -1,0 +1,60 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { HELM } from '#test/support/helm.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+
+const GUIDE = [...readFileSync('docs/guides/installation.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
+  ([, text]) => text,
+);
+const APPS = readFileSync('test/fixtures/own-values/shop.yaml', 'utf8');
+const VALUES = [
+  'backups: { bucket: production }',
+  'workloadNamespaces: [shop]',
+  'handover: [cronJob]',
+  'suspend: false',
+  'config: { backupPlan: manage, defaults: { timeZone: Asia/Tokyo }, plan: { retention: daily=30 } }',
+];
+
+describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
+  "the guide's %s, whose chart is elsewhere (needs helm)",
+  (kind) => {
+    const release = GUIDE.find((text) => text.includes(`kind: ${kind}\n`)).replace(
+      /^( +)image: .*\n/m,
+      (line, indent) => line + VALUES.map((value) => `${indent}${value}\n`).join(''),
+    );
+    async function run(line: string, from: string | RegExp, to: string) {
+      const side = (name: string, text: string) => ({
+        [`${name}/kustomization.yaml`]: 'resources: [all.yaml]',
+        [`${name}/all.yaml`]: `${text}---\n${APPS}`,
+      });
+      const cwd = await temporaryFolder({
+        ...side('base', release),
+        ...side('head', release.replace(from, to)),
+      });
+      const { code, stdout, stderr } = await runMinutehand(
+        `${line} --repo head --now 2027-01-12T12:20:00Z`.split(' '),
+        { cwd },
+      );
+      return [code, (stdout + stderr).replace(/\s+/g, ' ')];
+    }
+
+    test.each([
+      ['backupPlan: manage', 'backupPlan: off', 3, 'stops: Plan shop/db'],
+      ['daily=30', 'dayly=30', 3, 'stops every tick'],
+      ['Asia/Tokyo', 'UTC', 3, 'extra-run: CronJob shop/invoice'],
+      ['suspend: false', 'suspend: true', 3, 'CronJob minutehand/minutehand'],
+      ['daily=30', 'daily=60', 0, 'config.plan.retention: daily=30 → daily=60'],
+      [/\bmain\b/, 'next', 0, 'Not evaluated: 1 change'],
+    ])('changing %s to %s makes diff exit with %i and print "%s"', async (from, to, code, text) => {
+      expect(await run('diff --base base --fail-on recommended', from, to)).toEqual([
+        code,
+        expect.stringContaining(text),
+      ]);
+    });
+
+    test('validate reports a misspelled setting', async () => {
+      expect(await run('validate', 'daily', 'dayly')).toEqual([3, expect.stringContaining('InvalidConfig')]);
+    });
+  },
+);

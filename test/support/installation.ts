@@ -1,0 +1,63 @@
+import { typesOf } from '#core/kind/types-of.ts';
+import { EVENT, resourceType } from '#core/object/resource.ts';
+import { LEASE } from '#store/cluster/lease/lease.ts';
+import { TEMPLATE } from './manifests.ts';
+import { REGISTRY } from './registry.ts';
+
+/** The types that a fake API server needs for an installation. */
+export const INSTALLED_TYPES = [
+  ...typesOf(REGISTRY.kinds, REGISTRY.drivers),
+  EVENT,
+  LEASE,
+  resourceType('', 'v1', 'ConfigMap', 'configmaps'),
+  {
+    ...resourceType('rbac.authorization.k8s.io', 'v1', 'ClusterRoleBinding', 'clusterrolebindings'),
+    namespaced: false,
+  },
+];
+
+/** The ConfigMap and CronJob of an installation. */
+export function installation(
+  config: object,
+  { namespace = 'minutehand', args = [], suspend = false, env = [] } = {},
+) {
+  const metadata = { name: 'minutehand', namespace, labels: { 'app.kubernetes.io/name': 'minutehand' } };
+  const pod = {
+    restartPolicy: 'Never',
+    serviceAccountName: 'ticks',
+    containers: [
+      {
+        name: 'tick',
+        image: 'minutehand:1',
+        args: ['reconcile', '--config', '/config/config.yaml', ...args],
+        env,
+      },
+    ],
+    volumes: [{ name: 'config', configMap: { name: 'minutehand' } }],
+  };
+  const spec = {
+    schedule: '* * * * *',
+    timeZone: 'Etc/UTC',
+    suspend,
+    jobTemplate: { spec: { template: { spec: pod } } },
+  };
+  return [
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': JSON.stringify(config) } },
+    { apiVersion: 'batch/v1', kind: 'CronJob', metadata, spec },
+  ];
+}
+
+/** A daily Plan, or a daily CronJob that is handed over to Minutehand. */
+export function dailySchedule(kind: 'Plan' | 'CronJob', hour: number, metadata: object) {
+  const cron = `0 ${hour} * * *`;
+  if (kind === 'CronJob')
+    return {
+      apiVersion: 'batch/v1',
+      kind,
+      metadata: { ...metadata, annotations: { 'minutehand.dev/scheduler': 'minutehand' } },
+      spec: { schedule: cron, suspend: true, jobTemplate: TEMPLATE },
+    };
+  const applicationRef = { apiGroup: 'apps', kind: 'StatefulSet', name: 'db' };
+  const spec = { applicationRef, backupClassName: 'postgres-17', schedule: { cron } };
+  return { apiVersion: 'backups.cozystack.io/v1alpha1', kind, metadata, spec };
+}
