@@ -5,7 +5,7 @@ import { otherStatusManager } from '#core/kind/writer.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { RetentionRule } from '#core/run/history.ts';
-import type { Explanation, RetentionExplanation } from './explanation.ts';
+import type { RetentionExplanation } from './explanation.ts';
 
 export interface RetentionFacts {
   readonly settings: Pick<Settings, 'retention'>;
@@ -26,11 +26,11 @@ function keeperOf(
   return isSelected(owner) ? { who: 'tick' } : { who: 'nobody' };
 }
 
-/** Adds the retention rules for the schedule's runs and the controllers that apply them. */
-export function withRetention(explanation: Explanation, entry: Entry, facts: RetentionFacts): Explanation {
+/** Returns the retention rules for the schedule's runs and the controllers that apply them. */
+export function explainRetention(entry: Entry, facts: RetentionFacts): readonly RetentionExplanation[] {
   const { retention } = entry.kind;
-  if (retention === undefined) return explanation;
-  const rules = entry.schedule.retainedBy().map((rule): RetentionExplanation => {
+  if (retention === undefined) return [];
+  return entry.schedule.retainedBy().map((rule): RetentionExplanation => {
     const { owner, keeps } = rule;
     const found = facts.changes.find(({ key }) => keyId(key) === keyId(keyOf(owner)));
     return {
@@ -43,5 +43,4 @@ export function withRetention(explanation: Explanation, entry: Entry, facts: Ret
       surplus: found?.changes.length ?? 0,
     };
   });
-  return { ...explanation, retention: rules };
 }

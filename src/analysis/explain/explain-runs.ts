@@ -1,15 +1,11 @@
-import type { Entry } from '#core/decide/settle.ts';
-import type { ForecastSlot } from '#core/forecast/forecast.ts';
-import { readManualRuns } from '#core/kind/read-runs.ts';
-import type { Observed } from '#core/model/observed.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { compareText } from '#core/object/key.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, later } from '#core/time/instant.ts';
-import type { Explanation, LastRun, ManualRun, PastSlot, RunSummary } from './explanation.ts';
+import type { Explanation, LastRun, ManualRun, RunSummary } from './explanation.ts';
 
-function summarizeRun({ object, phase, phaseText, terminating }: Run): RunSummary {
+export function summarizeRun({ object, phase, phaseText, terminating }: Run): RunSummary {
   return { name: object.metadata.name, phase, phaseText, terminating };
 }
 
@@ -49,26 +45,6 @@ export function manualAndActiveRuns(runs: readonly Run[]): Pick<Explanation, 'by
       .map(({ object }) => object.metadata.name)
       .sort(compareText),
   };
-}
-
-/** Adds manual runs that the schedule does not own. They do not affect decisions. */
-export function withManualRuns(
-  explanation: Explanation,
-  { kind, schedule, runs }: Entry,
-  observed: Observed,
-): Explanation {
-  const more = readManualRuns(kind, schedule, observed);
-  return more.length === 0 ? explanation : { ...explanation, ...manualAndActiveRuns([...runs, ...more]) };
-}
-
-export function withRuns(slots: readonly ForecastSlot[], runs: readonly Run[]): readonly PastSlot[] {
-  return slots.map((past) => ({
-    ...past,
-    runs: runs
-      .filter(({ manual, slot }) => !manual && slot === past.slot)
-      .map(summarizeRun)
-      .sort((a, b) => compareText(a.name, b.name)),
-  }));
 }
 
 /** Returns the latest success from the runs or, for pruned runs, from the status. */

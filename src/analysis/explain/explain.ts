@@ -1,23 +1,25 @@
+import { lastSuccessOf } from '#analysis/history/summary.ts';
+import { type Decided, latenessRuleOf } from '#analysis/past/due-slots.ts';
+import type { PastSource } from '#analysis/past/past-slots.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { triggersOf } from '#core/forecast/entries.ts';
-import { forecast, pastSlots } from '#core/forecast/forecast.ts';
+import { forecast } from '#core/forecast/forecast.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Schedule } from '#core/kind/kind.ts';
-import type { Verdict } from '#core/model/verdict.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
 import { zoneInPrefix } from '#core/slot/prefix.ts';
 import type { Timing } from '#core/slot/timing.ts';
-import type { Instant } from '#core/time/instant.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { withAbsences } from './explain-absence.ts';
-import { dueSlots } from './explain-due.ts';
-import { lastRun, lastSuccess, manualAndActiveRuns, withRuns } from './explain-runs.ts';
+import { lastRun, lastSuccess, manualAndActiveRuns } from './explain-runs.ts';
+import { explainDue, explainPrevious } from './explain-slots.ts';
 import type { Explanation, RulesExplanation, TimingExplanation, ZoneOrigin } from './explanation.ts';
 
 const SLOTS = 5;
+const EVENTS = 5;
 
 function zoneOrigin({ object, timing }: Schedule): ZoneOrigin {
   if (timing.zoneFrom !== undefined) return { from: 'referent', words: timing.zoneFrom };
@@ -55,18 +57,10 @@ function explainTiming({ schedule, range }: Entry, timing: Timing | undefined): 
   };
 }
 
-function explainRules({ kind, schedule }: Entry, graceSeconds: number): RulesExplanation {
-  const { exactlyOnDeadline, suspendedSlots, heldSlots } = kind.rules;
-  const { concurrency, deadlineSeconds, history } = schedule;
-  return {
-    concurrency,
-    deadlineSeconds,
-    graceSeconds,
-    exactlyOnDeadline,
-    suspendedSlots,
-    heldSlots,
-    history,
-  };
+function explainRules(decided: Decided): RulesExplanation {
+  const { suspendedSlots, heldSlots } = decided.entry.kind.rules;
+  const { concurrency, history } = decided.entry.schedule;
+  return { concurrency, ...latenessRuleOf(decided), suspendedSlots, heldSlots, history };
 }
 
 /** Lists the runs and workloads that Replace would delete. */
@@ -77,14 +71,12 @@ function replaced({ decision }: Entry): readonly string[] {
 
 /**
  * Explains a schedule's timing, runs and verdict.
- * @param graceSeconds the tick's grace period, which does not apply to observed schedules
+ * @param manualRuns those that the schedule does not own, and that do not affect its decision
  */
-export function explain(entry: Entry, verdict: Verdict, now: Instant, graceSeconds: number): Explanation {
+export function explain(source: PastSource<Entry>, manualRuns: readonly Run[] = []): Explanation {
+  const { entry, verdict, now, history, events = [] } = source;
   const { schedule, runs, proved, decision } = entry;
-  const timing = timingOf(entry.decision);
-  const rules = explainRules(entry, verdict.code === 'observed' ? 0 : graceSeconds);
-  const owed =
-    timing === undefined ? undefined : dueSlots({ timing, schedule, runs, proved, verdict, now, rules });
+  const timing = timingOf(decision);
   return {
     apiVersion: schedule.object.apiVersion,
     key: keyOf(schedule.object),
@@ -92,23 +84,19 @@ export function explain(entry: Entry, verdict: Verdict, now: Instant, graceSecon
     suspended: schedule.suspended,
     ...(isHandedOver(entry.kind, schedule.object) && { handedOverFrom: entry.kind.rules.otherWriter }),
     timing: explainTiming(entry, timing),
-    rules,
+    rules: explainRules(source),
     retention: [],
     anchor: { at: schedule.pin?.at ?? schedule.anchor, from: schedule.anchorFrom },
     proved,
     lastRun: lastRun(runs),
-    lastSuccess: lastSuccess(schedule.recordedSuccess, runs),
+    lastSuccess: lastSuccess((history && lastSuccessOf(history)) ?? schedule.recordedSuccess, runs),
     failures: schedule.recordedFailures,
-    ...manualAndActiveRuns(runs),
-    owed,
+    ...manualAndActiveRuns([...runs, ...manualRuns]),
+    owed: explainDue(source),
     verdict,
     removed: [...replaced(entry), ...entry.removed.map(({ object }) => object.metadata.name)],
-    events: [],
-    previous: triggersOf(entry).flatMap((trigger) =>
-      trigger.range
-        ? []
-        : withAbsences(withRuns(pastSlots(trigger, now, SLOTS), runs), { schedule, runs, owed }),
-    ),
+    events: events.slice(0, EVENTS),
+    previous: explainPrevious(source),
     next: forecast(triggersOf(entry), now, { count: SLOTS }),
     mayDiffer: verdict.code === 'observed' ? schedule.foretell(decision, now) : [],
   };

@@ -1,3 +1,7 @@
+import type { SlotOutcome } from '#analysis/history/records.ts';
+import type { DueSlot } from '#analysis/past/due-slots.ts';
+import type { EventSummary } from '#analysis/past/events.ts';
+import { toRestorePointDocument } from '#api/backups/restore-point.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { type ForecastSlotDocument, toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
@@ -5,23 +9,22 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
+import type { PlanExplanation } from './explain-plan.ts';
 import type {
   DueExplanation,
-  EventSummary,
   Explanation,
   LastRun,
   ManualRun,
   MissingRunReason,
-  PastSlot,
+  PreviousSlot,
   RetentionExplanation,
   RulesExplanation,
   RunSummary,
-  SlotOutcome,
 } from './explanation.ts';
 
 export interface SlotOutcomeDocument {
   readonly slot: string;
-  readonly code: SlotOutcome['code'];
+  readonly code: DueSlot['code'];
   readonly lateSeconds: number;
   readonly by?: string;
   readonly runs?: readonly string[];
@@ -37,6 +40,8 @@ export interface ExplanationDocument extends ObjectDocument {
   readonly handedOverFrom?: string;
   /** Set if no tick seems to run for a handed-over schedule. */
   readonly unscheduled?: { readonly why: string; readonly handBack: string };
+  /** Set for a Plan. `latest` has the format of `get backups`. */
+  readonly backup?: Omit<PlanExplanation, 'latest'> & { readonly latest: readonly object[] };
   readonly timing: {
     readonly expression: string;
     readonly timeZone: string;
@@ -72,10 +77,13 @@ export interface ExplanationDocument extends ObjectDocument {
 export interface PastSlotDocument extends ForecastSlotDocument {
   /** Omitted if the slot has no runs. */
   readonly runs?: readonly RunSummary[];
-  /** Set if the slot has no runs. */
+  /** From the run history, which outlasts the runs. */
+  readonly outcome?: SlotOutcome;
+  readonly cause?: string;
+  /** Set if none of the slot's runs exists. */
   readonly absence?: {
     readonly code: MissingRunReason['code'];
-    readonly fate?: SlotOutcome['code'];
+    readonly fate?: DueSlot['code'];
     readonly by?: string;
     readonly reason?: string;
     readonly note?: string;
@@ -107,7 +115,7 @@ function orNull(at: Instant | undefined): string | null {
   return at === undefined ? null : formatInstant(at);
 }
 
-function toSlotOutcome({ slot, code, lateSeconds, by, runs, wantedUntil }: SlotOutcome): SlotOutcomeDocument {
+function toSlotOutcome({ slot, code, lateSeconds, by, runs, wantedUntil }: DueSlot): SlotOutcomeDocument {
   return {
     slot: formatInstant(slot),
     code,
@@ -158,11 +166,13 @@ function toAbsence(absence: MissingRunReason): PastSlotDocument['absence'] {
   return { ...absence, by: formatInstant(absence.by) };
 }
 
-function toPastSlot({ runs, absence, ...slot }: PastSlot): PastSlotDocument {
+function toPastSlot({ runs, absence, record, ...slot }: PreviousSlot): PastSlotDocument {
   const absenceDocument = absence === undefined ? undefined : toAbsence(absence);
   return {
     ...toForecastSlotDocument(slot),
     ...(runs.length === 0 ? {} : { runs }),
+    ...(record && { outcome: record.outcome }),
+    ...(record?.cause && { cause: record.cause }),
     ...(absenceDocument === undefined ? {} : { absence: absenceDocument }),
   };
 }
@@ -176,6 +186,9 @@ export function toExplanationDocument(explanation: Explanation): ExplanationDocu
     suspended,
     ...(explanation.handedOverFrom && { handedOverFrom: explanation.handedOverFrom }),
     ...(explanation.unscheduled && { unscheduled: explanation.unscheduled }),
+    ...(explanation.backup && {
+      backup: { ...explanation.backup, latest: explanation.backup.latest.map(toRestorePointDocument) },
+    }),
     timing: toTiming(explanation.timing),
     rules: { ...rules, deadlineSeconds: rules.deadlineSeconds ?? null },
     retention: explanation.retention.map(({ kind, name, keeps, keeper, surplus }) => ({

@@ -1,7 +1,10 @@
+import type { SlotRecord } from '#analysis/history/records.ts';
+import type { DueSlot } from '#analysis/past/due-slots.ts';
+import type { EventSummary } from '#analysis/past/events.ts';
 import type { ForecastSlot } from '#core/forecast/forecast.ts';
 import type { Finding, Schedule } from '#core/kind/kind.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
-import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
+import type { Verdict } from '#core/model/verdict.ts';
 import type { FieldPath, ObjectKey } from '#core/object/object.ts';
 import type { ConcurrencyPolicy } from '#core/run/concurrency.ts';
 import type { HistoryPool, RetentionRule } from '#core/run/history.ts';
@@ -10,6 +13,7 @@ import type { DstRule } from '#core/slot/dialect.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
+import type { PlanExplanation } from './explain-plan.ts';
 
 export type ZoneOrigin =
   | { readonly from: 'field'; readonly path: FieldPath }
@@ -87,10 +91,11 @@ export interface ManualRun extends RunSummary {
   readonly finishedAt: Instant | undefined;
 }
 
-export interface PastSlot extends ForecastSlot {
+export interface PreviousSlot extends ForecastSlot {
   /** The slot's existing runs, sorted by name. */
   readonly runs: readonly RunSummary[];
-  /** Set if the slot has no runs. */
+  readonly record: SlotRecord | undefined;
+  /** Set if none of the slot's runs exists. */
   readonly absence?: MissingRunReason;
 }
 
@@ -99,25 +104,9 @@ export interface PastSlot extends ForecastSlot {
  * although an older slot has a run. `unknown`: it is older than all existing runs.
  */
 export type MissingRunReason =
-  | { readonly code: 'owed'; readonly fate: SlotOutcome['code']; readonly by?: Instant }
+  | { readonly code: 'owed'; readonly fate: DueSlot['code']; readonly by?: Instant }
   | { readonly code: 'told'; readonly reason: string; readonly note: string }
   | { readonly code: 'beforeCreation' | 'gap' | 'unknown' };
-
-/**
- * The outcome of a due slot. The latest slot has the schedule's verdict. `superseded`: a later slot replaces
- * it. `ran`: its run exists.
- */
-export interface SlotOutcome {
-  readonly slot: Instant;
-  readonly code: VerdictCode | 'superseded' | 'ran';
-  readonly lateSeconds: number;
-  /** The superseding slot. */
-  readonly by?: Instant;
-  /** The slot's runs, or the runs that hold it. */
-  readonly runs?: readonly string[];
-  /** The last second at which the slot can start. Omitted if there is no deadline. */
-  readonly wantedUntil?: Instant;
-}
 
 /** The slots since the anchor that earlier ticks have not handled. */
 export interface DueExplanation {
@@ -125,15 +114,7 @@ export interface DueExplanation {
   readonly oldest: Instant;
   readonly latest: Instant;
   /** At most ten, newest first. */
-  readonly fates: readonly SlotOutcome[];
-}
-
-export interface EventSummary {
-  /** RFC 3339. */
-  readonly at: string;
-  readonly type: string;
-  readonly reason: string;
-  readonly note: string;
+  readonly fates: readonly DueSlot[];
 }
 
 export interface Explanation {
@@ -145,6 +126,8 @@ export interface Explanation {
   readonly handedOverFrom?: string;
   /** Set if no tick seems to run for a handed-over schedule. */
   readonly unscheduled?: { readonly why: string; readonly handBack: string };
+  /** Set for a Plan. */
+  readonly backup?: PlanExplanation | undefined;
   readonly timing: TimingExplanation;
   readonly rules: RulesExplanation;
   /** Sorted by name. Empty if no retention policy applies. */
@@ -167,7 +150,7 @@ export interface Explanation {
   /** Recent events, newest first. */
   readonly events: readonly EventSummary[];
   /** The last five slots, newest first. */
-  readonly previous: readonly PastSlot[];
+  readonly previous: readonly PreviousSlot[];
   /** The next five slots. */
   readonly next: readonly ForecastSlot[];
   /** Ways in which an observed schedule's controller may differ from the forecast. */

@@ -27,8 +27,8 @@ export interface HealthInput extends EntryList, Partial<Pick<HealthContext, 'evi
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
   readonly observed?: Observed;
   readonly storedHistory?: ((id: string, uid: string) => ScheduleHistory | undefined) | undefined;
-  /** Starts a history for each schedule that has no stored one. */
-  readonly startsHistory?: boolean | undefined;
+  /** Starts a history for each schedule that has no stored one, or only for those whose entries have no runs. */
+  readonly startsHistory?: boolean | 'forecastOnly' | undefined;
   /** What the tick that has just ended did, by `keyId`. */
   readonly applied?: ReadonlyMap<string, AppliedVerdict> | undefined;
 }
@@ -80,7 +80,8 @@ function diagnose(
   if (code === 'deleting') return { ...facts, reason: 'Deleting', message: 'the schedule is being deleted' };
   if (entry === undefined || health === undefined)
     return { reason: 'Unreadable', message: detail ?? 'its runs could not be read', history: stored };
-  if (!(stored || input.startsHistory) || seen.size === 0) return health;
+  const starts = input.startsHistory === 'forecastOnly' ? !entry.decision : input.startsHistory;
+  if (!(stored || starts) || seen.size === 0) return health;
   const assessed = {
     entry,
     diagnosis: health,

@@ -1,3 +1,4 @@
+import type { SlotOutcome } from '#analysis/history/records.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { VerdictCode } from '#core/model/verdict.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
@@ -15,6 +16,9 @@ export interface TimelineSlotDocument {
   /** In the schedule's zone. */
   readonly local: string;
   readonly code: SlotCode;
+  /** From the run history, which outlasts the runs. */
+  readonly outcome?: SlotOutcome;
+  readonly cause?: string;
   readonly phase?: RunPhase;
   readonly runs?: readonly string[];
   /** The superseding slot. */
@@ -103,6 +107,8 @@ function toSlot({ slot, code, ...mark }: SlotMark, zone: Zone): TimelineSlotDocu
     slot: formatInstant(slot),
     local: formatLocal(zone, slot),
     code,
+    ...optional('outcome', mark.outcome),
+    ...optional('cause', mark.cause),
     ...optional('phase', mark.phase),
     ...optional('runs', mark.runs),
     ...optional('by', timeOf(mark.by)),

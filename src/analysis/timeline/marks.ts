@@ -1,4 +1,3 @@
-import type { RunPhase } from '#core/run/phase.ts';
 import { baseSlotOf } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -15,9 +14,7 @@ export interface SlotMark extends TimelineSlot {
   readonly note?: string;
 }
 
-export interface SlotCount {
-  readonly code: SlotCode;
-  readonly phase?: RunPhase;
+export interface SlotCount extends Pick<TimelineSlot, 'code' | 'phase' | 'outcome'> {
   readonly count: number;
 }
 
@@ -81,7 +78,7 @@ function stepOf(slots: readonly TimelineSlot[]): number | undefined {
 }
 
 function isSame(a: TimelineSlot, b: TimelineSlot): boolean {
-  return a.code === b.code && a.phase === b.phase && a.told === b.told;
+  return a.code === b.code && a.phase === b.phase && a.outcome === b.outcome && a.told === b.told;
 }
 
 /** Groups adjacent slots that satisfy a predicate. */
@@ -102,10 +99,10 @@ function grouped(
 
 function countsOf(slots: readonly TimelineSlot[]): readonly SlotCount[] {
   const counts = new Map<string, SlotCount>();
-  for (const { code, phase } of slots) {
-    const id = `${code} ${phase ?? ''}`;
+  for (const { code, phase, outcome } of slots) {
+    const id = `${code} ${phase} ${outcome}`;
     const count = (counts.get(id)?.count ?? 0) + 1;
-    counts.set(id, { code, ...(phase === undefined ? {} : { phase }), count });
+    counts.set(id, { code, ...(phase && { phase }), ...(outcome && { outcome }), count });
   }
   return [...counts.values()];
 }

@@ -1,11 +1,11 @@
 import { assessSchedule } from '#analysis/health/assess.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
+import type { EventIndex } from '#analysis/past/events.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { type AnyEntry, asDecidedEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { emptyForecastReason } from '#core/forecast/forecast.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
-import type { Observed } from '#core/model/observed.ts';
 import type { VerdictCode } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
@@ -15,7 +15,6 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { type CalendarDay, daysOf } from './days.ts';
 import { BAND_GAP_SECONDS, marksByDay, type TimelineMark } from './marks.ts';
-import { type SlotEventFinder, slotEventFinder } from './slot-events.ts';
 import { slotsInWindow, type TimelineSlot, type TimelineWindow } from './slots.ts';
 import { newStartCounter, type StartHistogram, type StartSource } from './starts.ts';
 
@@ -53,8 +52,7 @@ export interface TimelineRequest extends TimelineWindow {
 }
 
 type TimelineInput = EntryList & {
-  /** Supplies the events that explain slots without runs. */
-  readonly observed?: Observed;
+  readonly events?: EventIndex;
   /** By `keyId`. Default: the health without pods, events or the runs of other operators. */
   readonly health?: ReadonlyMap<string, ScheduleHealth>;
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
@@ -74,32 +72,17 @@ interface Read {
   readonly slots: readonly TimelineSlot[];
 }
 
-function read(
-  schedule: ScheduleChanges,
-  input: TimelineInput,
-  window: TimelineWindow,
-  findEvents: SlotEventFinder,
-): Read {
+function read(schedule: ScheduleChanges, input: TimelineInput, window: TimelineWindow): Read {
   const { changeSet, entries } = input;
   const { now, graceSeconds } = changeSet;
   const { key, verdict } = schedule;
   const entry = entries.get(keyId(key));
   const timing = triggersOf(entry)[0]?.compiled;
-  const within = (part: TimelineWindow): readonly TimelineSlot[] => {
-    if (entry === undefined || timing === undefined) return [];
-    return slotsInWindow(
-      { entry, timing, verdict, now, graceSeconds, eventOfSlot: findEvents(entry.schedule.object) },
-      part,
-    );
-  };
-  return {
-    schedule,
-    entry,
-    timing,
-    health: input.health?.get(keyId(key)) ?? assessSchedule(schedule, input),
-    source: { key, within },
-    slots: within(window),
-  };
+  const health = input.health?.get(keyId(key)) ?? assessSchedule(schedule, input);
+  const events = entry && input.events?.(entry.schedule.object);
+  const within = (part: TimelineWindow): readonly TimelineSlot[] =>
+    entry ? slotsInWindow({ entry, verdict, now, graceSeconds, events, history: health.history }, part) : [];
+  return { schedule, entry, timing, health, source: { key, within }, slots: within(window) };
 }
 
 type Calendar = Pick<Timeline, 'zone' | 'days' | 'from' | 'end' | 'now'>;
@@ -156,14 +139,11 @@ function markCount(rows: readonly TimelineRow[]): number {
 export function timelineOf(input: TimelineInput, { from, end, zone }: TimelineRequest): Timeline {
   const calendar: Calendar = { now: input.changeSet.now, from, end, zone, days: daysOf(zone, from, end) };
   const counter = newStartCounter({ from, end }, zone);
-  const findEvents = slotEventFinder(input.observed ?? new Map());
   const sources: StartSource[] = [];
   const build = (distance: number): readonly TimelineRow[] =>
-    input.changeSet.schedules.map((schedule) =>
-      rowOf(read(schedule, input, calendar, findEvents), calendar, distance),
-    );
+    input.changeSet.schedules.map((schedule) => rowOf(read(schedule, input, calendar), calendar, distance));
   const rows = input.changeSet.schedules.map((schedule) => {
-    const found = read(schedule, input, calendar, findEvents);
+    const found = read(schedule, input, calendar);
     counter.add(found.slots);
     sources.push(found.source);
     return rowOf(found, calendar, BAND_GAP_SECONDS);

@@ -138,6 +138,17 @@ function misspellings(keys: readonly string[]): Finding[] {
   });
 }
 
+/** A setting as it is written in the Plan's annotation, or else in the configuration. */
+export function planSettingText(
+  plan: KubeObject | undefined,
+  settings: Settings,
+  name: Name,
+): string | undefined {
+  return (
+    plan?.metadata.annotations?.[SETTINGS[name].annotation] ?? settings.kindDefaults?.[PLAN_KIND_ID]?.[name]
+  );
+}
+
 /** Reads a Plan's annotations over the configured defaults. Any finding turns off retention and history limits. */
 export function planSettings(plan: KubeObject | undefined, settings: Settings): PlanSettings {
   const annotations = plan?.metadata.annotations ?? {};
@@ -145,7 +156,7 @@ export function planSettings(plan: KubeObject | undefined, settings: Settings): 
   const values: Record<string, unknown> = { deadline: settings.deadlines?.[PLAN_KIND_ID] };
   let isInvalid = false;
   for (const [name, { annotation, example, read }] of Object.entries(SETTINGS)) {
-    const text = annotations[annotation] ?? settings.kindDefaults?.[PLAN_KIND_ID]?.[name];
+    const text = planSettingText(plan, settings, name as Name);
     if (text === undefined) continue;
     try {
       values[name] = read(text);

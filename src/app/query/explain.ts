@@ -1,7 +1,6 @@
 import { explain } from '#analysis/explain/explain.ts';
-import { withEvents } from '#analysis/explain/explain-events.ts';
-import { withRetention } from '#analysis/explain/explain-retention.ts';
-import { withManualRuns } from '#analysis/explain/explain-runs.ts';
+import { explainPlan } from '#analysis/explain/explain-plan.ts';
+import { explainRetention } from '#analysis/explain/explain-retention.ts';
 import type { Explanation } from '#analysis/explain/explanation.ts';
 import { toExplanationDocument } from '#analysis/explain/explanation-document.ts';
 import { type ForecastOnlyDocument, toForecastOnlyDocument } from '#analysis/explain/external-document.ts';
@@ -10,6 +9,7 @@ import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { toHealthDocument } from '#analysis/health/status-document.ts';
 import { toHistoryDocument } from '#analysis/history/history-document.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
+import { PLAN } from '#api/backups/resources.ts';
 import { historyState, withStoredHistory } from '#app/history/command-history.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Loaded, StoreRef } from '#app/load/session.ts';
@@ -17,6 +17,7 @@ import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { didYouMean, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
+import { listTypes } from '#app/tick/staged-read.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
@@ -25,12 +26,14 @@ import type { Entry } from '#core/decide/settle.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { handoverOf } from '#core/kind/handover.ts';
+import { readManualRuns } from '#core/kind/read-runs.ts';
 import { toVerificationDocument, type VerificationDocument } from '#core/kind/restore-evidence.ts';
 import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic.ts';
-import { listingOf, objectsOf } from '#core/model/observed.ts';
+import { objectsOf, typeId } from '#core/model/observed.ts';
+import { referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { apiVersionOf, EVENT } from '#core/object/resource.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
@@ -48,7 +51,8 @@ import {
   parseOrderRef,
   parseScheduleRef,
 } from './object-ref.ts';
-import { listWarnings, readHealth } from './read-health.ts';
+import { readEvents } from './read-events.ts';
+import { readHealth } from './read-health.ts';
 import { withSchedulerProblems } from './scheduler-health.ts';
 
 const MAX_ORDERS = 5;
@@ -118,12 +122,28 @@ function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): re
   return chosen.map(({ work }) => work);
 }
 
+/** Also lists the classes and Backups of a Plan, which a tick without the Job driver does not read. */
+async function readPlan(
+  { store, tick }: Evaluation,
+  { kind, schedule }: Entry,
+): Promise<Explanation['backup']> {
+  if (kind.resource !== PLAN) return undefined;
+  const unread = (kind.healthTypes ?? []).filter((type) => !tick.observed.has(typeId(type)));
+  const listed = await listTypes(store, unread, () => ({ optional: true }));
+  return explainPlan(schedule.object, referentsOf(new Map([...tick.observed, ...listed])), tick.settings);
+}
+
 async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {
   const { changeSet, tick, now } = evaluation;
   const schedule = findSchedule(evaluation, ref);
   const { type, key, verdict } = schedule;
   const entry = tick.reconciliation.entries.get(keyId(key));
-  const reading = await readHealth(evaluation, tick, { ...changeSet, schedules: [schedule] });
+  const reading = await readHealth(
+    evaluation,
+    tick,
+    { ...changeSet, schedules: [schedule] },
+    { startsHistory: 'forecastOnly' },
+  );
   const [health] = await withSchedulerProblems(evaluation, reading.rows);
   const state = historyState(evaluation.history, reading.rows);
   const assessed = health && {
@@ -166,11 +186,20 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     evaluation.notices.push(
       notice('ticks ignore this schedule: the configured namespaces or selector exclude it', 'warning'),
     );
-  let explanation = explain(entry, verdict, now, tick.settings.graceSeconds);
-  explanation = withRetention(explanation, entry, { ...tick, changes: changeSet.retention });
-  explanation = withManualRuns(explanation, entry, tick.observed);
-  const warnings = await listWarnings(evaluation.store, key.namespace, evaluation.origin === 'manifests');
-  explanation = withEvents(explanation, entry.schedule.object, [listingOf(tick.observed, EVENT), warnings]);
+  const events = (await readEvents(evaluation, [schedule]))(entry.schedule.object);
+  const source = {
+    entry,
+    verdict,
+    now,
+    graceSeconds: changeSet.graceSeconds,
+    events,
+    history: health?.history,
+  };
+  let explanation: Explanation = {
+    ...explain(source, readManualRuns(entry.kind, entry.schedule, tick.observed)),
+    retention: explainRetention(entry, { ...tick, changes: changeSet.retention }),
+    backup: await readPlan(evaluation, entry),
+  };
   const isLate =
     evaluation.ref.kind === 'cluster' &&
     verdict.code === 'fired' &&

@@ -11,6 +11,7 @@ import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { findSchedules, withAllSchedules } from './find-schedule.ts';
+import { readEvents } from './read-events.ts';
 import { readHealth } from './read-health.ts';
 
 /** The first instant after the year 9999. */
@@ -51,13 +52,16 @@ export async function timeline(
     store,
     options,
     async (evaluation, ref) => {
-      const { reconciliation, observed } = evaluation.tick;
+      const { reconciliation } = evaluation.tick;
       const changeSet = findSchedules(evaluation, ref);
       const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);
       const end = instant(Math.min(from + windowSeconds, END_OF_TIME));
-      const { rows } = await readHealth(evaluation, evaluation.tick, changeSet);
+      const { rows } = await readHealth(evaluation, evaluation.tick, changeSet, {
+        startsHistory: 'forecastOnly',
+      });
+      const events = await readEvents(evaluation, changeSet.schedules);
       const health = new Map(rows.map((row) => [keyId(row.key), row]));
-      const calendar = timelineOf({ ...reconciliation, changeSet, observed, health }, { zone, from, end });
+      const calendar = timelineOf({ ...reconciliation, changeSet, events, health }, { zone, from, end });
       return {
         status: resultStatusOfReads(evaluation),
         diagnostics: changeSet.diagnostics,

@@ -27,6 +27,7 @@ export const command = defineCommand({
   brief: 'Explain a schedule, BackupJob, RestoreJob or managed Job',
   description: `For a schedule, shows which slot is due and why, the last run, the decision of a tick at this
 time, the next slots, its health with the cause of a problem, and the recorded outcomes of past slots.
+For a Plan, first shows what is backed up, where to, what is kept and the latest Backups.
 For a BackupJob or RestoreJob, shows its class, strategy, application and Job, and what it is waiting for.
 For a managed Job, shows the deciding rule and the next pod. Nothing is written.
 
@@ -58,14 +59,7 @@ function text(
   }
   const sections = orders.map((order) => `${orderText(order, style)}\n`);
   if (explanation === undefined) return sections.join('\n');
-  // The history says more about a slot than that its run is absent.
-  const recordedSince = health?.history?.series[0]?.since ?? Infinity;
-  const previous = explanation.previous.filter(
-    ({ slot, absence }) => absence === undefined || slot < recordedSince,
-  );
-  return [explainText({ ...explanation, previous }, style), ...sections, ...assessed(explanation.now)].join(
-    '\n',
-  );
+  return [explainText(explanation, style), ...sections, ...assessed(explanation.now)].join('\n');
 }
 
 function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {

@@ -4,8 +4,8 @@ import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { DstNote } from '#core/slot/notes.ts';
-import { baseSlotOf, latestAtOrBefore } from '#core/slot/search.ts';
-import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
+import { baseSlotOf } from '#core/slot/search.ts';
+import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { formatLocal, offsetAt, type Zone } from '#core/time/zone.ts';
 import { type EntryList, triggersOf } from './entries.ts';
@@ -44,25 +44,13 @@ export function forecast(
   return describeSlots(triggers, mergedSlots(triggers, after, upTo, count), after);
 }
 
-/** Returns the latest slots up to an instant, newest first, regardless of the anchor. */
-export function pastSlots(trigger: CompiledTrigger, upTo: Instant, count: number): readonly ForecastSlot[] {
-  const compiled = withoutLowerBound(trigger.compiled);
-  const triggers = [{ ...trigger, compiled }];
-  const slots: TriggerSlot[] = [];
-  let slot = latestAtOrBefore(compiled, upTo);
-  while (slot !== undefined && slots.length < count) {
-    slots.unshift({ slot, triggers });
-    slot = latestAtOrBefore(compiled, instant(slot - 1));
-  }
-  return describeSlots(triggers, slots, instant((slots[0]?.slot ?? upTo) - 1)).toReversed();
-}
-
 /** The slot before jitter, if Minutehand adds the jitter and the slot is exact. */
 function baseOf({ compiled, debt, range }: CompiledTrigger, slot: Instant): Instant | undefined {
   return debt && compiled.spread && !range ? baseSlotOf(compiled, slot)?.base : undefined;
 }
 
-function describeSlots(
+/** Adds the local time, jitter and DST notes to slots that are in order. */
+export function describeSlots(
   all: readonly CompiledTrigger[],
   slots: readonly TriggerSlot[],
   after: Instant,

@@ -1,9 +1,10 @@
 import type {
   Explanation,
   MissingRunReason,
-  PastSlot,
+  PreviousSlot,
   RetentionExplanation,
 } from '#analysis/explain/explanation.ts';
+import { hasResult } from '#analysis/history/records.ts';
 import type { ForecastSlot } from '#core/forecast/forecast.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
@@ -15,6 +16,7 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { clockText, momentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
+import { backupFacts, latestBackupFacts } from './backup-text.ts';
 import { slotOutcomeText } from './outcome-text.ts';
 import { remedyFacts } from './remedy-text.ts';
 import { ruleFacts, timingFacts } from './rules-text.ts';
@@ -98,7 +100,9 @@ function withoutSlot({
 }
 
 function tickFacts(explanation: Explanation): readonly Fact[] {
-  const { verdict, removed, now, timing, suspended } = explanation;
+  const { verdict, removed, now, timing, suspended, backup } = explanation;
+  // The first line and the next slots say the same.
+  if (backup && verdict.code === 'waiting' && verdict.next && removed.length === 0) return [];
   const reason = verdict.reason === undefined ? '' : ` (${escapeText(verdict.reason)})`;
   return [
     ...(suspended ? [{ label: 'suspended', text: 'yes, no runs start' }] : []),
@@ -147,27 +151,29 @@ function absenceText(absence: MissingRunReason, { verdict, timing }: Explanation
     case 'told':
       return escapeText(`no run found; ${absence.reason}: ${absence.note}`);
     case 'beforeCreation':
-      return 'no run: the schedule did not exist yet';
-    case 'gap':
-      return 'no run found, although an older slot has one; no event explains why';
     case 'unknown':
       return 'no run found; it may have been deleted';
+    case 'gap':
+      return 'no run found, although an older slot has one; no event explains why';
   }
 }
 
-function pastText(past: PastSlot, explanation: Explanation): string {
-  const { runs } = past;
-  const runNames = listed(runs.map((run) => `${escapeText(run.name)} (${runPhaseText(run)})`));
-  const text = slotText(past, explanation);
-  if (runs.length > 0) return `${text}; ${runs.length === 1 ? 'run' : 'runs'} ${runNames}`;
-  return past.absence === undefined ? text : `${text}; ${absenceText(past.absence, explanation)}`;
+function pastText(past: PreviousSlot, explanation: Explanation): string {
+  const { runs, record, absence } = past;
+  const names = listed(runs.map((run) => `${escapeText(run.name)} (${runPhaseText(run)})`));
+  const outcome = record?.outcome === 'unknown' ? undefined : record?.outcome;
+  const parts = [slotText(past, explanation), outcome];
+  if (absence === undefined) parts.push(`${runs.length === 1 ? 'run' : 'runs'} ${names}`);
+  else if (record && hasResult(record)) parts.push('its run was deleted');
+  else if (outcome === undefined || absence.code === 'owed' || absence.code === 'told')
+    parts.push(absenceText(absence, explanation));
+  return parts.filter(Boolean).join('; ');
 }
 
 function previousFacts(explanation: Explanation): readonly Fact[] {
-  return explanation.previous.map((past) => ({
-    label: distanceText(past.slot - explanation.now),
-    text: pastText(past, explanation),
-  }));
+  return explanation.previous
+    .filter(({ absence }) => absence?.code !== 'beforeCreation')
+    .map((past) => ({ label: distanceText(past.slot - explanation.now), text: pastText(past, explanation) }));
 }
 
 function nextFacts(explanation: Explanation): readonly Fact[] {
@@ -183,7 +189,7 @@ function differences({ mayDiffer }: Explanation): readonly Fact[] {
 }
 
 export function explainText(explanation: Explanation, options: TextOptions): string {
-  const { key, now, verdict, timing, rules, handedOverFrom, unscheduled } = explanation;
+  const { key, now, verdict, timing, handedOverFrom, unscheduled, backup } = explanation;
   const { palette } = options;
   const scheduler = handedOverFrom
     ? [{ label: 'scheduler', text: `Minutehand, handed over from ${handedOverFrom}` }]
@@ -207,10 +213,12 @@ export function explainText(explanation: Explanation, options: TextOptions): str
         : [],
       options,
     ),
+    ...section('Backup', backup ? backupFacts(backup) : [], options),
+    ...section('Latest Backups', backup ? latestBackupFacts(backup, now) : [], options),
     ...section('When', timingFacts(timing), options),
     ...section(
       'Rules',
-      [...scheduler, ...ruleFacts(rules), ...retentionFacts(explanation.retention)],
+      [...scheduler, ...ruleFacts(explanation), ...retentionFacts(explanation.retention)],
       options,
     ),
     ...section('So far', runHistoryFacts(explanation), options),

@@ -1,10 +1,11 @@
-import type { Explanation, SlotOutcome } from '#analysis/explain/explanation.ts';
+import type { Explanation } from '#analysis/explain/explanation.ts';
+import type { DueSlot } from '#analysis/past/due-slots.ts';
 import { listed } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { isUtc, localText, momentText, utcText } from '#render/text/moment-text.ts';
 
-function runNames({ runs = [] }: SlotOutcome): string {
+function runNames({ runs = [] }: DueSlot): string {
   return listed(runs.map(escapeText));
 }
 
@@ -23,11 +24,11 @@ function shortMoment(at: Instant, { timing }: Explanation): string {
   return timing.zone === undefined || isUtc(timing.zone) ? utcText(at) : localText(at, timing.zone);
 }
 
-function expiredText({ wantedUntil }: SlotOutcome, explanation: Explanation): string {
+function expiredText({ wantedUntil }: DueSlot, explanation: Explanation): string {
   return wantedUntil === undefined ? '' : `its deadline was ${shortMoment(wantedUntil, explanation)}`;
 }
 
-function heldText(outcome: SlotOutcome, explanation: Explanation): string {
+function heldText(outcome: DueSlot, explanation: Explanation): string {
   const { detail = '' } = explanation.verdict;
   const by =
     outcome.runs === undefined || outcome.runs.length === 0 ? escapeText(detail) : `by ${runNames(outcome)}`;
@@ -42,14 +43,14 @@ function heldText(outcome: SlotOutcome, explanation: Explanation): string {
 }
 
 /** Describes a slot that fires. Its run may already exist even though the status does not record it yet. */
-function firedText(outcome: SlotOutcome, { verdict, lastRun }: Explanation): string {
+function firedText(outcome: DueSlot, { verdict, lastRun }: Explanation): string {
   if (verdict.code === 'observed') return `run ${runNames(outcome)}`;
   const exists = lastRun !== undefined && outcome.runs?.includes(lastRun.name) === true;
   return exists ? `its run ${runNames(outcome)} exists` : `it would start run ${runNames(outcome)}`;
 }
 
 /** Returns the detail that follows the outcome code. */
-function because(outcome: SlotOutcome, explanation: Explanation): string {
+function because(outcome: DueSlot, explanation: Explanation): string {
   switch (outcome.code) {
     case 'fired':
       return firedText(outcome, explanation);
@@ -80,7 +81,7 @@ function because(outcome: SlotOutcome, explanation: Explanation): string {
 }
 
 /** `Sat 2026-11-28 04:00 +01:00 Europe/Berlin (03:00 UTC): superseded by Sun 2026-11-29 04:00 +01:00`. */
-export function slotOutcomeText(outcome: SlotOutcome, explanation: Explanation): string {
+export function slotOutcomeText(outcome: DueSlot, explanation: Explanation): string {
   const why = because(outcome, explanation);
   const word = explanation.verdict.code === 'observed' ? `forecast as ${outcome.code}` : outcome.code;
   const joint = why.startsWith('by ') ? ' ' : ', ';

@@ -1,4 +1,4 @@
-import type { RulesExplanation, TimingExplanation } from '#analysis/explain/explanation.ts';
+import type { Explanation, RulesExplanation, TimingExplanation } from '#analysis/explain/explanation.ts';
 import type { HistoryPool } from '#core/run/history.ts';
 import { grouped } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -102,11 +102,12 @@ function historyText({ history }: RulesExplanation): string {
   return `keeps ${history.map(poolText).join(' and ')}`;
 }
 
-export function ruleFacts(rules: RulesExplanation): readonly Fact[] {
+/** A Plan shows only the rules that it sets. Its history limits count BackupJobs, and not Backups. */
+export function ruleFacts({ rules, backup, suspended }: Explanation): readonly Fact[] {
   return [
-    { label: 'deadline', text: deadlineText(rules) },
-    { label: 'concurrency', text: concurrencyText(rules) },
-    { label: 'suspension', text: pauseText(rules) },
-    { label: 'history', text: historyText(rules) },
-  ];
+    { label: 'deadline', text: deadlineText(rules), isSet: rules.deadlineSeconds !== undefined },
+    { label: 'concurrency', text: concurrencyText(rules), isSet: rules.concurrency !== 'Allow' },
+    { label: 'suspension', text: pauseText(rules), isSet: suspended },
+    { label: backup ? 'BackupJobs' : 'history', text: historyText(rules), isSet: rules.history.length > 0 },
+  ].filter(({ isSet }) => isSet || !backup);
 }

@@ -81,7 +81,7 @@ function anchorFact({ at, from }: Explanation['anchor'], { timing }: Explanation
 export function runHistoryFacts(explanation: Explanation): readonly Fact[] {
   const { anchor, proved, lastSuccess, timing, now } = explanation;
   return [
-    anchorFact(anchor, explanation),
+    ...(explanation.backup && !explanation.owed ? [] : [anchorFact(anchor, explanation)]),
     ...(proved === undefined
       ? []
       : [

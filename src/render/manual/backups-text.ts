@@ -38,14 +38,28 @@ export function sizeText(bytes: number | undefined): string {
   return `${power === 0 ? value : value.toFixed(1)} ${UNITS[power] ?? ''}`;
 }
 
-function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
+export function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
   if (verifyingSince !== undefined) return 'in progress';
   return verification === undefined ? '-' : verificationText(verification, now);
 }
 
+/** For example `Ready,Incomplete`. The text is not escaped. */
+export function backupPhaseText({ phase, imported, observation, warnings, contents }: BackupRow): string {
+  const state = observation?.state;
+  return [
+    phase || '-',
+    imported && 'Imported',
+    state !== 'Present' && state,
+    warnings && 'Warning',
+    contents?.missing && 'Incomplete',
+    contents?.stale && 'Stale',
+  ]
+    .filter(Boolean)
+    .join(',');
+}
+
 function cells(backup: BackupRow, now: Instant): readonly string[] {
-  const { key, application, plan, takenAt, phase, uri, sizeBytes, contents } = backup;
-  const state = backup.observation?.state;
+  const { key, application, plan, takenAt, uri, sizeBytes, contents } = backup;
   return [
     key.namespace,
     key.name,
@@ -53,16 +67,7 @@ function cells(backup: BackupRow, now: Instant): readonly string[] {
     plan ?? '-',
     takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, ''),
     takenAt === undefined ? '?' : distanceText(takenAt - now),
-    [
-      phase || '-',
-      backup.imported && 'Imported',
-      state !== 'Present' && state,
-      backup.warnings && 'Warning',
-      contents?.missing && 'Incomplete',
-      contents?.stale && 'Stale',
-    ]
-      .filter(Boolean)
-      .join(','),
+    backupPhaseText(backup),
     sizeText(sizeBytes),
     testText(backup, now),
     uri ?? '-',

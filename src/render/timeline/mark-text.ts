@@ -4,19 +4,13 @@ import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
 import { clockText, momentText } from '#render/text/moment-text.ts';
 import { suspendedSlotsText } from './row-text.ts';
 import { mostImportantStyle, SLOT_STYLES, type SlotStyle, slotStyleOf } from './slot-styles.ts';
 
 export function styleOfMark(piece: TimelineMark): SlotStyle {
-  switch (piece.shape) {
-    case 'mark':
-      return slotStyleOf(piece.code, piece.phase);
-    case 'band':
-      return mostImportantStyle(piece.counts.map(({ code, phase }) => slotStyleOf(code, phase)));
-    case 'rest':
-      return slotStyleOf(piece.code);
-  }
+  return piece.shape === 'band' ? mostImportantStyle(piece.counts.map(slotStyleOf)) : slotStyleOf(piece);
 }
 
 export function usedSlotStyles({ rows }: Timeline): readonly SlotStyle[] {
@@ -44,7 +38,7 @@ function pauseDetail(codes: readonly { readonly code: SlotCode }[], row: Timelin
 }
 
 function markDetail(mark: SlotMark, row: TimelineRow): readonly string[] {
-  const { slot, until, by, base, note, told } = mark;
+  const { slot, until, by, base, note, told, cause } = mark;
   const { zone } = row;
   return [
     ...pauseDetail([mark], row),
@@ -52,6 +46,7 @@ function markDetail(mark: SlotMark, row: TimelineRow): readonly string[] {
       ? []
       : [`some time up to ${momentText(until, zone)}, determined once the object has a uid`]),
     ...runsText(mark),
+    ...(cause === undefined ? [] : [maskedText(cause)]),
     ...(by === undefined ? [] : [`by ${momentText(by, zone)}`]),
     ...(base === undefined ? [] : [`base ${clockText(base, zone)} and ${spanText(slot - base)} of jitter`]),
     ...(told === undefined ? [] : [escapeText(`${told.reason}: ${told.note}`)]),
@@ -59,15 +54,18 @@ function markDetail(mark: SlotMark, row: TimelineRow): readonly string[] {
   ];
 }
 
-function countText({ code, phase, count }: SlotCount): string {
-  return `${count} ${slotStyleOf(code, phase).label}`;
+/** Slots look the same whether or not their runs still exist. */
+function countsText(counts: readonly SlotCount[]): string {
+  return [...Map.groupBy(counts, slotStyleOf)]
+    .map(([{ label }, alike]) => `${alike.reduce((sum, { count }) => sum + count, 0)} ${label}`)
+    .join(', ');
 }
 
 function bandDetail({ count, step, counts, provisional }: SlotBand, row: TimelineRow): readonly string[] {
   const every = step === undefined ? '' : `, every ${spanText(step)}`;
   return [
     `${plural(count, 'slot')}${every}`,
-    ...(counts.length > 1 ? [counts.map(countText).join(', ')] : []),
+    ...(counts.length > 1 ? [countsText(counts)] : []),
     ...pauseDetail(counts, row),
     ...(provisional ? ['determined once the object has a uid'] : []),
   ];

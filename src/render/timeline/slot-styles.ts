@@ -1,4 +1,5 @@
-import type { SlotCode } from '#analysis/timeline/slots.ts';
+import type { SlotOutcome } from '#analysis/history/records.ts';
+import type { SlotCode, TimelineSlot } from '#analysis/timeline/slots.ts';
 import type { RunPhase } from '#core/run/phase.ts';
 import type { ColorRole } from '#render/text/palette.ts';
 
@@ -28,6 +29,7 @@ const SYMBOLS: Readonly<Record<string, string>> = {
   held: '⋯',
   superseded: '»',
   deferred: '→',
+  skipped: '»',
 };
 
 function look(id: string, letter: string, label: string, tone: ColorRole, weight: number): SlotStyle {
@@ -46,6 +48,8 @@ const EMPTY = look('empty', 'N', 'nothing to start', 'warning', 5);
 const HELD = look('held', 'H', 'held', 'warning', 6);
 const EXPIRED = look('expired', 'E', 'expired', 'warning', 7);
 const SUPERSEDED = look('superseded', 'S', 'superseded', 'warning', 5);
+const MISSED = look('missed', 'M', 'missed', 'bad', 8);
+const SKIPPED = look('skipped', 'K', 'skipped', 'faint', 2);
 const DEFERRED = look('deferred', 'D', 'deferred', 'warning', 6);
 const CONFLICT = look('conflict', 'C', 'its name is taken', 'bad', 8);
 const BLOCKED = look('blocked', 'U', 'cannot be started', 'bad', 8);
@@ -58,6 +62,8 @@ export const SLOT_STYLES: readonly SlotStyle[] = [
   RAN,
   RUNNING,
   ENDED,
+  MISSED,
+  SKIPPED,
   FIRED,
   HELD,
   EXPIRED,
@@ -69,55 +75,51 @@ export const SLOT_STYLES: readonly SlotStyle[] = [
   SETTLED,
 ];
 
-function ranLook(phase: RunPhase | undefined): SlotStyle {
-  switch (phase) {
-    case 'failed':
-      return ENDED;
-    case 'pending':
-    case 'running':
-    case 'unknown':
-      return RUNNING;
-    case 'succeeded':
-      return RAN;
-    case 'inert':
-    case undefined:
-      return SETTLED;
-  }
-}
+const BY_PHASE: Readonly<Record<RunPhase, SlotStyle>> = {
+  failed: ENDED,
+  pending: RUNNING,
+  running: RUNNING,
+  unknown: RUNNING,
+  succeeded: RAN,
+  inert: SETTLED,
+};
 
-export function slotStyleOf(code: SlotCode, phase?: RunPhase): SlotStyle {
-  switch (code) {
-    case 'foretold':
-      return UPCOMING;
-    case 'observed':
-      return OBSERVED;
-    case 'suspended':
-      return SUSPENDED;
-    case 'settled':
-    case 'waiting':
-      return SETTLED;
-    case 'ran':
-      return ranLook(phase);
-    case 'fired':
-      return FIRED;
-    case 'empty':
-      return EMPTY;
-    case 'held':
-      return HELD;
-    case 'expired':
-      return EXPIRED;
-    case 'superseded':
-      return SUPERSEDED;
-    case 'deferred':
-    case 'failed':
-      return DEFERRED;
-    case 'conflict':
-      return CONFLICT;
-    case 'invalid':
-    case 'unreadable':
-    case 'deleting':
-      return BLOCKED;
-  }
+const BY_OUTCOME: Readonly<Record<SlotOutcome, SlotStyle | undefined>> = {
+  succeeded: RAN,
+  failed: ENDED,
+  running: RUNNING,
+  missed: MISSED,
+  skipped: SKIPPED,
+  unknown: undefined,
+};
+
+const BY_CODE: Readonly<Record<SlotCode, SlotStyle>> = {
+  foretold: UPCOMING,
+  observed: OBSERVED,
+  suspended: SUSPENDED,
+  settled: SETTLED,
+  waiting: SETTLED,
+  ran: SETTLED,
+  fired: FIRED,
+  empty: EMPTY,
+  held: HELD,
+  expired: EXPIRED,
+  superseded: SUPERSEDED,
+  deferred: DEFERRED,
+  failed: DEFERRED,
+  conflict: CONFLICT,
+  invalid: BLOCKED,
+  unreadable: BLOCKED,
+  deleting: BLOCKED,
+};
+
+/** The recorded outcome comes first, because it includes the runs that were deleted. */
+export function slotStyleOf({
+  code,
+  phase,
+  outcome,
+}: Pick<TimelineSlot, 'code' | 'phase' | 'outcome'>): SlotStyle {
+  return (outcome && BY_OUTCOME[outcome]) ?? (phase ? BY_PHASE[phase] : BY_CODE[code]);
 }
 
 export function mostImportantStyle(looks: readonly SlotStyle[]): SlotStyle {

@@ -1,12 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { explain } from '#analysis/explain/explain.ts';
-import { withRuns } from '#analysis/explain/explain-runs.ts';
 import type { Explanation } from '#analysis/explain/explanation.ts';
 import { toExplanationDocument } from '#analysis/explain/explanation-document.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { Run } from '#core/run/phase.ts';
-import { formatInstant, instant } from '#core/time/instant.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import { at, cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-tick.ts';
 
 const NOW = '2026-11-29T03:00:40Z';
@@ -20,7 +18,12 @@ function explained(objects: readonly KubeObject[], settings: Parameters<typeof t
   const schedule = changeSet.schedules.find(({ key }) => key.name === objects[0]?.metadata.name);
   const entry = schedule === undefined ? undefined : entries.get(keyId(schedule.key));
   if (schedule === undefined || entry === undefined) throw new Error('no entry');
-  return explain(entry, schedule.verdict, changeSet.now, changeSet.graceSeconds);
+  return explain({
+    entry,
+    verdict: schedule.verdict,
+    now: changeSet.now,
+    graceSeconds: changeSet.graceSeconds,
+  });
 }
 
 function fates({ owed }: Explanation): readonly string[] {
@@ -220,17 +223,14 @@ describe('explain: past slots and runs', () => {
   });
 
   test('several runs of one slot are sorted by name', () => {
-    const slot = at('2026-11-28T03:00:00Z');
-    const past = { slot, local: '2026-11-28T03:00:00Z', offset: 0 };
-    const run = (name: string): Run => ({
-      object: { apiVersion: 'v1', kind: 'Run', metadata: { name } },
-      phase: 'running',
-      phaseText: '',
-      terminating: false,
-      manual: name === 'by-hand',
-      slot: name === 'other' ? instant(slot + 1) : slot,
-    });
-    const [told] = withRuns([past], ['b', 'other', 'c', 'by-hand', 'a'].map(run));
+    const slot = '2026-11-28T03:00:00Z';
+    const job = jobOf('dump', slot);
+    const annotations = { 'batch.kubernetes.io/cronjob-scheduled-timestamp': slot };
+    const runs = ['b', 'c', 'a'].map((name) => ({
+      ...job,
+      metadata: { ...job.metadata, name, uid: name, annotations },
+    }));
+    const [, told] = explained([cronJobNamed('dump', {}), ...runs]).previous;
     expect(told?.runs.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
   });
 

@@ -18,7 +18,10 @@ function explained(
   const schedule = changeSet.schedules.find(({ key }) => key.name === objects[0]?.metadata.name);
   const entry = schedule === undefined ? undefined : entries.get(keyId(schedule.key));
   if (schedule === undefined || entry === undefined) throw new Error('no entry');
-  return explainText(explain(entry, schedule.verdict, changeSet.now, changeSet.graceSeconds), DEFAULT_TEXT);
+  return explainText(
+    explain({ entry, verdict: schedule.verdict, now: changeSet.now, graceSeconds: changeSet.graceSeconds }),
+    DEFAULT_TEXT,
+  );
 }
 
 test('explain prints the timing, rules, history, due slots and next slots of a schedule', () => {

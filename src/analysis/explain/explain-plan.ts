@@ -1,0 +1,87 @@
+import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { withObservations } from '#api/backups/observed-losses.ts';
+import { annotatedParameters, type Parameters } from '#api/backups/parameters.ts';
+import { backupsIn } from '#api/backups/plan-backups.ts';
+import { planSettings, planSettingText } from '#api/backups/plan-settings.ts';
+import { type Application, applicationOf, looseReference } from '#api/backups/reference.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import { compareRestorePoints, type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
+import { maskText, newMask } from '#core/change/mask.ts';
+import type { Settings } from '#core/kind/kind.ts';
+import type { Referents } from '#core/model/referents.ts';
+import { textMember } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+
+const LATEST = 5;
+
+export interface PlanExplanation {
+  readonly application: Application;
+  /** The Plan's own parameters, such as the databases to back up. */
+  readonly parameters: Parameters;
+  readonly className: string;
+  /** Null if the class was not found, or has no entry for the application. */
+  readonly strategy: { readonly kind: string; readonly name: string; readonly isJobDriver: boolean } | null;
+  /** The start of the next Backup's URI, if the strategy has a template for it. */
+  readonly destination: string | null;
+  /** As written in the annotation or the configuration. Null if all Backups are kept. */
+  readonly retention: string | null;
+  /** Why the retention deletes nothing at present. */
+  readonly retentionPaused: string | null;
+  /** The schedule of the restore tests. */
+  readonly verify: string | null;
+  /** The number of Backups. Null if they could not be read. */
+  readonly count: number | null;
+  /** Newest first. */
+  readonly latest: readonly RestorePoint[];
+}
+
+/** Fills in the strategy's URI template, up to the first part that depends on the run. */
+function destinationOf({ spec }: KubeObject, parameters: Parameters, namespace: string): string | null {
+  const [start = ''] = (textMember(memberAt(spec, 'artifact'), 'uri') ?? '')
+    .replace(/{{\s*\.?\w+\.Namespace\s*}}/g, namespace)
+    .replace(/{{\s*\.?Parameters\.([\w-]+)\s*}}/g, (all, name) => parameters[name] ?? all)
+    .split('{');
+  return /:\/\/./.test(start) ? maskText(start, newMask()) : null;
+}
+
+function whyRetentionIsPaused(plan: KubeObject, settings: Settings): string | null {
+  const { findings, suspend } = planSettings(plan, settings);
+  if (findings[0] !== undefined) return findings[0].what;
+  if (suspend === 'true') return 'the Plan is suspended';
+  return settings.writers['job-driver'] === 'manage'
+    ? null
+    : 'the configuration does not set jobDriver: manage';
+}
+
+/** Says what a Plan backs up, where to, what it keeps, and which Backups it has. */
+export function explainPlan(plan: KubeObject, referents: Referents, settings: Settings): PlanExplanation {
+  const { name, namespace = '' } = plan.metadata;
+  const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
+  const className = textMember(plan.spec, 'backupClassName') ?? '';
+  const resolved = resolveBackupClass(referents.find(BACKUP_CLASS, '', className), application);
+  const { strategyRef, parameters = {} } = resolved.state === 'matched' ? resolved : {};
+  const isJobDriver = strategyRef?.apiGroup === JOB_DRIVER_GROUP;
+  const strategy = isJobDriver ? referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name) : undefined;
+  const index = backupsIn(referents, namespace);
+  const backups = (index?.byPlan.get(name) ?? []).map(restorePointOf).sort(compareRestorePoints);
+  const retention = planSettingText(plan, settings, 'retention') ?? 'keep-all';
+  const own = annotatedParameters(plan);
+  return {
+    application,
+    parameters: Object.fromEntries(
+      Object.entries(own).map(([key, text]) => [key, maskText(text, newMask())]),
+    ),
+    className,
+    strategy: strategyRef ? { kind: strategyRef.kind, name: strategyRef.name, isJobDriver } : null,
+    destination:
+      strategy?.state === 'found'
+        ? destinationOf(strategy.object, { ...own, ...parameters }, namespace)
+        : null,
+    retention: retention === 'keep-all' ? null : retention,
+    retentionPaused: whyRetentionIsPaused(plan, settings),
+    verify: planSettingText(plan, settings, 'verify') ?? null,
+    count: index ? backups.length : null,
+    latest: withObservations(backups, referents).slice(0, LATEST),
+  };
+}
