@@ -36,8 +36,8 @@ export type WriteResult =
 export type ReadResult =
   | { readonly state: 'found'; readonly object: KubeObject }
   | { readonly state: 'missing' }
-  /** `denied`: the caller lacks the permission. */
-  | { readonly state: 'failed'; readonly message: string; readonly denied?: true };
+  /** `isOutage`: the server did not answer or had an error, so a later read may succeed. */
+  | { readonly state: 'failed'; readonly message: string; readonly isOutage?: true };
 
 export type PrepareResult =
   | { readonly ok: true; readonly diagnostics: readonly Diagnostic[] }

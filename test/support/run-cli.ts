@@ -65,3 +65,8 @@ export async function runMinutehand(argv: readonly string[], world: CliOverrides
   const code = await runCli(argv, io);
   return { code, ...text };
 }
+
+/** Removes the note that names the source of the configuration, which every command on a cluster prints. */
+export function withoutSource(stderr: string): string {
+  return stderr.replace(/^note: using the (default )?configuration.*\n/m, '');
+}

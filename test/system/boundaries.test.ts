@@ -28,6 +28,7 @@ const LAYERS = {
 
 /** Modules that only one directory or file of a layer may import. */
 const EXCEPTIONS = {
+  '#app/config/overrides.ts': 'node:util',
   '#app/sinks/': '#render/metrics/ #render/text/',
   '#app/notify/': '#render/notify/ #render/text/',
   '#core/time/zone.ts': 'luxon',

@@ -86,8 +86,8 @@ export async function findInstallation(
   mounted.delete(DEFAULT_INSTALLATION);
   const reads = [...(await Promise.all([...mounted].map((id) => getConfigMap(store, id)))), usual];
   const failures = reads.filter((read) => read.state === 'failed');
-  const outage = failures.find(({ denied }) => !denied);
-  if (outage) return { state: 'unusable', problem: outage.message };
+  const outage = failures.find(({ isOutage }) => isOutage);
+  if (outage) return { state: 'unusable', problem: outage.message, isOutage: true };
 
   const all = candidatesAmong(registry, [...cronJobs, ...reads.filter((read) => read.state === 'found')]);
   if (all.length > 0) return chooseTrusted(store, all, namespace);

@@ -1,6 +1,5 @@
 /** An installation is a CronJob that runs ticks, with the ConfigMap that it mounts. */
 
-import { posix } from 'node:path';
 import { type Config, parseConfig, readConfigData } from '#app/config/config.ts';
 import { parseTickFlags, withFlags } from '#app/config/overrides.ts';
 import type { Registry } from '#app/ports.ts';
@@ -40,7 +39,7 @@ export interface FoundInstallation {
 export type Installation =
   | FoundInstallation
   /** `none`: the cluster has none. `unknown`: it cannot be seen. `unusable`: it is invalid or ambiguous. */
-  | { readonly state: 'none' | 'unknown' | 'unusable'; readonly problem: string };
+  | { readonly state: 'none' | 'unknown' | 'unusable'; readonly problem: string; readonly isOutage?: true };
 
 /** A ConfigMap with the configuration of ticks. */
 export interface Candidate {
@@ -99,7 +98,7 @@ function readCandidate(
   const name = idOf(configMap.object);
   const files = configMap.object['data'] as Json;
   const flags = parseTickFlags(containerItems(cronJob, 'args').map(String));
-  const file = posix.basename(String(flags['config'] ?? 'config.yaml'));
+  const file = String(flags['config'] ?? 'config.yaml').replace(/.*\//, '');
   const text = textAt(files, file);
   if (text === undefined) return undefined;
   const { value, placeOf } = parseData(file, text);

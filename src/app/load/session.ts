@@ -200,9 +200,11 @@ export async function installationOf({
 /** Throws if the call starts runs, and the configuration of the ticks is invalid or ambiguous. */
 export function assertConfigIsCertain({ startsRuns, hasConfig, installation }: Loaded): void {
   if (!startsRuns || hasConfig || installation.state !== 'unusable') return;
+  const summary = `nothing was written, because ${installation.problem}`;
+  if (installation.isOutage) throw new MinutehandError('Unavailable', summary);
   throw new MinutehandError(
     'InvalidConfig',
-    `nothing was written, because ${installation.problem}`,
+    summary,
     [],
     [
       'fix: save the configuration that you want, correct it if necessary, and pass --config config.yaml:',

@@ -25,10 +25,11 @@ export type ReconcileOptions = PlanOptions &
     onProgress: (appliedSchedules: number, total: number) => void;
   }>;
 
-/** The Lease after which the run history and the notification state are named. */
-function stateLease({ config, ref }: Loaded, { lease = config.lease }: ReconcileOptions, notifies: boolean) {
-  if (ref.kind !== 'cluster') return DEFAULT_LEASE;
-  if (lease !== undefined || !notifies) return lease;
+function assertNotificationsHaveLease(
+  { config, ref }: Loaded,
+  { lease = config.lease, dryRun }: ReconcileOptions,
+): void {
+  if (ref.kind !== 'cluster' || lease || dryRun || !config.notifications?.sinks?.length) return;
   throw new MinutehandError(
     'InvalidConfig',
     'notifications need a Lease, because their state is stored next to it: set lease: NAMESPACE/NAME in the configuration',
@@ -53,6 +54,7 @@ export async function reconcileStore(
     const now = saved?.now ?? loaded.now;
     observer?.onFacts({ now, shard });
     if (ports.isStopped()) throw new MinutehandError('Stopped');
+    assertNotificationsHaveLease(loaded, options);
     // A tick that loses its cluster-wide permissions must fail, not shrink to one namespace.
     return { prune, now, contextFallback: false };
   };
@@ -76,19 +78,22 @@ async function reconcileSession(
   const { shard, dryRun } = options;
   const lease = dryRun === undefined ? (options.lease ?? session.config.lease) : undefined;
   const notifies = Boolean(session.config.notifications?.sinks?.length) && dryRun === undefined;
-  const named = stateLease(session, options, notifies);
+  // The run history and the notification state are named after this Lease.
+  const named = session.ref.kind === 'cluster' ? lease : DEFAULT_LEASE;
   const toleratesRejections = (options.rejectedWrites ?? session.config.rejectedWrites) === 'report';
   const coversAll = saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
   const wantsMetrics = observer !== undefined && (options.health || session.config.telemetry?.health);
   const readsHealth = (wantsMetrics || notifies) && !dryRun;
   observer?.onStore(session.store);
   const stores =
-    readsHealth && session.ref.kind === 'cluster' ? reuseSchedules(session.store, session.kinds) : undefined;
+    readsHealth && session.ref.kind === 'cluster'
+      ? reuseSchedules(session.store, session.kinds)
+      : { forTick: session.store, forHealth: session.store };
   const applied = await withLease(session, { lease, shard, coversAll }, async (held) => {
     observer?.onFacts({ lag: held?.lag });
     const { onProgress } = options;
     const request = { ...evaluateOptionsOf(session, options), onPhaseEnd: observer?.onPhaseEnd };
-    const result = await runTick({ ...session, ...(stores && { store: stores.forTick }) }, request, {
+    const result = await runTick({ ...session, store: stores.forTick }, request, {
       lease: held,
       saved,
       startedMs,
@@ -103,7 +108,7 @@ async function reconcileSession(
   const elapsedMs = (): number => ports.clock() - startedMs;
   const { result, facts } = await afterTick(
     {
-      session: { ...session, ...(stores && { store: stores.forHealth }) },
+      session: { ...session, store: stores.forHealth },
       ports,
       shard,
       lease: named,

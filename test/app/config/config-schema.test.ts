@@ -181,7 +181,7 @@ describe('parseConfig', () => {
   test('parses a file that uses every setting', () => {
     const read = parseConfig(REGISTRY, 'c.yaml', EVERYTHING);
     expect(read.diagnostics).toEqual([]);
-    const { selector, ...config } = read.ok ? read.config : { selector: undefined };
+    const { selector, data: _data, ...config } = read.ok ? read.config : { selector: undefined };
     expect(config).toEqual({
       modes: {
         'etcd-defrag-policy': 'manage',
@@ -220,7 +220,7 @@ describe('parseConfig', () => {
     const read = parseConfig(REGISTRY, 'c.yaml', 'cronJob: observe\n');
     expect(read).toEqual({
       ok: true,
-      config: { modes: { 'cron-job': 'observe' }, retention: {} },
+      config: { data: { cronJob: 'observe' }, modes: { 'cron-job': 'observe' }, retention: {} },
       diagnostics: [],
     });
   });

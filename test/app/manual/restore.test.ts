@@ -7,7 +7,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliResult, runMinutehand, withoutSource } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-11-29T16:30:20Z'];
@@ -219,7 +219,11 @@ describe('run restorejob on a cluster', () => {
     const cwd = await temporaryFolder({ 'my kubeconfig': plainKubeconfig(server.url) });
     const where = ['--kubeconfig', `${cwd}/my kubeconfig`, '--context', 'test', '-n', 'shop'];
     const result = await runMinutehand(['run', 'restorejob', ...argv, ...where, ...NOW], { cwd });
-    return { ...result, stdout: result.stdout.replaceAll(cwd, '/home/me') };
+    return {
+      ...result,
+      stderr: withoutSource(result.stderr),
+      stdout: result.stdout.replaceAll(cwd, '/home/me'),
+    };
   }
 
   test('prints an explain command with the same kubeconfig and context', async () => {

@@ -6,7 +6,7 @@ import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-s
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { CRON_JOB, cronJob, job } from '#test/store/fixtures.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
+import { type CliResult, runMinutehand, withoutSource } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 /** Twenty seconds after a slot of every schedule in this file. */
@@ -288,7 +288,10 @@ describe('run KIND/NAME on a cluster', () => {
       snapshotPolicy('old', { suspend: true }),
     ]);
     const { code, stdout, stderr } = await run('kopiasched/daily', '-o', 'json');
-    expect([code, stderr]).toEqual([0, 'warning: SnapshotPolicy old is suspended and is skipped\n']);
+    expect([code, withoutSource(stderr)]).toEqual([
+      0,
+      'warning: SnapshotPolicy old is suspended and is skipped\n',
+    ]);
     expect(JSON.parse(stdout)).toMatchObject({ kind: 'List', items: [{}, {}] });
     expect(made().map(({ metadata }) => metadata.name)).toEqual([
       'daily-files-20260610030020-manual',
@@ -317,7 +320,7 @@ describe('run KIND/NAME on a cluster', () => {
   test('exits 1 and gives the reason if every policy is suspended', async () => {
     server.reset([schedule, snapshotPolicy('mail', { suspend: true })]);
     const { code, stderr } = await run('kopiasched/daily');
-    expect([code, stderr]).toEqual([
+    expect([code, withoutSource(stderr)]).toEqual([
       1,
       'error: there is nothing to start: SnapshotPolicy mail is suspended and is skipped\n',
     ]);

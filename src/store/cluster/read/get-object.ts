@@ -11,9 +11,10 @@ export async function getObject(
   { namespace, name }: ObjectKey,
 ): Promise<ReadResult> {
   const answer = await client.send({ method: 'GET', path: resourcePath(type, { namespace, name }) });
-  if (answer.state === 'failed') return { state: 'failed', message: answer.message };
+  if (answer.state === 'failed') return { state: 'failed', message: answer.message, isOutage: true };
   if (answer.state === 'refused') {
-    if (answer.status === 403) return { state: 'failed', message: answer.message, denied: true };
+    if (answer.status === 429 || answer.status >= 500)
+      return { state: 'failed', message: answer.message, isOutage: true };
     return answer.status === 404 ? { state: 'missing' } : { state: 'failed', message: answer.message };
   }
   const object = readObject(answer.body, type);
