@@ -1,5 +1,5 @@
-import type { Column, CustomResource } from '#api/custom-resource.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import type { Column, CustomResource } from './custom-resource.ts';
 import { structuralSchema } from './structural.ts';
 
 /**

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import type { NoteTree } from '#api/custom-resource.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import type { NoteTree } from './custom-resource.ts';
 
 /** The schema and notes of a custom resource's spec or status. */
 interface Source {

@@ -1,5 +1,17 @@
 import * as z from 'zod/mini';
-import { AGE, type CustomResource, celRule, customResource, type Notes } from '#api/custom-resource.ts';
+import { BackupArtifact, BackupSpec } from '#api/backups/backup.ts';
+import { BackupClassSpec } from '#api/backups/backup-class.ts';
+import { BackupJobSpec } from '#api/backups/backup-job.ts';
+import { LocalReference } from '#api/backups/reference.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
+import { RestoreJobSpec } from '#api/backups/restore-job.ts';
+import {
+  AGE,
+  type CustomResource,
+  celRule,
+  customResource,
+  type Notes,
+} from '#tools/gen/crd/custom-resource.ts';
 import {
   Conditions,
   conditionNotes,
@@ -7,14 +19,8 @@ import {
   OBJECT_NAME,
   time,
   UNWRITTEN_STATUS,
-} from '#api/custom-resource-fields.ts';
-import { BackupArtifact, BackupSpec } from './backup.ts';
-import { BackupClassSpec } from './backup-class.ts';
-import { BackupJobSpec } from './backup-job.ts';
-import { immutableField, localReferenceNotes, MAX_KIND, textMap, typedReferenceNotes } from './crd-fields.ts';
-import { LocalReference } from './reference.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from './resources.ts';
-import { RestoreJobSpec } from './restore-job.ts';
+} from '#tools/gen/crd/fields.ts';
+import { immutableField, localReferenceNotes, MAX_KIND, textMap, typedReferenceNotes } from './fields.ts';
 
 const NEW_ORDER = 'revert the change or create a new object';
 

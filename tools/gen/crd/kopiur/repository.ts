@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import { AGE, type CustomResource, customResource, type Notes } from '#api/custom-resource.ts';
-import { Conditions, conditionNotes, INT64 } from '#api/custom-resource-fields.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { CLUSTER_REPOSITORY, REPOSITORY } from '#kinds/snapshot-schedule/resources.ts';
 import { RepositorySpec } from '#kinds/snapshot-schedule/schema.ts';
-import { cappedJitterRules, MAX_ZONE, zoneRules } from './crd-rules.ts';
+import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
+import { Conditions, conditionNotes, INT64 } from '#tools/gen/crd/fields.ts';
+import { cappedJitterRules, MAX_ZONE, zoneRules } from './rules.ts';
 
 const specNotes: Notes<typeof RepositorySpec> = {
   description: 'Defines backup storage. The kopiur operator defines further fields.',

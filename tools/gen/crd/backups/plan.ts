@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { typedReferenceNotes } from '#api/backups/crd-fields.ts';
 import { PLAN } from '#api/backups/resources.ts';
-import { AGE, type CustomResource, customResource, type Notes } from '#api/custom-resource.ts';
-import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#api/custom-resource-fields.ts';
-import { PlanSpec } from './schema.ts';
+import { PlanSpec } from '#kinds/backup-plan/schema.ts';
+import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
+import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#tools/gen/crd/fields.ts';
+import { typedReferenceNotes } from './fields.ts';
 
 /** The cron parser's length limit. */
 const CRON_LENGTH = 1000;

@@ -1,20 +1,4 @@
 import * as z from 'zod/mini';
-import {
-  AGE,
-  type CustomResource,
-  celRule,
-  customResource,
-  type FieldNote,
-  type Notes,
-} from '#api/custom-resource.ts';
-import {
-  Conditions,
-  conditionNotes,
-  INT64,
-  labelSelector,
-  OBJECT_NAME,
-  time,
-} from '#api/custom-resource-fields.ts';
 import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
 import { POLICY } from '#kinds/snapshot-schedule/resources.ts';
 import {
@@ -23,6 +7,22 @@ import {
   type RetentionBlock,
   type Source,
 } from '#kinds/snapshot-schedule/schema.ts';
+import {
+  AGE,
+  type CustomResource,
+  celRule,
+  customResource,
+  type FieldNote,
+  type Notes,
+} from '#tools/gen/crd/custom-resource.ts';
+import {
+  Conditions,
+  conditionNotes,
+  INT64,
+  labelSelector,
+  OBJECT_NAME,
+  time,
+} from '#tools/gen/crd/fields.ts';
 
 const BUCKETS = ['keepLatest', 'keepHourly', 'keepDaily', 'keepWeekly', 'keepMonthly', 'keepAnnual'] as const;
 

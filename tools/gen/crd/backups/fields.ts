@@ -1,7 +1,7 @@
-import { type CelRule, celRule, type Notes } from '#api/custom-resource.ts';
-import { OBJECT_NAME } from '#api/custom-resource-fields.ts';
+import type { LocalReference, TypedReference } from '#api/backups/reference.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import type { LocalReference, TypedReference } from './reference.ts';
+import { type CelRule, celRule, type Notes } from '#tools/gen/crd/custom-resource.ts';
+import { OBJECT_NAME } from '#tools/gen/crd/fields.ts';
 
 const ATOMIC = { 'x-kubernetes-map-type': 'atomic' } as const;
 

@@ -1,5 +1,5 @@
-import { type CelRule, celRule } from '#api/custom-resource.ts';
 import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
+import { type CelRule, celRule } from '#tools/gen/crd/custom-resource.ts';
 
 /** Longer than any IANA zone name. */
 export const MAX_ZONE = 64;

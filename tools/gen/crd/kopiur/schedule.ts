@@ -1,4 +1,7 @@
 import * as z from 'zod/mini';
+import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
+import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
+import { DEFAULTS, ScheduleSpec } from '#kinds/snapshot-schedule/schema.ts';
 import {
   AGE,
   type CelRule,
@@ -6,7 +9,7 @@ import {
   celRule,
   customResource,
   type Notes,
-} from '#api/custom-resource.ts';
+} from '#tools/gen/crd/custom-resource.ts';
 import {
   Conditions,
   conditionNotes,
@@ -14,11 +17,8 @@ import {
   labelSelector,
   OBJECT_NAME,
   time,
-} from '#api/custom-resource-fields.ts';
-import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
-import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
-import { DEFAULTS, ScheduleSpec } from '#kinds/snapshot-schedule/schema.ts';
-import { jitterRules, MAX_ZONE, zoneRules } from './crd-rules.ts';
+} from '#tools/gen/crd/fields.ts';
+import { jitterRules, MAX_ZONE, zoneRules } from './rules.ts';
 
 /** The cron parser's length limit. */
 const CRON_LENGTH = 1000;

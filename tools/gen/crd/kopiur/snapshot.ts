@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { AGE, type CustomResource, customResource, type Notes } from '#api/custom-resource.ts';
-import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#api/custom-resource-fields.ts';
 import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import { PolicyRef, PolicySpec, RepositoryRef } from '#kinds/snapshot-schedule/schema.ts';
-import { repositoryNotes } from './crd-policy.ts';
+import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
+import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#tools/gen/crd/fields.ts';
+import { repositoryNotes } from './policy.ts';
 
 const Claim = z.object({ namespace: z.optional(z.string()), name: z.string() });
 

@@ -1,8 +1,8 @@
-import { AGE, type CustomResource, customResource, type Notes } from '#api/custom-resource.ts';
-import { INT32, INT64, UNWRITTEN_STATUS } from '#api/custom-resource-fields.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { JOB_BACKUP_STRATEGY } from './resources.ts';
-import { DEFAULT_BACKOFF_LIMIT, JobBackupStrategySpec } from './strategy.ts';
+import { JOB_BACKUP_STRATEGY } from '#drivers/job/resources.ts';
+import { DEFAULT_BACKOFF_LIMIT, JobBackupStrategySpec } from '#drivers/job/strategy.ts';
+import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
+import { INT32, INT64, UNWRITTEN_STATUS } from '#tools/gen/crd/fields.ts';
 
 /** The schema is permissive because the API's pod rules apply only after the templates are rendered. */
 function podTemplate(description: string): JsonObject {

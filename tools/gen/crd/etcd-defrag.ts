@@ -1,4 +1,7 @@
 import * as z from 'zod/mini';
+import { ADVICE } from '#kinds/etcd-defrag-policy/advice.ts';
+import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { type ClusterRef, type DefragRule, PolicySpec } from '#kinds/etcd-defrag-policy/schema.ts';
 import {
   AGE,
   type CelRule,
@@ -6,11 +9,8 @@ import {
   celRule,
   customResource,
   type Notes,
-} from '#api/custom-resource.ts';
-import { Conditions, conditionNotes, INT32, INT64, OBJECT_NAME, time } from '#api/custom-resource-fields.ts';
-import { ADVICE } from './advice.ts';
-import { DEFRAG, POLICY } from './resources.ts';
-import { type ClusterRef, type DefragRule, PolicySpec } from './schema.ts';
+} from './custom-resource.ts';
+import { Conditions, conditionNotes, INT32, INT64, OBJECT_NAME, time } from './fields.ts';
 
 /** The cron parser's length limit. */
 const SCHEDULE_LENGTH = 1000;
