@@ -1,7 +1,6 @@
-import type { Command } from '@stricli/core';
-import type { Context } from './define-command.ts';
+import type { DefinedCommand } from './define-command.ts';
 
-type Loaders = Readonly<Record<string, () => Promise<{ readonly command: Command<Context> }>>>;
+type Loaders = Readonly<Record<string, () => Promise<{ readonly command: DefinedCommand }>>>;
 
 /** The commands, grouped as in the help. Each is loaded on demand to keep start-up fast. */
 export const COMMAND_GROUPS: Readonly<Record<string, Loaders>> = {
@@ -40,7 +39,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, Loaders>> = {
 };
 
 /** Loads the named command, or all commands if none has that name. */
-export async function loadCommands(name?: string): Promise<ReadonlyMap<string, Command<Context>>> {
+export async function loadCommands(name?: string): Promise<ReadonlyMap<string, DefinedCommand>> {
   const all = Object.values(COMMAND_GROUPS).flatMap((group) => Object.entries(group));
   const named = all.filter(([key]) => key === name);
   const loading = (named.length > 0 ? named : all).map(

@@ -45,7 +45,16 @@ export const SHORT_FLAGS = Object.entries({
   o: 'output',
 });
 
-interface CommandDefinition<Flags> {
+export interface CommandHelp {
+  /** The arguments, or several whole shell lines, by purpose. Tests run those that read examples/. */
+  readonly examples: Readonly<Record<string, string | readonly string[]>>;
+  /** 0 and 64 have a default text. */
+  readonly exitCodes?: Readonly<Partial<Record<ExitCode, string>>> | undefined;
+}
+
+export type DefinedCommand = Command<Context> & CommandHelp;
+
+interface CommandDefinition<Flags> extends CommandHelp {
   readonly brief: string;
   readonly description: string;
   readonly flags: Flags;
@@ -53,12 +62,12 @@ interface CommandDefinition<Flags> {
   readonly run: (flags: FlagValues<Flags>, io: Io, args: readonly string[]) => Promise<ExitCode>;
 }
 
-export function defineCommand<Flags extends object>(definition: CommandDefinition<Flags>): Command<Context> {
-  const { brief, description, positional, run } = definition;
+export function defineCommand<Flags extends object>(definition: CommandDefinition<Flags>): DefinedCommand {
+  const { brief, description, examples, exitCodes, positional, run } = definition;
   // The parser looks flags up by name. With a prototype, it would find `--constructor`.
   const flags = Object.setPrototypeOf({ ...definition.flags }, null);
   const aliases = Object.fromEntries(SHORT_FLAGS.filter(([, name]) => name in flags));
-  return buildCommand<Record<string, unknown>, string[], Context>({
+  const command = buildCommand<Record<string, unknown>, string[], Context>({
     // Stricli derives definitions from value types. FlagValues derives them the other way round.
     parameters: { flags, aliases, positional } as never,
     docs: { brief, fullDescription: description },
@@ -70,4 +79,5 @@ export function defineCommand<Flags extends object>(definition: CommandDefinitio
       );
     },
   });
+  return Object.assign(command, { examples, exitCodes });
 }

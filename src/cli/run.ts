@@ -3,7 +3,6 @@ import {
   buildApplication,
   buildRouteMap,
   type Command,
-  type RouteMap,
   run,
   ExitCode as StricliCode,
   type StricliProcess,
@@ -21,22 +20,11 @@ function takesFiles(command: Command<Context> | undefined): boolean {
   return command !== undefined && Object.hasOwn(command.parameters.flags ?? {}, 'filename');
 }
 
-function routeMap(routes: Record<string, Command<Context>>): RouteMap<Context> {
-  return buildRouteMap<string, Context>({
-    routes,
-    docs: {
-      brief: 'Batch reconciler for scheduled work on Kubernetes',
-      fullDescription:
-        'Minutehand reconciles scheduled work on Kubernetes. Each pass (a tick) starts the runs whose scheduled time (slot) is due, and then exits.',
-    },
-  });
-}
-
 async function application(name = ''): Promise<Application<Context>> {
   const commands = await loadCommands(name);
   const command = commands.get(name);
   return buildApplication(
-    routeMap(Object.fromEntries(commands)),
+    buildRouteMap<string, Context>({ routes: Object.fromEntries(commands), docs: { brief: '' } }),
     {
       name: 'minutehand',
       scanner: { caseStyle: 'original', allowArgumentEscapeSequence: true },
@@ -51,8 +39,12 @@ async function application(name = ''): Promise<Application<Context>> {
           global: true,
           defaultForRouteMap: true,
           async run(_application, { result }) {
-            const { helpText } = await import('./help/help-text.ts');
-            this.process.stdout.write(helpText(result.target, result.prefix));
+            const { commandHelp, programHelp } = await import('./help/help-text.ts');
+            const [program = '', asked = ''] = result.prefix;
+            const target = commands.get(asked);
+            this.process.stdout.write(
+              target ? commandHelp(target, program, asked) : programHelp(commands, program),
+            );
           },
         },
       },

@@ -15,14 +15,15 @@ export function optionalFlag<T>(parse: (text: string) => T, placeholder: string,
   return { kind: 'parsed', parse, optional: true, placeholder, brief } as const;
 }
 
+export function choiceFlag<const T extends readonly string[]>(values: T, brief: string) {
+  return { kind: 'enum', values, optional: true, brief } as const;
+}
+
 export const inputFlags = {
   filename: repeatedFlag('PATH', 'Manifest file or directory, or - for standard input; may be repeated'),
   recursive: switchFlag('Read directories recursively'),
   kustomize: optionalFlag(readText, 'DIR', 'Build this kustomization instead of reading -f'),
-  exclude: {
-    ...optionalFlag(readText, 'GLOB', 'Leave out matching files and directories; may be repeated'),
-    variadic: true,
-  },
+  exclude: repeatedFlag('GLOB', 'Leave out matching files and directories; may be repeated'),
   verbose: switchFlag('List everything that was skipped'),
 } as const;
 
@@ -78,12 +79,7 @@ export const decisionFlags = {
     'DURATION',
     'Allowance for a late tick (default: 90s); 0s applies deadlines exactly',
   ),
-  dst: {
-    kind: 'enum',
-    values: ['safe'],
-    optional: true,
-    brief: 'Handle daylight saving changes like Vixie cron: no skipped or repeated runs',
-  },
+  dst: choiceFlag(['safe'], 'Handle daylight saving changes like Vixie cron: no skipped or repeated runs'),
   config: optionalFlag(
     readText,
     'FILE',
@@ -91,14 +87,16 @@ export const decisionFlags = {
   ),
 } as const;
 
+/** For the commands that decide no slot. */
+export const sessionFlags = {
+  state: decisionFlags.state,
+  now: decisionFlags.now,
+  config: decisionFlags.config,
+};
+
 export const fullReadAndEventFlags = {
   full: switchFlag('Read all runs in the cluster, including those that cannot affect this tick'),
-  events: {
-    kind: 'enum',
-    values: ['on', 'off'],
-    optional: true,
-    brief: 'Emit Kubernetes Events on state changes (default: on)',
-  },
+  events: choiceFlag(['on', 'off'], 'Emit Kubernetes Events on state changes (default: on)'),
 } as const;
 
 export const budgetFlags = {
@@ -139,23 +137,19 @@ export const outputFlags = {
   'no-color': switchFlag('Disable colored output'),
 } as const;
 
-export const dryRunFlag = {
-  kind: 'enum',
-  values: ['client', 'server'],
-  optional: true,
-  brief: 'Preview the change (client), or have the API server validate it without storing it (server)',
-} as const;
+export const dryRunFlag = choiceFlag(
+  ['client', 'server'],
+  'Preview the change (client), or have the API server validate it without storing it (server)',
+);
 
 export const tickFlags = { ...clusterFlags, ...selectionFlags, ...decisionFlags } as const;
 
 export const inspectionFlags = { ...inputFlags, ...repositoryFlags, ...captureFlags, ...tickFlags } as const;
 
-export const validateFlag = {
-  kind: 'enum',
-  values: ['strict', 'warn'],
-  optional: true,
-  brief: 'Unknown fields are errors or warnings (default: strict, but warn for CRDs)',
-} as const;
+export const validateFlag = choiceFlag(
+  ['strict', 'warn'],
+  'Unknown fields are errors or warnings (default: strict, but warn for CRDs)',
+);
 
 export function switchFlag(brief: string) {
   return { kind: 'boolean', default: false, withNegated: false, brief } as const;

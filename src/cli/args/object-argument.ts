@@ -36,3 +36,9 @@ export function objectArgument(minimum: 0 | 1, accepts?: (driver: Driver) => boo
     },
   } as const;
 }
+
+/** A required argument with fixed completions. */
+export function wordArgument(placeholder: string, brief: string, words: readonly string[], maximum = 1) {
+  const parameter = { parse: readText, proposeCompletions: () => words, placeholder, brief };
+  return { kind: 'array', minimum: 1, maximum, parameter } as const;
+}

@@ -40,6 +40,15 @@ KIND. Without -n, the selection covers all namespaces.
 
 Stop the previous controller first, or it takes the status back. If it must keep running, hand the
 schedule over instead: suspend it and add the annotation minutehand.dev/scheduler: minutehand.`,
+  examples: {
+    'Show the field managers of the status': 'adopt etcddefragpolicy/nightly -n team-a --dry-run=client',
+    'Take over all schedules of a namespace': 'adopt --all -n team-a',
+  },
+  exitCodes: {
+    0: 'success, or no change was needed',
+    1: 'no schedule could be read, or the named object was not found',
+    3: 'the API server rejected the change, or some lists could not be read',
+  },
   flags: FLAGS,
   positional: { kind: 'array', minimum: 0, parameter: objectArgument(0).parameter },
   run,

@@ -41,6 +41,16 @@ suspensions. The schedule's status is not changed.
 
 If concurrencyPolicy is Forbid or Replace, each call starts one slot, and only if no run is unfinished.
 With -f, runs are written to the state directory (default: ./.minutehand).`,
+  examples: {
+    'Preview the missing runs': 'backfill cj/dump -n shop --from 2026-11-01T00:00:00Z --dry-run=client',
+    'Create the first three missing runs in a range':
+      'backfill cj/dump --from 2026-11-01T00:00:00Z --to 2026-11-01T06:00:00Z --max-creates 3',
+  },
+  exitCodes: {
+    0: 'every slot in the range has its runs',
+    1: 'nothing was created: the schedule was not found, or another controller manages it',
+    3: 'an unfinished run blocks the schedule, slots remain for another backfill, or some runs could not be created',
+  },
   flags: FLAGS,
   positional: objectArgument(1),
   run,

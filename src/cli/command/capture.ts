@@ -33,6 +33,17 @@ Jobs are included.
 
 Equal secrets get the same numbered mask. The command checks that the capture gives the same plan as its
 source.`,
+  examples: {
+    'Capture the current cluster': 'capture > capture.yaml',
+    'Capture the input of a tick for one namespace': 'capture -n team-a > capture.yaml',
+    'Capture manifests and a state directory':
+      'capture -f examples/etcd-defrag --state /tmp/state > capture.yaml',
+    'Plan offline from the capture': 'plan --from capture.yaml',
+  },
+  exitCodes: {
+    1: 'nothing could be read, or the capture is too large',
+    3: 'the capture was written, but some input could not be read or a masked value affects the plan',
+  },
   flags: FLAGS,
   run,
 });

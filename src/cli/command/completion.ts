@@ -21,6 +21,23 @@ completes names from the manifests given with -f. It never contacts a cluster.
 
 The script calls the minutehand on your PATH, so it keeps working after an upgrade. To install from a
 clone, run npm pack, and then npm install -g on the resulting package.`,
+  examples: {
+    'Install for bash 4.4 or later, with bash-completion': [
+      'mkdir -p ~/.local/share/bash-completion/completions',
+      'minutehand completion bash > ~/.local/share/bash-completion/completions/minutehand',
+    ],
+    'Install for bash, without bash-completion': 'completion bash >> ~/.bashrc',
+    'Install for zsh': [
+      'mkdir -p ~/.zfunc',
+      'minutehand completion zsh > ~/.zfunc/_minutehand',
+      "echo 'fpath=(~/.zfunc $fpath); autoload -Uz compinit; compinit' >> ~/.zshrc",
+    ],
+    'Install for fish': [
+      'mkdir -p ~/.config/fish/completions',
+      'minutehand completion fish > ~/.config/fish/completions/minutehand.fish',
+    ],
+    'Load into the current fish session': 'completion fish | source',
+  },
   flags: {},
   positional: {
     kind: 'array',

@@ -9,7 +9,7 @@ import {
 } from '#cli/args/flags.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode, INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { coverageMarkdown, coverageText } from '#render/coverage/coverage-table.ts';
@@ -45,6 +45,12 @@ export const command = defineCommand({
   description: `Lists each PersistentVolumeClaim, StatefulSet claim template and CloudNativePG cluster with its
 backups and the longest gap between their slots, worst first. On a cluster, it adds the age of the
 last success. Nothing is written.`,
+  examples: {
+    'Show which data in the cluster has a backup': 'coverage',
+    'Check a Flux or Argo CD repository': 'coverage --repo .',
+    'Print a Markdown report from manifests': 'coverage -f examples/coverage -o markdown',
+  },
+  exitCodes: { ...INSPECTION_EXIT_CODES, 3: '--fail-on matched, or some files or lists could not be read' },
   flags: FLAGS,
   run,
 });

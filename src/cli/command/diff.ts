@@ -40,28 +40,20 @@ const FLAGS = {
   ...inputFlags,
   ...repositoryFlags,
   base: {
-    kind: 'parsed',
-    parse: readText,
-    optional: true,
+    ...optionalFlag(readText, 'SIDE', 'Old side: git:REVISION, PATH, - or cluster (default: cluster)'),
     proposeCompletions: () => ['cluster', 'git:'],
-    placeholder: 'SIDE',
-    brief: 'Old side: git:REVISION, PATH, - or cluster (default: cluster)',
   },
   head: {
-    kind: 'parsed',
-    parse: readText,
-    optional: true,
+    ...optionalFlag(readText, 'SIDE', 'New side: git:REVISION or PATH (default: the working tree)'),
     proposeCompletions: () => ['git:'],
-    placeholder: 'SIDE',
-    brief: 'New side: git:REVISION or PATH (default: the working tree)',
   },
   statuses: {
-    kind: 'parsed',
-    parse: readText,
-    optional: true,
+    ...optionalFlag(
+      readText,
+      'FROM',
+      'Source of run history: cluster, none or a capture file (default: none, or the cluster base)',
+    ),
     proposeCompletions: () => ['cluster', 'none'],
-    placeholder: 'FROM',
-    brief: 'Source of run history: cluster, none or a capture file (default: none, or the cluster base)',
   },
   window: optionalFlag(readWindow, 'DURATION', 'How far ahead to compare firings, at most 92d (default: 7d)'),
   validate: validateFlag,
@@ -127,6 +119,20 @@ manifests.
 ${RECOMMENDED_GUARDS.join(', ')}.
 To accept a finding, add the trailer that the report prints to a commit after a git: base, such as
 Minutehand-Acknowledge: stops=finance/ledger-dump.`,
+  examples: {
+    'Check a pull request, and exit 3 on a risky change':
+      'diff --repo . --base git:origin/main... --fail-on recommended',
+    'Compare manifests with the cluster': 'diff -R -f deploy/ --base cluster',
+    'Compare two kustomizations': 'diff -k overlays/prod --base ../main/overlays/prod',
+    'Compare two directories and print a pull request comment':
+      'diff -f examples/etcd-defrag --base examples/cron-job-dump -o markdown',
+  },
+  exitCodes: {
+    0: 'success, with or without changes; no --fail-on guard tripped',
+    1: 'one side could not be read',
+    2: 'there are differences (only with --detailed-exitcode; 3 takes precedence)',
+    3: 'a --fail-on guard tripped, or some files or lists could not be read',
+  },
   flags: FLAGS,
   run,
 });

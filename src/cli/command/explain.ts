@@ -4,6 +4,7 @@ import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
+import { INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -36,6 +37,14 @@ Otherwise, a name with several matches is an error.
 
 With -f, add --state to include the status and runs that reconcile recorded. Otherwise a slot that has
 already run can appear to be due.`,
+  examples: {
+    'Explain a schedule in the cluster': 'explain cronjob/nightly -n shop',
+    'Explain a schedule from manifests':
+      'explain etcddefragpolicy/quota -f examples/etcd-defrag --now 2026-11-29T03:00:20Z',
+    'Explain a BackupJob': 'explain backupjob/sessions-before-upgrade -f examples/backup-plan',
+    'Explain a managed Job': 'explain job/shards -f examples/indexed-job',
+  },
+  exitCodes: INSPECTION_EXIT_CODES,
   flags: FLAGS,
   positional: objectArgument(1, () => true),
   run,

@@ -6,13 +6,14 @@ import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
 import {
   clusterFlags,
-  decisionFlags,
   inputFlags,
   optionalFlag,
   outputFlags,
   selectionFlags,
+  sessionFlags,
   switchFlag,
 } from '#cli/args/flags.ts';
+import { wordArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import { EXIT, type ExitCode } from '#cli/exit-code.ts';
@@ -36,9 +37,7 @@ const FLAGS = {
     ...selectionFlags['all-namespaces'],
     brief: 'List objects in all namespaces (default)',
   },
-  state: decisionFlags.state,
-  now: decisionFlags.now,
-  config: decisionFlags.config,
+  ...sessionFlags,
   ...outputFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
@@ -51,18 +50,19 @@ Backup outlives its BackupJob and Plan. --application and --plan match a Backup'
 With -f, add --state to include the Backups that reconcile recorded.
 
 get handovers lists the handed-over schedules, which would stay suspended without Minutehand.`,
-  flags: FLAGS,
-  positional: {
-    kind: 'array',
-    minimum: 1,
-    maximum: 1,
-    parameter: {
-      parse: readText,
-      proposeCompletions: () => ['backups', 'handovers'],
-      placeholder: 'RESOURCE',
-      brief: 'Resource to list: backups or handovers',
-    },
+  examples: {
+    'List all backups': 'get backups -A',
+    'List the backups of one application': 'get backups --application Redis/sessions -f examples/restore',
+    'List the backups of one Plan as JSON': 'get backups --plan nightly -n tenant-shop -o json',
+    'List the handed-over schedules': 'get handovers -A',
   },
+  exitCodes: {
+    0: 'success, even if there are no backups',
+    1: 'the backups could not be read',
+    3: 'some files or lists could not be read',
+  },
+  flags: FLAGS,
+  positional: wordArgument('RESOURCE', 'Resource to list: backups or handovers', ['backups', 'handovers']),
   run,
 });
 

@@ -13,6 +13,7 @@ import {
   selectionFlags,
   switchFlag,
 } from '#cli/args/flags.ts';
+import { wordArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
@@ -52,18 +53,17 @@ The command needs rclone. It reads the strategy's S3 Secret with your credential
 variables in your environment override the Secret's keys.
 
 Retention ignores imported Backups until you run the command with --own.`,
-  flags: FLAGS,
-  positional: {
-    kind: 'array',
-    minimum: 1,
-    maximum: 1,
-    parameter: {
-      parse: readText,
-      proposeCompletions: () => ['backups'],
-      placeholder: 'backups',
-      brief: 'Resource to import; only backups is supported',
-    },
+  examples: {
+    'Compare the buckets with the Backups': 'import backups --dry-run=client',
+    'Rebuild the Backups of one namespace': 'import backups -n shop',
   },
+  exitCodes: {
+    0: 'every artifact has a Backup, and every record has an artifact',
+    1: 'no Plan was found, or no storage could be read',
+    3: 'some artifacts are missing, damaged or were not imported, or some storage could not be read',
+  },
+  flags: FLAGS,
+  positional: wordArgument('backups', 'Resource to import; only backups is supported', ['backups']),
   run,
 });
 

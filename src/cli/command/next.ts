@@ -5,6 +5,7 @@ import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
+import { INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { nextSlotsText } from '#render/explain/next-text.ts';
@@ -24,6 +25,13 @@ clock change skips or repeats are marked.
 
 With -f, add --state to get the same slots as reconcile. Otherwise @every slots may differ, and a
 CronJob's daylight saving annotation is ignored.`,
+  examples: {
+    'Show the next five slots of every schedule in the cluster': 'next',
+    'Show the schedules of a Flux or Argo CD repository': 'next --repo .',
+    'Show the next 24 hours of one schedule': 'next etcddefragpolicy/quota -f examples/etcd-defrag --for 24h',
+    'Print JSON': 'next -f examples/etcd-defrag --count 3 -o json',
+  },
+  exitCodes: INSPECTION_EXIT_CODES,
   flags: FLAGS,
   positional: objectArgument(0),
   run,

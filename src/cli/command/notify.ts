@@ -2,6 +2,7 @@ import { readText } from '#app/config/parsers.ts';
 import { testNotifications } from '#app/notify/send-test.ts';
 import { invalidOptions } from '#app/result.ts';
 import { decisionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
+import { wordArgument } from '#cli/args/object-argument.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
@@ -17,20 +18,19 @@ const FLAGS = {
 export const command = defineCommand({
   brief: 'Send a test message to the notification sinks',
   description: `Sends one message to each sink under notifications.sinks in the configuration, and reports
-which sinks accepted it. It needs the sinks' variables or files, and no cluster. It exits with 3 if
-some sinks fail, and with 1 if all do. For a Helm release, run helm test instead.`,
-  flags: FLAGS,
-  positional: {
-    kind: 'array',
-    minimum: 1,
-    maximum: 1,
-    parameter: {
-      parse: readText,
-      proposeCompletions: () => ['test'],
-      placeholder: 'test',
-      brief: 'The only action',
-    },
+which sinks accepted it. It needs the sinks' variables or files, and no cluster.
+For a Helm release, run helm test instead.`,
+  examples: {
+    'Send a test message to every sink': 'notify test --config config.yaml',
+    'Test one sink': 'notify test --config config.yaml --sink ops',
   },
+  exitCodes: {
+    0: 'every sink accepted the message',
+    1: 'all sinks failed',
+    3: 'some sinks failed',
+  },
+  flags: FLAGS,
+  positional: wordArgument('test', 'The only action', ['test']),
   run,
 });
 

@@ -8,6 +8,7 @@ import type { TickObserver } from '#app/sinks/sink.ts';
 import { reconcileStore } from '#app/tick/reconcile.ts';
 import {
   budgetFlags,
+  choiceFlag,
   dryRunFlag,
   failOnFlags,
   fullReadAndEventFlags,
@@ -58,12 +59,7 @@ const FLAGS = {
   ...fullReadAndEventFlags,
   ...shardFlags,
   ...outputFlags,
-  output: {
-    kind: 'enum',
-    values: ['text', 'json', 'yaml'],
-    optional: true,
-    brief: 'Output format (default: text)',
-  },
+  output: choiceFlag(['text', 'json', 'yaml'], 'Output format (default: text)'),
   'dry-run': {
     ...dryRunFlag,
     brief: 'Print the plan (client), or have the API server validate writes without storing them (server)',
@@ -106,6 +102,19 @@ reports changes. A sink that has failed for ten minutes makes the tick exit with
 
 Metrics and pings are sent after the tick, with a total timeout of two seconds. A failure to send them
 does not change the exit code. A dry run sends nothing.`,
+  examples: {
+    'Run one tick on the current cluster': 'reconcile',
+    'Run one tick on a state directory, without a cluster':
+      'reconcile -f examples/etcd-defrag --state /tmp/state',
+    'Validate all writes on the API server without storing them': 'reconcile --dry-run=server',
+    'Apply a reviewed plan': 'reconcile --plan plan.json',
+  },
+  exitCodes: {
+    0: 'success, with or without changes; invalid objects and changes deferred by a budget are only reported',
+    1: 'nothing was applied: no schedule could be read, another process holds the state directory or Lease, or the self-check failed',
+    3: 'partial success: some reads or writes failed, the process was interrupted, or --fail-on tripped',
+    4: 'nothing was applied: the saved plan no longer matches, is too old, or has an unsupported format',
+  },
   flags: FLAGS,
   run,
 });

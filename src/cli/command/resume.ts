@@ -4,6 +4,7 @@ import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
+import { SUSPENSION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { textOptions } from '#cli/output/style.ts';
@@ -22,6 +23,11 @@ On a cluster, you need permission to patch the schedule. The roles in policies/r
 With -f, a schedule that has a manifest is not changed, because the next tick would undo the change. The
 command shows where to edit the manifest, and --dry-run=client still shows the preview. A schedule that
 exists only in the state directory is updated there.`,
+  examples: {
+    'Preview the effect of resuming': 'resume cronjob/nightly -n shop --dry-run=client',
+    'Resume a CronJob': 'resume cronjob/nightly -n shop',
+  },
+  exitCodes: SUSPENSION_EXIT_CODES,
   flags: writeFlags,
   positional: objectArgument(1),
   run,

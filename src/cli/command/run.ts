@@ -8,13 +8,13 @@ import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import {
   clusterFlags,
-  decisionFlags,
   dryRunFlag,
   inputFlags,
   optionalFlag,
   outputFlags,
   parameterFlag,
   selectionFlags,
+  sessionFlags,
   switchFlag,
 } from '#cli/args/flags.ts';
 import { kindCompletions } from '#cli/args/object-argument.ts';
@@ -58,9 +58,7 @@ const FLAGS = {
     ...selectionFlags.namespace,
     brief: 'Namespace of the schedule or Backup',
   },
-  state: decisionFlags.state,
-  now: decisionFlags.now,
-  config: decisionFlags.config,
+  ...sessionFlags,
   ...outputFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
@@ -84,6 +82,19 @@ With -f, objects are written to the state directory (default: ./.minutehand).
 
 Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
 Otherwise, a name with several matches is an error.`,
+  examples: {
+    'Run a CronJob now': 'run cronjob/nightly -n shop',
+    'Take a backup before an upgrade, and wait for it': 'run plan/db -n shop --wait 30m',
+    'Preview the Job': 'run cj/pg-backup -f examples/cron-job-dump --dry-run=client',
+    'Restore a Backup into another application':
+      'run restorejob --backup sessions-1 --target Redis/sessions-staging',
+    "Restore an old Backup with the image of today's BackupClass":
+      'run restorejob --backup orders-29932800 --parameter image=postgres:18',
+  },
+  exitCodes: {
+    1: 'nothing was created: the schedule or Backup is missing or unusable, the target is invalid, or the request was rejected; with --wait, also if the run was deleted before its result was read',
+    3: 'an unfinished run blocks the schedule, some runs could not be created, or with --wait there was no success in time',
+  },
   flags: FLAGS,
   positional: {
     kind: 'array',

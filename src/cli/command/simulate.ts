@@ -15,6 +15,7 @@ import { optionsOf, storeOf, toDate } from '#cli/args/options.ts';
 import { parsePodRules } from '#cli/args/pod-rules.ts';
 import { type Context, defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
+import { INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
@@ -122,6 +123,15 @@ most specific --pod wins. Without one, a pod behaves like a run.
 Other drivers are not simulated: a BackupJob simply ends after its duration. Retention is forecast
 for Plans only. Schedules that another controller manages are simulated too, and marked. If H or
 jitter depends on a UID that is not assigned yet, the slots are only an example.`,
+  examples: {
+    'Simulate the next 30 days': 'simulate -f examples/etcd-defrag',
+    'Simulate a week in which every Job takes two hours':
+      'simulate -f examples/cron-job-dump --for 7d --duration CronJob=2h',
+    'Simulate a managed Job whose index 2 fails once with exit code 42':
+      'simulate job/shards -f examples/indexed-job --for 1h --pod shards/2=1m:42,30s',
+    'Simulate the cluster with every run failing': 'simulate --outcome failed',
+  },
+  exitCodes: INSPECTION_EXIT_CODES,
   flags: FLAGS,
   positional: objectArgument(0, ({ play }) => play !== undefined),
   run,

@@ -4,7 +4,7 @@ import { inputFlags, inspectionFlags, outputFlags, tickFlags } from '#cli/args/f
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode, INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
@@ -42,6 +42,15 @@ export const command = defineCommand({
 controllers run. Nothing is written.
 
 With -f, add --state to include the status and runs that reconcile recorded.`,
+  examples: {
+    'Show the health of every schedule in the cluster': 'status',
+    'Exit 3 if a schedule in one namespace is unhealthy': 'status -n shop --fail-on unhealthy',
+    'Print a Markdown report from a kubectl dump': 'status -f examples/cron-job-dump -o markdown',
+  },
+  exitCodes: {
+    ...INSPECTION_EXIT_CODES,
+    3: '--fail-on tripped, or some files, lists or schedules could not be read',
+  },
   flags: FLAGS,
   positional: objectArgument(0),
   run,

@@ -4,6 +4,7 @@ import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
+import { SUSPENSION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { suspendedText } from '#render/manual/suspension-text.ts';
@@ -20,6 +21,11 @@ On a cluster, you need permission to patch the schedule. The roles in policies/r
 With -f, a schedule that has a manifest is not changed, because the next tick would undo the change. The
 command shows where to edit the manifest. A schedule that exists only in the state directory is updated
 there.`,
+  examples: {
+    'Suspend a CronJob': 'suspend cronjob/nightly -n shop',
+    'Validate the change on the API server without storing it': 'suspend cj/nightly -n shop --dry-run=server',
+  },
+  exitCodes: SUSPENSION_EXIT_CODES,
   flags: writeFlags,
   positional: objectArgument(1),
   run,

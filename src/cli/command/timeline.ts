@@ -4,7 +4,7 @@ import { decisionFlags, inspectionFlags, optionalFlag, outputFlags } from '#cli/
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, toDate } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
+import { EXIT_BY_STATUS, type ExitCode, INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
@@ -57,6 +57,13 @@ events or status record it. Frequent slots are drawn as bands. A chart below sho
 minute of the day.
 
 With -f, add --state to include the status and runs that reconcile recorded.`,
+  examples: {
+    'Show the coming week': 'timeline -f examples/etcd-defrag',
+    'Write an HTML page in a given time zone':
+      'timeline -f examples/etcd-defrag --timezone Europe/Berlin -o html > timeline.html',
+    'Show two weeks for the cluster': 'timeline --window 2w',
+  },
+  exitCodes: INSPECTION_EXIT_CODES,
   flags: FLAGS,
   positional: objectArgument(0),
   run,

@@ -55,6 +55,17 @@ metadata is checked.
 The built-in CRD rules and admission policies are evaluated as an API server would evaluate them. Add
 your own ValidatingAdmissionPolicies and CustomResourceDefinitions with --policies. Rules that need a
 server, such as those about the requesting user, are listed as not evaluated.`,
+  examples: {
+    'Validate a directory tree': 'validate -R -f examples/demo/manifests',
+    'Print GitHub annotations and write a SARIF report':
+      'validate -f examples/etcd-defrag -o github --report sarif=/tmp/findings.sarif',
+    'Include your own admission policies': 'validate -f examples/etcd-defrag --policies policies/admission',
+  },
+  exitCodes: {
+    0: 'no errors, and with --strict no warnings',
+    1: 'a report could not be written',
+    3: 'errors were found, or some files could not be read',
+  },
   flags: FLAGS,
   run,
 });

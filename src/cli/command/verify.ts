@@ -1,18 +1,19 @@
 import { BACKUP } from '#api/backups/resources.ts';
-import { readDuration, readText } from '#app/config/parsers.ts';
+import { readDuration } from '#app/config/parsers.ts';
 import { type VerifyResult, verifyBackup } from '#app/manual/verify.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
 import {
   clusterFlags,
-  decisionFlags,
   dryRunFlag,
   inputFlags,
   optionalFlag,
   outputFlags,
   parameterFlag,
   selectionFlags,
+  sessionFlags,
 } from '#cli/args/flags.ts';
+import { wordArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { ExitCode } from '#cli/exit-code.ts';
@@ -34,9 +35,7 @@ const FLAGS = {
   ...inputFlags,
   ...clusterFlags,
   namespace: { ...selectionFlags.namespace, brief: 'Namespace of the Backup' },
-  state: decisionFlags.state,
-  now: decisionFlags.now,
-  config: decisionFlags.config,
+  ...sessionFlags,
   ...outputFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
@@ -46,18 +45,17 @@ export const command = defineCommand({
   description: `Requests a restore test. The next tick starts a Job from the strategy's verifyTemplate, which
 restores the Backup into a throwaway server and runs the Plan's check. The application is not touched.
 The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
-  flags: FLAGS,
-  positional: {
-    kind: 'array',
-    minimum: 1,
-    maximum: 2,
-    parameter: {
-      parse: readText,
-      proposeCompletions: () => ['backup/'],
-      placeholder: 'backup/NAME',
-      brief: 'Backup to test',
-    },
+  examples: {
+    'Request a restore test': 'verify backup/orders-29932800 -n shop',
+    'Fail unless the test passes in time': 'verify backup/orders-29932800 -n shop --wait 30m',
   },
+  exitCodes: {
+    0: 'the test was requested, and with --wait it passed',
+    1: 'the Backup was not found or cannot be tested, or the request was rejected',
+    3: 'with --wait, the test failed or had no result in time',
+  },
+  flags: FLAGS,
+  positional: wordArgument('backup/NAME', 'Backup to test', ['backup/'], 2),
   run,
 });
 

@@ -10,6 +10,10 @@ type Flags = FlagValues<typeof FLAGS>;
 export const command = defineCommand({
   brief: 'Print version information',
   description: 'Prints the versions of Minutehand, Node.js and the time zone data, and the platform.',
+  examples: {
+    'Print the versions': 'version',
+    'Print JSON': 'version -o json',
+  },
   flags: FLAGS,
   run,
 });

@@ -1,12 +1,21 @@
-import type { Command, RouteMap } from '@stricli/core';
+import type { Command } from '@stricli/core';
 import { COMMAND_GROUPS } from '#cli/commands.ts';
-import type { Context, FlagParameter, Positional } from '#cli/define-command.ts';
+import type { CommandHelp, Context, DefinedCommand, FlagParameter, Positional } from '#cli/define-command.ts';
 import { hanging, wrap } from '#render/text/wrap.ts';
-import { COMMAND_EXAMPLES, type Example, PROGRAM_EXAMPLES } from './examples.ts';
-import { EXIT_CODES, type ExitCodes } from './exit-codes.ts';
 import { type GroupableFlag, groupFlags } from './flag-groups.ts';
 
 type HelpRow = readonly [left: string, right: string];
+
+const INTRODUCTION =
+  'Minutehand reconciles scheduled work on Kubernetes. Each pass (a tick) starts the runs whose scheduled time (slot) is due, and then exits.';
+
+const PROGRAM_EXAMPLES = {
+  'Preview a tick': 'plan -f examples/etcd-defrag',
+  'Run one tick on the current cluster': 'reconcile',
+  'Run one tick on a state directory, without a cluster':
+    'reconcile -f examples/etcd-defrag --state /tmp/state',
+  'Explain a schedule from manifests': 'explain etcddefragpolicy/quota -f examples/etcd-defrag',
+};
 
 const HELP_WIDTH = 100;
 /** A longer label gets its own line. */
@@ -81,14 +90,6 @@ function rowsFor(all: readonly ConditionalRow[], named: ReadonlySet<string>): re
   return all.flatMap(({ flags, row }) => (flags.every((flag) => named.has(flag)) ? [row] : []));
 }
 
-function environmentRows(named: ReadonlySet<string>): readonly HelpRow[] {
-  return rowsFor(ENVIRONMENT, named);
-}
-
-function fileRows(named: ReadonlySet<string>): readonly HelpRow[] {
-  return rowsFor(FILES, named);
-}
-
 interface FlagRow extends GroupableFlag {
   readonly row: HelpRow;
 }
@@ -143,9 +144,11 @@ function argumentsOf(positional: Positional | undefined): string {
   return (positional.minimum ?? 0) > 0 ? ` ${name}` : ` [${name}]`;
 }
 
-function exampleSection(examples: readonly Example[], program: string): string {
-  const shown = examples.map(({ about, before = [], line, after = [] }) =>
-    [`# ${about}`, ...before, `${program} ${line}`, ...after].map((one) => `  ${one}`).join('\n'),
+function exampleSection(examples: CommandHelp['examples'], program: string): string {
+  const shown = Object.entries(examples).map(([about, lines]) =>
+    [`# ${about}`, ...(typeof lines === 'string' ? [`${program} ${lines}`] : lines)]
+      .map((one) => `  ${one}`)
+      .join('\n'),
   );
   return `Examples (in a clone of the repository: npx ${program} …):\n${shown.join('\n\n')}`;
 }
@@ -154,7 +157,8 @@ function section(title: string, rows: readonly HelpRow[]): readonly string[] {
   return rows.length === 0 ? [] : [`${title}:\n${formatTwoColumns(rows)}`];
 }
 
-function exitCodeSection(codes: ExitCodes): string {
+function exitCodeSection(own: CommandHelp['exitCodes']): string {
+  const codes = { 0: 'success', 64: 'invalid command line or configuration', ...own };
   const shown = Object.entries(codes).map(([code, when]) =>
     hanging(`  ${code.padEnd(2)}  `, when, HELP_WIDTH),
   );
@@ -176,43 +180,34 @@ function page(parts: readonly string[]): string {
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-function commandHelp(command: Command<Context>, program: string, commandName: string): string {
+export function commandHelp(command: DefinedCommand, program: string, commandName: string): string {
   const { positional, flags = {} } = command.parameters;
   const named = new Set(Object.keys(flags));
   const { placeholder = '', brief = '' } = positional?.kind === 'array' ? positional.parameter : {};
   return page([
     `${command.brief}.`,
     usageOf(command, `${program} ${commandName}`),
-    exampleSection(COMMAND_EXAMPLES[commandName] ?? [], program),
+    exampleSection(command.examples, program),
     wrapParagraphs(command.fullDescription ?? ''),
     ...section('Argument', positional?.kind === 'array' ? [[placeholder, brief]] : []),
     ...flagSections([...flagRows(command.parameters), HELP_ROW]),
-    ...section('Environment', environmentRows(named)),
-    ...section('Files', fileRows(named)),
-    exitCodeSection(EXIT_CODES[commandName] ?? {}),
+    ...section('Environment', rowsFor(ENVIRONMENT, named)),
+    ...section('Files', rowsFor(FILES, named)),
+    exitCodeSection(command.exitCodes),
   ]);
 }
 
-function programHelp(root: RouteMap<Context>, program: string): string {
+export function programHelp(all: ReadonlyMap<string, DefinedCommand>, program: string): string {
   const groups = Object.entries(COMMAND_GROUPS).map(([title, commands]) => ({
     title,
-    rows: Object.keys(commands).map(
-      (name): HelpRow => [name, root.getRoutingTargetForInput(name)?.brief ?? ''],
-    ),
+    rows: Object.keys(commands).map((name): HelpRow => [name, all.get(name)?.brief ?? '']),
   }));
   const left = labelColumnWidth(groups.flatMap(({ rows }) => rows));
   return page([
-    wrapParagraphs(root.fullDescription ?? `${root.brief}.`),
+    wrapParagraphs(INTRODUCTION),
     `Usage: ${program} COMMAND [flags]`,
     exampleSection(PROGRAM_EXAMPLES, program),
     ...groups.map(({ title, rows }) => `${title}:\n${formatTwoColumns(rows, left)}`),
     `Run "${program} COMMAND --help" for the examples, flags and exit codes of a command.`,
   ]);
-}
-
-export function helpText(
-  target: Command<Context> | RouteMap<Context>,
-  [program = '', commandName = '']: readonly string[],
-): string {
-  return 'parameters' in target ? commandHelp(target, program, commandName) : programHelp(target, program);
 }

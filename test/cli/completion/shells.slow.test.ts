@@ -4,7 +4,7 @@ import { chmod, mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { COMMAND_EXAMPLES } from '#cli/help/examples.ts';
+import { command as completion } from '#cli/command/completion.ts';
 import { buildBundle } from '#test/support/build-bundle.ts';
 import { COMMANDS } from '#test/support/commands.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -181,9 +181,9 @@ describe.each(SHELLS)('completion in $name', (shell) => {
     const env = { PATH: path, TERM: 'dumb', HOME: home };
     const run = (file: string, args: readonly string[]) =>
       spawnSync(file, args, { env, cwd: home, encoding: 'utf8', timeout: 30_000 });
-    const lines = (COMMAND_EXAMPLES['completion'] ?? [])
-      .filter(({ about }) => about.startsWith(`Install for ${shell.name}`))
-      .flatMap(({ before = [], line, after = [] }) => [...before, `minutehand ${line}`, ...after]);
+    const lines = Object.entries(completion.examples)
+      .filter(([about]) => about.startsWith(`Install for ${shell.name}`))
+      .flatMap(([, line]) => (typeof line === 'string' ? `minutehand ${line}` : line));
     const installed = run(shell.name, ['-c', lines.join(' && ')]);
     expect({ status: installed.status, stderr: installed.stderr }).toEqual({ status: 0, stderr: '' });
     const [args, said] = shell.loaded;

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { COMMAND_EXAMPLES, PROGRAM_EXAMPLES } from '#cli/help/examples.ts';
 import type { Io } from '#cli/io.ts';
 import { readCommandLine } from '#cli/run.ts';
 import { COMMANDS } from '#test/support/commands.ts';
@@ -13,7 +12,10 @@ function argvOf(line: string): readonly string[] {
   return own.split(' ');
 }
 
-const LINES = [...Object.values(COMMAND_EXAMPLES).flat(), ...PROGRAM_EXAMPLES].map(({ line }) => line);
+const HELP = await Promise.all(
+  ['', ...Object.keys(COMMANDS)].map((verb) => runMinutehand(`help ${verb}`.trim().split(' '))),
+);
+const LINES = HELP.flatMap(({ stdout }) => stdout.match(/(?<=^ {2}minutehand ).*/gm) ?? []);
 /** The examples that can run here, because their input is in the repository. */
 const RUNNABLE = LINES.filter((line) => {
   const [verb = '', ...rest] = argvOf(line);
@@ -25,11 +27,9 @@ const RUNNABLE = LINES.filter((line) => {
 
 describe('help examples', () => {
   test('number at least two for every command', () => {
-    expect(Object.keys(COMMAND_EXAMPLES).sort()).toEqual(Object.keys(COMMANDS).sort());
-    for (const [verb, examples] of Object.entries(COMMAND_EXAMPLES)) {
-      const own = examples.filter(({ line }) => argvOf(line)[0] === verb);
-      expect([verb, own.length >= 2]).toEqual([verb, true]);
-      expect(new Set(examples.map(({ about }) => about)).size).toBe(examples.length);
+    for (const [verb, { examples }] of Object.entries(COMMANDS)) {
+      const own = Object.values(examples).filter((line) => `${line}`.startsWith(verb));
+      expect(own.length, verb).toBeGreaterThanOrEqual(2);
     }
   });
 
@@ -38,8 +38,10 @@ describe('help examples', () => {
     const [, shown = ''] =
       /\n\nExamples \(in a clone of the repository: npx minutehand …\):\n([\s\S]*?)\n\n(?=\S)/.exec(stdout) ??
       [];
-    const wanted = (COMMAND_EXAMPLES[verb] ?? []).map(({ about, before = [], line, after = [] }) => {
-      return [`# ${about}`, ...before, `minutehand ${line}`, ...after].map((one) => `  ${one}\n`).join('');
+    const wanted = Object.entries(COMMANDS[verb].examples).map(([about, line]) => {
+      return [`# ${about}`, ...(Array.isArray(line) ? line : [`minutehand ${line}`])]
+        .map((one) => `  ${one}\n`)
+        .join('');
     });
     expect(`${shown}\n`).toBe(wanted.join('\n'));
     expect(stdout.indexOf('\nExamples ')).toBeLessThan(stdout.search(/\n(?:.* f|F)lags:\n/));
