@@ -842,6 +842,7 @@ spec:
           }
           db == "" && sub(/^-- minutehand /, "") { sub(/ /, "\t"); print }
           db == "" && /^-- Server version/ { list("engine", /MariaDB/ ? "mariadb" : "mysql") }
+          !code && /^\/\*!40000 DROP DATABASE / { list("replaces", db) }
           db == "" { next }
           { list("database", db) }
           /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
@@ -855,8 +856,11 @@ spec:
           END { printf "longest\t%.0f\ntext\t%.0f\noverhead\t%.0f\n", longest, text, overhead }' >contents 2>error ||
           fail "The dump cannot be read: $(cause)"
         mapfile -t names < <(listed database)
-        [ ${#names[@]} != 0 ] || [ -f has-system ] || fail "The Backup has no database ${DATABASE:-}"
+        [ ${#names[@]} != 0 ] || [ -f has-system ] || [ -z "${DATABASE:-}" ] || fail "The Backup has no database $DATABASE"
       }
+      # A class's own dump command may hold only some tables, or lack the headings. Replacing its databases would lose the rest.
+      has_whole_databases() { listed replaces | grep . >/dev/null || [ -n "$(listed account)" ]; }
+      load_as_written() { SYSTEM=1 read_dump '{ print }' | client 2>error; }
       listed() { # KIND [DATABASE]
         KEY=$1$'\t'${2:+$2$'\t'} awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' contents
       }
@@ -1402,14 +1406,24 @@ spec:
       restore_system() {
         [ -f has-system ] || return 0
         if_killed 'The database mysql may be partly restored. Run the restore again before the server restarts.'
-        SYSTEM=1 DATABASE=mysql read_dump '{ print }' | client 2>error ||
+        DATABASE=mysql load_as_written ||
           fail "The database mysql may be partly restored, and all others are restored: $(cause)."
+      }
+
+      restore_as_written() {
+        local partly='The dump does not replace whole databases, so the target may be partly restored.'
+        phase=finished
+        if_killed "$partly Run the restore again."
+        load_as_written || fail "The dump does not load: $(cause). $partly"
+        rm -f has-system
+        echo 'note: The dump was loaded as it is written. For an exact and atomic restore, dump with --add-drop-database --databases.' >&2
       }
 
       close_journal() { echo "$(identifier "$db").$JOURNAL TO $(identifier "$db").$DRAFT"; }
 
       # Runs the command $@ as one more check. The caller has run scan_dump and connect, and runs settle at its exit.
       restore() {
+        has_whole_databases || { restore_as_written && return; }
         [ ${#names[@]} != 0 ] || { phase=finished && return; }
         if_killed "$(how_to_recover)"
         lock
@@ -1543,7 +1557,7 @@ spec:
       start_server
       surroundings | client --force 2>error || true
       # A user that only reads is not the one that restores.
-      if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]}"; then
+      if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]:-}"; then
         # The real account may be unable to log in from this host.
         STANDS_FOR=$(listed account)
         export STANDS_FOR

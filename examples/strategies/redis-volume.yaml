@@ -8,7 +8,7 @@ metadata:
 spec:
   activeDeadlineSeconds: 14400
   planParameters: [ secret, passwordKey, user, service, port, capacity ]
-  overridableParameters: [ encryptionSecret, capacity, restoreMode ]
+  overridableParameters: [ encryptionSecret, capacity, restoreMode, eraseFirst ]
   artifact:
     uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
   defaults:
@@ -168,6 +168,8 @@ spec:
             - name: REQUESTED_RESTORE_MODE
               value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
             - { name: SERVER_MEMORY, value: '{{ Target.MemoryBytes | default: "" }}' }
+            - name: ERASE_FIRST
+              value: '{{ Parameters.eraseFirst | default: "" | replace: "$", "$$" }}'
   verifyTemplate:
     spec:
       initContainers:
@@ -1155,12 +1157,14 @@ spec:
       transaction() { { echo MULTI && cat "$@" && echo EXEC; } | send; } # FILE...
       key_count() { cat "$@" | awk -F '[=,]' '/^db[0-9]+:/ { sum += $2 } END { printf "%.0f\n", sum }'; } # INFO_FILE...
 
-      # Whether the server can hold this much data without an eviction or a kill.
+      # Whether the server can hold this much data without an eviction or a kill. Sets "short" to the bytes that it lacks.
       fits_memory() { # BYTES
-        local limit
+        local limit needed=$(($1 * 11 / 10 + $(number used_memory_startup) + MIB))
+        short=0
         for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
-          [ "$limit" = 0 ] || [ $(($1 * 11 / 10 + $(number used_memory_startup) + MIB)) -le "$limit" ] || return
+          [ "$limit" = 0 ] || [ $((needed - limit)) -le $short ] || short=$((needed - limit))
         done
+        [ $short = 0 ]
       }
 
       # Sets "lacking" to the bytes that the volume lacks. A snapshot or rewrite is written beside the file that it replaces,
@@ -1227,13 +1231,13 @@ spec:
       }
       # Sets "hindrance" when it fails.
       can_swap() {
-        if ! fits_memory $(($(data_memory info) + $(data_memory loaded))); then hindrance='has no memory for both copies'
-        elif ! fits_volume swap; then hindrance='has no disk space for both copies'
-        elif $indexed; then hindrance='has search indexes'
+        if $indexed; then hindrance='has search indexes'
         elif $flushes_all; then hindrance='rejects CONFIG GET'
         elif ! { allows swapdb x x && has_transactions && remote exists $SCRATCH >/dev/null 2>&1; }; then hindrance='rejects SWAPDB, MULTI or EXISTS'
         elif ! find_spares; then hindrance='has too few unused databases'
         elif may_have_series temporary loaded || may_have_series remote info; then hindrance='cannot swap time series'
+        elif ! fits_volume swap; then hindrance="lacks $((lacking / MIB + 1)) MiB of disk space for both copies"
+        elif ! fits_memory $(($(data_memory info) + $(data_memory loaded))); then hindrance="lacks $((short / MIB + 1)) MiB of memory for both copies"
         else return 0; fi
         return 1
       }
@@ -1265,13 +1269,22 @@ spec:
       }
       abandon_swap() { discard_scratch && stage "$UNCHANGED"; }
 
-      # Replaces all keys, in one transaction if the server can queue it. A larger one would block the server for too long.
-      overwrite() { # COMMAND_FILE...
-        local all size before after
-        all=$(databases remote 2>errors) || return
+      # Whether the server can queue these commands. A larger transaction would block it for too long. Sets "unqueued".
+      can_queue() { # COMMAND_FILE...
+        local size before after
         size=$(($(cat "$@" | wc -c) * 2 + 400 * $(key_count info loaded))) before=$(data_memory info) after=$(data_memory loaded)
+        if [ $size -ge $((1024 * MIB)) ]; then unqueued='the Backup is too large for one transaction'
+        elif ! has_transactions; then unqueued='it rejects a transaction'
+        elif ! fits_memory $(((before > after ? before : after) + size)); then unqueued="it lacks $((short / MIB + 1)) MiB of memory for one transaction"
+        else return 0; fi
+        return 1
+      }
+      # Replaces all keys, in one transaction if possible.
+      overwrite() { # COMMAND_FILE...
+        local all
+        all=$(databases remote 2>errors) || return
         if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
-        if [ $size -lt $((1024 * MIB)) ] && fits_memory $(((before > after ? before : after) + size)) && has_transactions; then
+        if can_queue "$@"; then
           stage "$EITHER"
           erasure SYNC "$all" >deletions && transaction deletions flush "$@"
         else
@@ -1283,6 +1296,8 @@ spec:
       }
       restore_in_place() {
         prepare
+        [ "${ERASE_FIRST:-}" = true ] || [ "$(key_count info)" = 0 ] || can_queue commands functions ||
+          fail "The server $hindrance, and $unqueued. Its keys would have to be erased first, and a killed restore would lose them. Fix either cause, or take a backup and restore with --parameter eraseFirst=true."
         { open_target && {
           each_key "$reader" "$as_command" && each_key "$reader" "$as_rules" && each_key "$reader" "$as_digest" >previous.digests &&
             { [ ! -s functions ] || copy_functions "$reader" flush; } >previous.functions

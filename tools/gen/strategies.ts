@@ -120,11 +120,13 @@ const DATABASES: readonly Database[] = [
     image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}',
     extension: 'rdb',
     command: (step) => ['sh', `/scripts/redis-${step}.sh`],
-    overridable: ['restoreMode'],
+    overridable: ['restoreMode', 'eraseFirst'],
     planParameters: [],
     steps: {
       dump: MODE,
-      restore: joined(MODE, REQUESTED_MODE, REDIS_MEMORY, { env: { SERVER_MEMORY: target('MemoryBytes') } }),
+      restore: joined(MODE, REQUESTED_MODE, REDIS_MEMORY, {
+        env: { SERVER_MEMORY: target('MemoryBytes'), ERASE_FIRST: parameter('eraseFirst') },
+      }),
       verify: joined(MODE, REDIS_MEMORY),
     },
   },

@@ -629,7 +629,7 @@ strategies:
   redis-s3:
     activeDeadlineSeconds: 14400
     planParameters: [ secret, passwordKey, user, service, port, capacity ]
-    overridableParameters: [ encryptionSecret, capacity, restoreMode ]
+    overridableParameters: [ encryptionSecret, capacity, restoreMode, eraseFirst ]
     artifact:
       uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
     defaults:
@@ -783,6 +783,8 @@ strategies:
               - name: REQUESTED_RESTORE_MODE
                 value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
               - { name: SERVER_MEMORY, value: '{{ Target.MemoryBytes | default: "" }}' }
+              - name: ERASE_FIRST
+                value: '{{ Parameters.eraseFirst | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
       spec:
         initContainers:
@@ -879,7 +881,7 @@ strategies:
   redis-volume:
     activeDeadlineSeconds: 14400
     planParameters: [ secret, passwordKey, user, service, port, capacity ]
-    overridableParameters: [ encryptionSecret, capacity, restoreMode ]
+    overridableParameters: [ encryptionSecret, capacity, restoreMode, eraseFirst ]
     artifact:
       uri: "pvc://{{ Parameters.claim }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
     defaults:
@@ -1039,6 +1041,8 @@ strategies:
               - name: REQUESTED_RESTORE_MODE
                 value: '{{ RestoreJob.Parameters.restoreMode | default: "" | replace: "$", "$$" }}'
               - { name: SERVER_MEMORY, value: '{{ Target.MemoryBytes | default: "" }}' }
+              - name: ERASE_FIRST
+                value: '{{ Parameters.eraseFirst | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
       spec:
         initContainers:

@@ -28,6 +28,7 @@ scan_dump() {
     }
     db == "" && sub(/^-- minutehand /, "") { sub(/ /, "\t"); print }
     db == "" && /^-- Server version/ { list("engine", /MariaDB/ ? "mariadb" : "mysql") }
+    !code && /^\/\*!40000 DROP DATABASE / { list("replaces", db) }
     db == "" { next }
     { list("database", db) }
     /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
@@ -41,8 +42,11 @@ scan_dump() {
     END { printf "longest\t%.0f\ntext\t%.0f\noverhead\t%.0f\n", longest, text, overhead }' >contents 2>error ||
     fail "The dump cannot be read: $(cause)"
   mapfile -t names < <(listed database)
-  [ ${#names[@]} != 0 ] || [ -f has-system ] || fail "The Backup has no database ${DATABASE:-}"
+  [ ${#names[@]} != 0 ] || [ -f has-system ] || [ -z "${DATABASE:-}" ] || fail "The Backup has no database $DATABASE"
 }
+# A class's own dump command may hold only some tables, or lack the headings. Replacing its databases would lose the rest.
+has_whole_databases() { listed replaces | grep . >/dev/null || [ -n "$(listed account)" ]; }
+load_as_written() { SYSTEM=1 read_dump '{ print }' | client 2>error; }
 listed() { # KIND [DATABASE]
   KEY=$1$'\t'${2:+$2$'\t'} awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' contents
 }

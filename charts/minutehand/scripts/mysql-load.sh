@@ -148,14 +148,24 @@ settle() {
 restore_system() {
   [ -f has-system ] || return 0
   if_killed 'The database mysql may be partly restored. Run the restore again before the server restarts.'
-  SYSTEM=1 DATABASE=mysql read_dump '{ print }' | client 2>error ||
+  DATABASE=mysql load_as_written ||
     fail "The database mysql may be partly restored, and all others are restored: $(cause)."
+}
+
+restore_as_written() {
+  local partly='The dump does not replace whole databases, so the target may be partly restored.'
+  phase=finished
+  if_killed "$partly Run the restore again."
+  load_as_written || fail "The dump does not load: $(cause). $partly"
+  rm -f has-system
+  echo 'note: The dump was loaded as it is written. For an exact and atomic restore, dump with --add-drop-database --databases.' >&2
 }
 
 close_journal() { echo "$(identifier "$db").$JOURNAL TO $(identifier "$db").$DRAFT"; }
 
 # Runs the command $@ as one more check. The caller has run scan_dump and connect, and runs settle at its exit.
 restore() {
+  has_whole_databases || { restore_as_written && return; }
   [ ${#names[@]} != 0 ] || { phase=finished && return; }
   if_killed "$(how_to_recover)"
   lock

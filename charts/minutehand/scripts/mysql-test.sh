@@ -44,7 +44,7 @@ log_in root
 start_server
 surroundings | client --force 2>error || true
 # A user that only reads is not the one that restores.
-if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]}"; then
+if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]:-}"; then
   # The real account may be unable to log in from this host.
   STANDS_FOR=$(listed account)
   export STANDS_FOR

@@ -5,6 +5,8 @@ type Parameters = Readonly<Record<string, string>>;
 /** The values of the parameter `format` for which the command strategies have their own scripts. */
 export const SHIPPED_FORMATS: readonly string[] = ['mariadb', 'mysql', 'sqlite'];
 
+const READERS = ['format', 'restore', 'test', 'atomic'];
+
 /** The hashes of the commands that the classes of 0.3.0 had in place of a format. Their Backups have recorded them. */
 const RELEASED_COMMANDS: ReadonlyMap<string, string> = new Map([
   ['26b1efc954c01036', 'mariadb'], // dump
@@ -31,8 +33,16 @@ export function formatOf(parameters: Parameters): string | undefined {
 /** The parameters that say how a command class reads its dumps. An empty command selects the shipped script. */
 export function readersOf(parameters: Parameters): Parameters {
   if (formatOf(parameters) === undefined) return {};
-  const own = Object.entries(parameters).filter(([name]) =>
-    ['format', 'restore', 'test', 'atomic'].includes(name),
-  );
+  const own = Object.entries(parameters).filter(([name]) => READERS.includes(name));
   return { ...(shippedFormat(parameters, 'dump') && { restore: '', test: '' }), ...Object.fromEntries(own) };
+}
+
+/** Takes the image and the commands from the class that wrote a dump, if its format is another one. */
+export function withFormatOf(writer: Parameters, parameters: Parameters): Parameters {
+  if (formatOf(writer) === formatOf(parameters)) return parameters;
+  const names = [...READERS, 'dump', 'image'];
+  return Object.fromEntries([
+    ...Object.entries(parameters).filter(([name]) => !names.includes(name)),
+    ...Object.entries(writer).filter(([name]) => names.includes(name)),
+  ]);
 }

@@ -1,4 +1,5 @@
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
+import { withFormatOf } from '#api/backups/formats.ts';
 import { withoutJobSettings } from '#api/backups/parameters.ts';
 import { applicationOf, looseReference, type TypedReference } from '#api/backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
@@ -19,6 +20,8 @@ export interface Destination {
   readonly applicationRef: TypedReference;
   readonly strategyRef: TypedReference;
   readonly parameters: Readonly<Record<string, string>>;
+  /** The parameters for an artifact that the named class has written. The Plan may have used it earlier. */
+  readonly parametersFor: (className?: string) => Destination['parameters'];
   /** A URI that ends with a slash. */
   readonly directory: string;
   /** The file extension of artifacts, including the leading dot. */
@@ -79,6 +82,12 @@ export function backupDestinationOfPlan(
     applicationRef,
     strategyRef,
     parameters,
+    parametersFor: (name = className) => {
+      const writer = resolveBackupClass(referents.find(BACKUP_CLASS, '', name), applicationRef);
+      return writer.state === 'matched' && writer.strategyRef.name === strategyRef.name
+        ? withFormatOf(writer.parameters, parameters)
+        : parameters;
+    },
     directory,
     extension,
     secrets,

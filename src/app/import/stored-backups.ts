@@ -101,6 +101,7 @@ function storedBackup(
   const backup = newBackup({
     ...destination,
     ...record.backup,
+    parameters: destination.parametersFor(record.backup.backupClassName),
     takenAt,
     artifact: { uri, sizeBytes, checksum },
     dataBytes,

@@ -31,6 +31,21 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
     await shop.restoresExactly();
   });
 
+  test.each(['', '--skip-comments'])(
+    "a class's own dump that leaves out a table (%s) is restored, and that table stays",
+    async (flag) => {
+      const shop = await given(
+        'DROP DATABASE shop; CREATE DATABASE shop; USE shop; CREATE TABLE t AS SELECT 1; CREATE TABLE log AS SELECT 2',
+      );
+      const dump = RELEASED_DUMP.replace('--add-drop-database', `--ignore-table=shop.log ${flag}`);
+      await shop.use({ values: { classes: { mariadb: { parameters: { dump } } } } });
+      await shop.backUp();
+      succeeds(await shop.site.verify('SELECT count(*) = 1 FROM shop.t'));
+      await shop.sql('DELETE FROM t');
+      await shop.restoresExactly();
+    },
+  );
+
   test('a MyISAM table makes the health unknown only if its database is selected', async () => {
     const shop = await given('CREATE DATABASE old; CREATE TABLE old.log (id int) ENGINE MyISAM');
     await shop.backUp();

@@ -1,9 +1,14 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { recordedParameters } from '#api/backups/parameters.ts';
 import { restorePointOf } from '#api/backups/restore-point.ts';
+import { backupDestinationOfPlan } from '#app/import/destinations.ts';
 import { storedBackups } from '#app/import/stored-backups.ts';
+import { observedOf } from '#core/model/observed.ts';
+import { referentsOf } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
+import { renderTemplate } from '#drivers/job/templates/template.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
@@ -56,7 +61,7 @@ describeWith(['helm', 'rclone', 'busybox'], "a user's own command class", async 
     expect(site.newest().contents).toEqual(contents);
     const text = await readFile(`${site.artifactPath()}.json`, 'utf8');
     const files = new Map(Object.entries({ 'a.dump': { sizeBytes: 5 }, 'a.dump.json': { text } }));
-    const destination = { namespace: 'shop', plan: 'nightly', extension: '.dump', parameters: {} };
+    const destination = { namespace: 'shop', plan: 'nightly', extension: '.dump', parametersFor: () => ({}) };
     const [{ backup }] = storedBackups(files, [destination], site.now);
     expect(restorePointOf(backup), 'after an import').toMatchObject({
       contents,
@@ -64,6 +69,28 @@ describeWith(['helm', 'rclone', 'busybox'], "a user's own command class", async 
     });
     expect((await site.health()).reason).toBe(reason);
   });
+
+  test.each([
+    ['mariadb', 'mariadb'],
+    ['deleted', 'mysql'],
+  ])(
+    'under a Plan of the class mysql, a dump of the class %s is imported as %s',
+    async (backupClassName, format) => {
+      const site = await backedUp({ dump: 'echo data' });
+      const record = JSON.parse(await readFile(`${site.artifactPath()}.json`, 'utf8'));
+      const text = JSON.stringify({ ...record, backup: { ...record.backup, backupClassName } });
+      await site.use({ ...site.setup, className: 'mysql' });
+      const referents = referentsOf(observedOf(site.store.objects().map((object) => ({ object }))));
+      const destination = backupDestinationOfPlan(site.first('Plan'), referents, renderTemplate);
+      const files = new Map(Object.entries({ 'a.dump': { sizeBytes: 5 }, 'a.dump.json': { text } }));
+      const [{ backup }] = storedBackups(files, [destination], site.now);
+      expect(recordedParameters(backup)).toEqual({
+        claim: 'backups',
+        format,
+        image: expect.stringContaining(format),
+      });
+    },
+  );
 
   test('a thousand databases shorten their list, and hide neither the checksum nor missing data', async () => {
     const dump = 'echo data; { seq -f "databases tenant_%g" 1000; echo missing One.; } >>"$CONTENTS"';

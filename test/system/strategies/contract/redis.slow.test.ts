@@ -86,9 +86,9 @@ function defineCases(given: Given) {
     expect(await state()).toBe(original);
   });
 
-  test('a memory limit below one copy refuses; below two, without MULTI, a cut connection puts the keys back', async () => {
-    const { site, setup, server, secret, change, state, deny } = await given((one) =>
-      one.server.send('debug populate 200 big 100000'),
+  test('a memory limit below one copy refuses; below two it needs eraseFirst, and a cut connection puts the keys back', async () => {
+    const { site, setup, server, secret, change, state } = await given((one) =>
+      one.server.send('debug populate 200 big 100000', 'debug populate 15000 small'),
     );
     const limit = (memory: string) =>
       site.use({
@@ -101,10 +101,16 @@ function defineCases(given: Given) {
     await limit('16Mi');
     expect(await site.restoreNewest()).toMatchObject(fails(/limited to 16 MiB.*was not changed/));
     await limit('32Mi');
-    await deny('multi');
+    expect(await site.restoreNewest()).toMatchObject(
+      fails(/lacks \d+ MiB of memory.*eraseFirst=true.*was not changed/),
+    );
+    expect(await state()).toBe(old);
     secret.port = await whileCopying(server, () => 'cut');
-    const output = expect.stringContaining('no memory for both copies');
-    expect(await site.restoreNewest()).toMatchObject({ ...fails(/put back.*was not changed/), output });
+    const output = expect.stringContaining('memory for both copies');
+    expect(await site.restoreNewest({ eraseFirst: 'true' })).toMatchObject({
+      ...fails(/put back.*was not changed/),
+      output,
+    });
     expect(await state()).toBe(old);
   });
 
