@@ -9,6 +9,7 @@ import { intendedName, PINNED_ANNOTATION } from './annotations.ts';
 import { isBeingChecked, isLost } from './artifact-state.ts';
 import { isJobBackup, isMarkedDeleting } from './backup-status.ts';
 import { storageKey } from './check-schedule.ts';
+import { withoutDamaged } from './failed-restores.ts';
 import { backupNameOf, openOrdersIn } from './open-restores.ts';
 import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from './plan-backups.ts';
 import { type PlanSettings, planSettings } from './plan-settings.ts';
@@ -89,10 +90,13 @@ function notKept(
   backups: readonly ReadyBackup[],
   rule: GfsRule,
   { verify, acceptSize }: PlanSettings,
+  referents: DriverInput['referents'],
 ): readonly ReadyBackup[] {
-  // A Backup that is lost or has failed its test displaces no other.
+  // A Backup that is lost, has failed its test or may hold half-restored data displaces no other.
+  const usable = backups.filter(isUsableBackup);
+  const undamaged = withoutDamaged(usable, referents);
   const kept = new Set(
-    [backups, backups.filter(isUsableBackup)].flatMap((all) => {
+    [backups, usable, ...(undamaged.length < usable.length ? [undamaged] : [])].flatMap((all) => {
       const own = all.filter(isUnderRetention);
       return [
         ...keptByRule(rule, own),
@@ -134,7 +138,7 @@ export function expiredBackups(
   if (index === undefined || inUse === undefined) return [];
   const ready = readyBackups([...(index.byPlan.get(name) ?? []), ...future], referents, now);
   const expired = [...Map.groupBy(ready, ({ application }) => canonicalJson(application)).values()]
-    .flatMap((backups) => notKept(backups, retention, own))
+    .flatMap((backups) => notKept(backups, retention, own, referents))
     .filter(({ key }) => !inUse.has(key.name));
   // A strategy with a fixed key gives several Backups the same artifact.
   const going = Map.groupBy(expired, ({ uri }) => uri);

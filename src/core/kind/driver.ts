@@ -68,6 +68,8 @@ export interface DriverInput {
   readonly referents: Referents;
   readonly settings: Settings;
   readonly now: Instant;
+  /** Whether the tick selects an order. `observed` has only those. Default: all. */
+  readonly isSelected?: (order: KubeObject) => boolean;
 }
 
 /** The input after the driver's `Wants` were read. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { instant } from '#core/time/instant.ts';
+import { runTick } from '#test/system/properties/support/tick.ts';
 import { backupJob } from './support/given.ts';
 import { BackupCluster, nameOf } from './support/site.ts';
 
@@ -15,6 +16,44 @@ describe.each(['whole', 'needed'])('with the read mode %s', (reading) => {
   ])('of six nightly Jobs that %s, only those that are kept remain', async (_, spec, failing, expected) => {
     expect(counts(await cluster(spec).days(6, failing))).toEqual(expected);
   });
+
+  /** Starts a BackupJob with a label, two hours after the unlabelled Plan's run. */
+  async function startAnother(site, store, selection) {
+    site.now = instant(site.now + 7200);
+    const { metadata, spec, ...rest } = backupJob();
+    site.put({
+      ...rest,
+      metadata: { ...metadata, labels: { team: 'a' } },
+      spec: { ...spec, planRef: undefined },
+    });
+    return runTick(store, site.now, site.settings, reading, undefined, { selection });
+  }
+
+  test.each([
+    ['leaves out', ({ team }) => team === 'a', 2],
+    ['includes', ({ team }) => team !== 'b', 1],
+  ])("a selector that %s a Plan decides whether the Plan's old Job is deleted", async (_, selector, left) => {
+    const site = await cluster().days(1);
+    await startAnother(site, site.store, { selector });
+    expect(site.all('Job')).toHaveLength(left);
+    expect(site.all('Job').filter(({ status }) => !status)).toHaveLength(1);
+  });
+
+  test.each(['invalid', 'forbidden'])(
+    'a deletion that an older admission policy denies as %s is a warning, and the backup starts',
+    async (kind) => {
+      const site = await cluster().days(1);
+      const denying = {
+        ...site.store,
+        delete: async () => ({ ok: false, failure: { kind, message: 'denied' } }),
+      };
+      const { report } = await startAnother(site, denying, {});
+      expect(report.diagnostics).toMatchObject([
+        { code: 'WriteFailed', severity: 'warning', fix: expect.stringContaining('admission policies') },
+      ]);
+      expect(site.all('Job')).toHaveLength(2);
+    },
+  );
 
   test('a Job that ended a month ago stays until a tick has recorded its Backup', async () => {
     const site = cluster();

@@ -1,4 +1,5 @@
 import { openOrdersIn } from '#api/backups/open-restores.ts';
+import { planOfRunName } from '#api/backups/plan-backups.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
@@ -65,9 +66,21 @@ export function planFinishedJobs(namespace: string, input: OrderInput): readonly
     .flatMap((list) => (list.state === 'read' ? list.objects : []))
     .filter((job) => isFinishedOrderJob(job) && !unrecorded.has(controllerOf(job)?.uid))
     .filter((job) => isOld(job) && timeToLive(job) === null && !isTerminating(job))
+    .filter((job) => input.isSelected?.(orderOfJob(job, input)) !== false)
     .sort((a, b) => compareText(a.metadata.name, b.metadata.name))
     .slice(0, MAX_PER_NAMESPACE)
     .map(deletionOf);
+}
+
+/** A tick may not have read a BackupJob that has succeeded. Its name then gives its Plan. */
+function orderOfJob(job: KubeObject, { referents }: DriverInput): KubeObject {
+  const { apiVersion = '', kind = '', name = '' } = controllerOf(job) ?? {};
+  const { namespace = '' } = job.metadata;
+  const { type } = kind === RESTORE_ORDER.type.kind ? RESTORE_ORDER : BACKUP_ORDER;
+  const found = referents.find(type, namespace, name);
+  if (found.state === 'found') return found.object;
+  const planRef = { name: planOfRunName(name) };
+  return { apiVersion, kind, metadata: { name, namespace }, spec: { planRef } };
 }
 
 function deletionOf(object: KubeObject): OrderPlan {

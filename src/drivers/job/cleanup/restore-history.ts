@@ -1,4 +1,6 @@
+import { mayHaveLeftDamage } from '#api/backups/failed-restores.ts';
 import { isOpenOrder } from '#api/backups/open-restores.ts';
+import { orderPhase } from '#api/backups/order-phase.ts';
 import { planSettings } from '#api/backups/plan-settings.ts';
 import { BACKUP, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
 import type { DriverInput, OrderPlan } from '#core/kind/driver.ts';
@@ -29,7 +31,12 @@ export function surplusRestores(
     const plan = name === undefined ? undefined : referents.find(PLAN, namespace, name);
     if (plan !== undefined && plan.state !== 'found') return [];
     const limit = planSettings(plan?.object, settings).restoreHistoryLimit;
-    return limit === undefined ? [] : restores.sort((a, b) => compareText(ageKey(b), ageKey(a))).slice(limit);
+    if (limit === undefined) return [];
+    restores.sort((a, b) => compareText(ageKey(b), ageKey(a)));
+    // Retention needs a failure until a later restore has succeeded.
+    const isRepaired = (index: number): boolean =>
+      restores.slice(0, index).some((one) => orderPhase(one) === 'succeeded');
+    return restores.filter((one, index) => index >= limit && (!mayHaveLeftDamage(one) || isRepaired(index)));
   });
 }
 

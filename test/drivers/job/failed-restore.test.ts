@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { keyOf } from '#core/object/key.ts';
+import { BackupCluster } from './support/site.ts';
+
+async function afterFailure(message: string, spec = {}, annotations = {}) {
+  const site = await new BackupCluster({ retention: 'latest=2', ...annotations }).days(2);
+  site.reading = 'needed';
+  site.restore('first');
+  await site.settle('restore');
+  site.store.edit(keyOf(site.first('RestoreJob')), (old) => ({
+    ...old,
+    spec: { ...old.spec, ...spec },
+    status: { ...old.status, message },
+  }));
+  return site.days(3);
+}
+const [EARLIER, NEWEST] = [
+  ['01-02', '01-03'],
+  ['01-05', '01-06'],
+];
+
+test.each([
+  ['The target may be partly restored.', {}, EARLIER],
+  ['The database was not changed. Failed: a. Restored: b.', {}, EARLIER],
+  ['The database was not changed. Failed: a. Restored: none.', {}, []],
+  ['The target was not changed.', {}, []],
+  ['Killed.', { targetApplicationRef: { kind: 'Redis', name: 'staging' } }, []],
+])('after the failure "%s" of a restore with %j, retention also keeps %j', async (message, spec, kept) => {
+  expect((await afterFailure(message, spec)).dates()).toEqual([...kept, ...NEWEST]);
+});
+
+test('the earlier Backups outlast a restore history limit of 0, and expire after a successful restore', async () => {
+  const site = await afterFailure('Killed.', {}, { 'restore-history-limit': '0' });
+  expect(site.dates()).toEqual([...EARLIER, ...NEWEST]);
+  site.restore('second');
+  await site.settle();
+  expect((await site.days(2)).dates()).toEqual(['01-07', '01-08']);
+});
