@@ -1,4 +1,5 @@
 import { verdictOf } from '#core/change/verdict-of.ts';
+import { internalErrorFinding } from '#core/checks/internal-error.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { invalidNameFinding } from '#core/checks/unusable-name.ts';
 import { asHandedOver, handoverAdvice } from '#core/kind/handover.ts';
@@ -78,6 +79,10 @@ export interface VerdictDraft {
   readonly needsRuns?: true;
 }
 
+export function kindOf(draft: Draft): ScheduleKind {
+  return draft.state === 'entry' ? draft.entry.kind : draft.kind;
+}
+
 interface KindContext extends Context {
   readonly runs: Listing;
 }
@@ -129,7 +134,9 @@ function draftKind(kind: ScheduleKind, given: Context): Draft[] {
   const isOwn = ({ object }: SourcedObject): boolean => context.isOwn?.(object) !== false;
   const unreadable = (listing.unreadable ?? []).filter(({ source }) => isOwn(source));
   return [
-    ...listing.objects.filter(isOwn).map((source) => known(source, context) ?? draft(kind, source, context)),
+    ...listing.objects
+      .filter(isOwn)
+      .map((source) => known(source, context) ?? draftOrError(kind, source, context)),
     ...unreadable.map(({ source, reason }) => unreadableDraft(kind, source, reason)),
   ];
 }
@@ -144,6 +151,14 @@ function withNativeRules(schedule: Schedule, { rules }: ScheduleKind): Schedule 
   const deadlineSeconds = rules.otherWriterDeadlineSeconds;
   if (deadlineSeconds !== undefined) return { ...schedule, resumed: false, deadlineSeconds };
   return schedule.resumed ? { ...schedule, resumed: false } : schedule;
+}
+
+function draftOrError(kind: ScheduleKind, source: SourcedObject, context: KindContext): Draft {
+  try {
+    return draft(kind, source, context);
+  } catch (error) {
+    return errorDraft(kind, source, error);
+  }
 }
 
 function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext): Draft {
@@ -254,6 +269,10 @@ export function runsUnreadDraft(
   findings: readonly Finding[],
 ): VerdictDraft {
   return { ...unreadableDraft(kind, source, NOT_IN_THIS_TICK, findings), needsRuns: true };
+}
+
+export function errorDraft(kind: ScheduleKind, source: SourcedObject, error: unknown): VerdictDraft {
+  return invalidDraft(kind, source, [internalErrorFinding(error)]);
 }
 
 function invalidDraft(kind: ScheduleKind, source: SourcedObject, findings: readonly Finding[]): VerdictDraft {

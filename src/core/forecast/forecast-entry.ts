@@ -1,3 +1,4 @@
+import { internalErrorFinding } from '#core/checks/internal-error.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule, timingInput } from '#core/decide/decide.ts';
 import type { Entry } from '#core/decide/settle.ts';
@@ -56,6 +57,16 @@ export function openForecastEntry(
   source: SourcedObject,
   context: ForecastContext,
 ): ForecastEntry {
+  try {
+    return evaluate(kind, source, context);
+  } catch (error) {
+    const findings = [internalErrorFinding(error)];
+    const schedule = { object: source.object, triggers: [], findings, suspended: false };
+    return { kind, source, schedule, findings, triggers: [], verdict: { code: 'invalid' } };
+  }
+}
+
+function evaluate(kind: ForecastKind, source: SourcedObject, context: ForecastContext): ForecastEntry {
   const schedule = kind.open(source.object, context);
   const compiled = schedule.triggers.map((trigger) => compileTrigger(trigger, source, context));
   const all = [

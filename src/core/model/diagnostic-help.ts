@@ -91,6 +91,7 @@ export const DIAGNOSTIC_HELP = {
   WriteFailed: 'A write was rejected or did not reach the server.',
   ChangedMeanwhile: 'An object changed between being read and being written.',
   NotificationFailed: 'A notification was not sent, or its state or the health could not be read.',
+  InternalError: 'Evaluating a schedule hit a bug in Minutehand. Only that schedule is skipped.',
   SelfCheckFailed: 'A change set failed the internal self-check and was not applied.',
   StateUnusable: 'The state directory cannot be used.',
   StateLocked: 'Another process has locked the state directory.',

@@ -1,4 +1,4 @@
-import { type Draft, draftSchedules, type ReconcileInput } from '#core/decide/draft.ts';
+import { type Draft, draftSchedules, errorDraft, kindOf, type ReconcileInput } from '#core/decide/draft.ts';
 import { canSkipReadingRuns } from '#core/decide/quiet.ts';
 import { plannedOutcomes, settle } from '#core/decide/settle.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -20,12 +20,12 @@ export interface NeededRuns {
 /** Returns the completed draft if its runs do not need to be read. */
 function quietDraft(draft: Draft, now: Instant): Draft | undefined {
   if (draft.state === 'verdict') return draft.needsRuns === true ? undefined : draft;
-  const settlement = settle(draft.entry, plannedOutcomes(draft.entry), now);
-  return canSkipReadingRuns(draft.entry, settlement) ? { ...draft, settlement } : undefined;
-}
-
-function kindOf(draft: Draft): ScheduleKind {
-  return draft.state === 'entry' ? draft.entry.kind : draft.kind;
+  try {
+    const settlement = settle(draft.entry, plannedOutcomes(draft.entry), now);
+    return canSkipReadingRuns(draft.entry, settlement) ? { ...draft, settlement } : undefined;
+  } catch (error) {
+    return errorDraft(draft.entry.kind, draft.source, error);
+  }
 }
 
 /** Returns the namespaces of a kind's schedules and retention policies. */

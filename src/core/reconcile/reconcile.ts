@@ -9,6 +9,8 @@ import { reportPlaceholder } from '#core/checks/unfilled-field.ts';
 import {
   type Draft,
   draftSchedules,
+  errorDraft,
+  kindOf,
   runsUnreadDraft,
   type ReconcileInput as ScheduleInput,
   type VerdictDraft,
@@ -197,7 +199,14 @@ function concludeVerdict(draft: VerdictDraft, now: Instant): Concluded {
 }
 
 function conclude(draft: Draft, now: Instant): Concluded {
-  if (draft.state === 'verdict') return concludeVerdict(draft, now);
+  try {
+    return draft.state === 'verdict' ? concludeVerdict(draft, now) : concludeEntry(draft, now);
+  } catch (error) {
+    return concludeVerdict(errorDraft(kindOf(draft), draft.source, error), now);
+  }
+}
+
+function concludeEntry(draft: Exclude<Draft, VerdictDraft>, now: Instant): Concluded {
   const { source, entry } = draft;
   const { kind, schedule, decision } = entry;
   const settled = draft.settlement ?? settle(entry, plannedOutcomes(entry), now);

@@ -170,7 +170,13 @@ function compileIn(
   if (dialect.every && text.startsWith(EVERY)) {
     const period = parseGoDuration(text.slice(EVERY.length));
     if (period === undefined) return rejected(cronSyntaxProblem(text, input.dialect));
-    return finish(input, { zone, resolved: text, storedPrefix, fields: NO_FIELDS, period });
+    return finish(input, {
+      zone,
+      resolved: text,
+      storedPrefix,
+      fields: NO_FIELDS,
+      period: Math.max(1, period),
+    });
   }
   const resolved = resolve(input, dialect, text);
   const fields = readFields(input, dialect, resolved);

@@ -46,24 +46,24 @@ const NANOSECONDS: Readonly<Record<string, bigint>> = {
 const LIMIT = 2n ** 63n;
 
 /**
- * Parses the period of `@every` in Go's syntax. It is rounded down to whole seconds, with a minimum of one.
+ * Parses Go's syntax into whole seconds, rounding down. A negative duration gives zero.
  * @returns undefined if the duration is invalid
  */
 export function parseGoDuration(text: string): number | undefined {
   const negative = text.startsWith('-');
   const unsigned = text.replace(/^[+-]/, '');
-  if (unsigned === '0') return 1;
+  if (unsigned === '0') return 0;
   if (!/^(?:(?:\d+\.?\d*|\.\d+)[a-z\u00b5\u03bc]+)+$/.test(unsigned)) return undefined;
   let total = 0n;
   for (const [, whole = '', fraction = '', unit = ''] of unsigned.matchAll(
     /(\d*)\.?(\d*)([a-z\u00b5\u03bc]+)/g,
   )) {
-    const scale = NANOSECONDS[unit];
+    const scale = Object.hasOwn(NANOSECONDS, unit) ? NANOSECONDS[unit] : undefined;
     if (scale === undefined) return undefined;
     total += BigInt(whole || '0') * scale + fractionOf(fraction, scale);
   }
-  if (negative) return total > LIMIT ? undefined : 1;
-  return total >= LIMIT ? undefined : Math.max(1, Number(total / 1_000_000_000n));
+  if (negative) return total > LIMIT ? undefined : 0;
+  return total >= LIMIT ? undefined : Number(total / 1_000_000_000n);
 }
 
 /** Digits beyond the thirtieth cannot change a nanosecond of an hour. */

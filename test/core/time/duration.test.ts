@@ -52,17 +52,17 @@ describe('a duration in a manifest', () => {
   });
 });
 
-describe('the period of @every', () => {
+describe('a duration in the syntax of Go', () => {
   it.each([
     ['1h30m', 5400],
     ['90s', 90],
     ['1.5h', 5400],
     ['.5h', 1800],
     ['1.h', 3600],
-    ['500ms', 1],
-    ['0s', 1],
-    ['0', 1],
-    ['-1h', 1],
+    ['500ms', 0],
+    ['0s', 0],
+    ['0', 0],
+    ['-1h', 0],
     ['+1h', 3600],
     ['1s999ms', 1],
     ['1999999us', 1],
