@@ -6,7 +6,7 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { nodePorts } from './node-ports.ts';
 
 /** The exit code for unwritable output. For `reconcile`, the tick has still been applied. */
-const OUTPUT_FAILED_CODE = process.argv[2] === 'reconcile' ? 3 : 1;
+const OUTPUT_FAILED_CODE = process.argv.includes('reconcile') ? 3 : 1;
 
 /** Aborted by the first signal. Repeating the signal ends the process at once. */
 const stop = new AbortController();
@@ -69,6 +69,12 @@ async function readStdin(): Promise<Uint8Array> {
   return Buffer.concat(chunks);
 }
 
+async function confirm(question: string): Promise<boolean> {
+  process.stderr.write(`${escapeText(question)} [y/N] `);
+  for await (const line of process.stdin) return /^y(es)?$/i.test(String(line).trim());
+  return false;
+}
+
 async function writeText(path: string, text: string): Promise<void> {
   const { writeFileAtomically: writeWholeFile } = await import('./store/directory/files/write-whole-file.ts');
   await writeWholeFile(resolve(path), text);
@@ -93,6 +99,7 @@ function processIo(onLargeList: () => void): Io {
     },
     isStopped,
     readStdin,
+    ...(process.stdout.isTTY && process.stderr.isTTY && process.stdin.isTTY && { confirm }),
     writeText,
   };
 }

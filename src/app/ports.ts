@@ -110,6 +110,8 @@ export interface Ports extends Registry {
   };
   /** Shows a notice at once, instead of with the result. */
   readonly announce?: (notice: Notice) => void;
+  /** Asks a question that needs a yes. Set only if a person can answer. */
+  readonly confirm?: (question: string) => Promise<boolean>;
   /** Milliseconds since the epoch. */
   readonly clock: () => number;
   /** Whether the caller asked to stop. Checked between writes. */

@@ -2,34 +2,31 @@ import {
   type Application,
   buildApplication,
   buildRouteMap,
-  type Command,
   run,
   ExitCode as StricliCode,
   type StricliProcess,
 } from '@stricli/core';
 import { expandFlags, type FlagSyntax } from './args/argv.ts';
+import { commandFirst, SWITCHES, withOwnSpelling } from './args/habits.ts';
 import { usageText } from './args/usage-text.ts';
 import { loadCommands } from './commands.ts';
-import { type Context, type Invocation, SHORT_FLAGS } from './define-command.ts';
+import { type Context, type DefinedCommand, type Invocation, SHORT_FLAGS } from './define-command.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Io } from './io.ts';
 import { startProgress } from './output/progress.ts';
 import { printNotice, retryReporter } from './output/stderr.ts';
 
-function takesFiles(command: Command<Context> | undefined): boolean {
-  return command !== undefined && Object.hasOwn(command.parameters.flags ?? {}, 'filename');
-}
-
-async function application(name = ''): Promise<Application<Context>> {
-  const commands = await loadCommands(name);
-  const command = commands.get(name);
+function application(
+  commands: ReadonlyMap<string, DefinedCommand>,
+  takesFiles: boolean,
+): Application<Context> {
   return buildApplication(
     buildRouteMap<string, Context>({ routes: Object.fromEntries(commands), docs: { brief: '' } }),
     {
       name: 'minutehand',
       scanner: { caseStyle: 'original', allowArgumentEscapeSequence: true },
       documentation: { disableAnsiColor: true },
-      localization: { text: usageText(takesFiles(command)) },
+      localization: { text: usageText(takesFiles) },
     },
     {
       help: {
@@ -53,15 +50,9 @@ async function application(name = ''): Promise<Application<Context>> {
 }
 
 const FORMS: FlagSyntax = {
-  switches: new Set(['recursive', 'all-namespaces', 'help']),
+  switches: SWITCHES,
   letters: new Map([...SHORT_FLAGS, ['h', 'help']]),
 };
-
-/** Rewrites `help COMMAND` to `COMMAND --help`, and `--version` to `version`. */
-function withHelp(argv: readonly string[]): readonly string[] {
-  if (argv[0] === '--version') return ['version', ...argv.slice(1)];
-  return argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv;
-}
 
 /** Maps Stricli's exit code to ours. */
 function usageCode(code: number, io: Io, argv: readonly string[]): ExitCode {
@@ -74,7 +65,10 @@ function usageCode(code: number, io: Io, argv: readonly string[]): ExitCode {
 
 /** Parses a command line. Returns an exit code for help and usage errors. */
 export async function readCommandLine(argv: readonly string[], io: Io): Promise<Invocation | ExitCode> {
-  const expanded = expandFlags(withHelp(argv), FORMS);
+  const expanded = commandFirst(expandFlags(argv, FORMS));
+  const [name = ''] = expanded;
+  const commands = await loadCommands(name);
+  const flags = commands.get(name)?.parameters.flags ?? {};
   const chosen: { invocation?: Invocation } = {};
   const parser: StricliProcess = { stdout: io.stdout, stderr: io.stderr, env: {} };
   const context: Context & { readonly process: StricliProcess } = {
@@ -84,7 +78,7 @@ export async function readCommandLine(argv: readonly string[], io: Io): Promise<
       chosen.invocation = invocation;
     },
   };
-  await run(await application(expanded[0]), expanded, context);
+  await run(application(commands, 'filename' in flags), withOwnSpelling(expanded, flags), context);
   return chosen.invocation ?? usageCode(Number(parser.exitCode), io, expanded);
 }
 

@@ -12,6 +12,10 @@ export interface HealthReport {
   readonly rows: readonly ScheduleHealth[];
   readonly now: Instant;
   readonly complete: boolean;
+  /** The cluster that was read, if any. */
+  readonly source?: string | undefined;
+  /** The cron expressions of each schedule, by `keyId`. */
+  readonly expressions?: ReadonlyMap<string, string>;
   /** Undefined for input that cannot have a run history. */
   readonly history?: HistoryState | undefined;
   /** The document lists every record, and not only the recent ones. */

@@ -1,5 +1,7 @@
 import * as z from 'zod/mini';
 import type { Verification } from '#core/kind/restore-evidence.ts';
+import { fnv1a32 } from '#core/object/hash.ts';
+import { truncateWithHash } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
@@ -54,4 +56,9 @@ export function testParameters(
   const text = metadata.annotations?.[VERIFY_PARAMETERS_ANNOTATION] ?? '';
   const stored = TestParameters.safeParse(parseJson(text)).data;
   return stored?.requestedAt === requestedAt ? stored.parameters : {};
+}
+
+export function testJobName({ metadata: { name, uid } }: KubeObject, requestedAt: Instant): string {
+  const suffix = `-${fnv1a32(`${uid} ${requestedAt}`)}-verify`;
+  return truncateWithHash(name, 63 - suffix.length) + suffix;
 }

@@ -2,11 +2,11 @@ import { lossText } from '#api/backups/artifact-state.ts';
 import { lacksDatabase } from '#api/backups/contents.ts';
 import { MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
 import { orderPhase } from '#api/backups/order-phase.ts';
-import type { Application } from '#api/backups/reference.ts';
+import { type Application, referenceText } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
-import { prepareStore, type StoreRef, withSession } from '#app/load/session.ts';
+import { prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { type ApplicationRef, parseApplicationRef } from '#app/query/application-ref.ts';
@@ -25,7 +25,7 @@ import { assertOverridable, type OverrideOptions } from './overrides.ts';
 import { awaitRestore } from './restore-result.ts';
 import { checkRestoreTarget } from './restore-target.ts';
 import type { RunOptions } from './run.ts';
-import { announceBeforeWait, assertCanWait, type WaitOptions } from './wait.ts';
+import { announceNotices, assertCanWait, type WaitOptions } from './wait.ts';
 
 export type RestoreOptions = RunOptions &
   WaitOptions &
@@ -104,6 +104,33 @@ function noticesAbout(backup: RestorePoint, database: string | undefined): reado
   ].filter((one) => typeof one === 'object');
 }
 
+/** Asks a person before a restore into a namespace that only the search for the Backup has chosen. */
+async function confirmNamespace(
+  session: Session,
+  { key }: RestorePoint,
+  target: Application | undefined,
+): Promise<void> {
+  const { ports, options, store, ref } = session;
+  const isChosen = key.namespace === (options.namespace ?? store.contextNamespace ?? 'default');
+  if (isChosen || options.allNamespaces || options.dryRun || ref.kind !== 'cluster' || !ports.confirm) return;
+  announceNotices(session);
+  const question = `Overwrite ${target ? referenceText(target) : 'the application'} in namespace ${key.namespace} with Backup ${key.name}?`;
+  if (!(await ports.confirm(question)))
+    throw new MinutehandError('Rejected', 'nothing was restored; choose the namespace with `namespace`');
+}
+
+async function createRestoreJob({ store, options }: Session, job: KubeObject): Promise<void> {
+  const written = options.dryRun === 'client' ? undefined : await store.create(RESTORE_JOB, job);
+  if (written?.ok === false) {
+    const { kind, message } = written.failure;
+    const fix = kind === 'exists' ? '; choose another name with `name`' : '';
+    throw new MinutehandError(
+      'Rejected',
+      `the RestoreJob was not created: ${message.replace(/\.$/, '')}${fix}`,
+    );
+  }
+}
+
 /** Creates a RestoreJob for a Backup that is Ready. */
 export async function restore(
   ports: Ports,
@@ -127,21 +154,15 @@ export async function restore(
     session.notices.push(...noticesAbout(backup, options.parameters?.['database']));
     const checked = await checkRestoreTarget(session, backup, target, options.parameters);
     const job = restoreJob(backup, checked, options, now);
+    const overwritten = restoreTargetOf(job, [backup]);
+    await confirmNamespace(session, backup, overwritten);
     if (options.dryRun !== 'client') await prepareStore(session);
     if (!options.despiteRunning) await assertNoConflictingOrder(store, job, [backup]);
-    announceBeforeWait(session, options);
-    const written = options.dryRun === 'client' ? undefined : await store.create(RESTORE_JOB, job);
-    if (written?.ok === false) {
-      const { kind, message } = written.failure;
-      const fix = kind === 'exists' ? '; choose another name with `name`' : '';
-      throw new MinutehandError(
-        'Rejected',
-        `the RestoreJob was not created: ${message.replace(/\.$/, '')}${fix}`,
-      );
-    }
+    if (isAwaited) announceNotices(session);
+    await createRestoreJob(session, job);
     const latest = await awaitRestore(session, backup, job, options);
     const status = isAwaited && orderPhase(latest) !== 'succeeded' ? 'partial' : 'complete';
-    return { status, diagnostics, target: restoreTargetOf(job, [backup]), document: () => latest };
+    return { status, diagnostics, target: overwritten, document: () => latest };
   }).catch((error: unknown) => {
     // A broken manifest may be the reason why the Backup or the target was not found.
     if (error instanceof MinutehandError && !error.diagnostics.some(isError))

@@ -4,6 +4,7 @@ import { invalidOptions, MinutehandError } from '#app/result.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { progressReporter } from './progress.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */
@@ -18,18 +19,22 @@ export function assertCanWait(ref: StoreRef, { waitSeconds, dryRun }: WaitOption
 }
 
 /** Shows the notices now, so that a wait does not hold them back until it is too late to act. */
-export function announceBeforeWait({ ports, notices }: Session, { waitSeconds }: WaitOptions): void {
-  if (waitSeconds !== undefined && ports.announce) notices.splice(0).forEach(ports.announce);
+export function announceNotices({ ports, notices }: Session): void {
+  if (ports.announce) notices.splice(0).forEach(ports.announce);
 }
 
 /** Returns the objects once none is open, or as they are when the time is up. A failed read is tried again. */
 export async function awaitObjects(
-  { store, ports }: Session,
+  session: Session,
   type: ResourceType,
   objects: readonly KubeObject[],
   seconds: number,
   isOpen: (object: KubeObject) => boolean,
 ): Promise<readonly KubeObject[]> {
+  const { store, ports } = session;
+  const isShown = (session.options as WaitOptions).waitSeconds !== undefined;
+  if (isShown) announceNotices(session);
+  const report = progressReporter(session);
   const reread = async (object: KubeObject): Promise<KubeObject> => {
     const read = await store.get(type, keyOf(object));
     if (read.state === 'missing')
@@ -40,8 +45,10 @@ export async function awaitObjects(
     return read.state === 'found' ? read.object : object;
   };
   let latest = objects;
-  for (let left = seconds * 1000; left > 0 && latest.some(isOpen) && !ports.isStopped(); left -= POLL_MS) {
-    await new Promise((resolve) => setTimeout(resolve, Math.min(left, POLL_MS)));
+  const end = performance.now() + seconds * 1000;
+  while (performance.now() < end && latest.some(isOpen) && !ports.isStopped()) {
+    if (isShown) await Promise.all(latest.filter(isOpen).map(report));
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     latest = await Promise.all(latest.map((object) => (isOpen(object) ? reread(object) : object)));
   }
   return latest;

@@ -16,7 +16,7 @@ import type { SourcedObject } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { plural } from '#core/text/plural.ts';
 import { preferContextNamespace, warnOutsideContext } from './context-namespace.ts';
-import { ambiguousName, kindNames, matchesRef, type ObjectRef, parseScheduleRef } from './object-ref.ts';
+import { ambiguousName, kindNames, matchesRef, type ObjectRef, parseScheduleFilter } from './object-ref.ts';
 
 export interface FoundSchedule {
   readonly kind: ScheduleKind;
@@ -48,10 +48,12 @@ function notFoundMessage(
 export function findSchedules(evaluation: Evaluation, ref: ObjectRef | undefined): ChangeSet {
   const { changeSet } = evaluation;
   if (ref === undefined) return changeSet;
-  const schedules = preferContextNamespace(
-    evaluation,
-    changeSet.schedules.filter(({ key }) => matchesRef(key, ref)),
-  );
+  const matches = changeSet.schedules.filter(({ key }) => matchesRef(key, ref));
+  if (ref.name === '') {
+    const diagnostics = changeSet.diagnostics.filter(({ object }) => !object || matchesRef(object, ref));
+    return { ...changeSet, schedules: matches, diagnostics };
+  }
+  const schedules = preferContextNamespace(evaluation, matches);
   const related = diagnosticsForName(changeSet.diagnostics, ref.name);
   if (schedules.length === 0)
     throw new MinutehandError('NotFound', notFoundMessage(evaluation, ref), related);
@@ -97,7 +99,7 @@ export async function withAllSchedules<R extends UseCaseResult>(
   }: { overrides?: (loaded: Loaded) => EvaluateOptions; scope?: Scope; history?: true } = {},
 ): Promise<R> {
   const refIn = ({ forecastKinds }: Loaded): ObjectRef | undefined =>
-    schedule === undefined ? undefined : parseScheduleRef({ ...ports, forecastKinds }, schedule);
+    schedule === undefined ? undefined : parseScheduleFilter({ ...ports, forecastKinds }, schedule);
   return withEvaluation(
     { ports, ref: store, options, scope, focus: schedule?.split('/')[1] },
     (evaluation) => use(evaluation, refIn(evaluation)),

@@ -11,7 +11,7 @@ import { toForecastDocument } from '#core/forecast/forecast-document.ts';
 import { keyOf } from '#core/object/key.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
-import { matchesRef, type ObjectRef, parseScheduleRef } from './object-ref.ts';
+import { matchesRef, type ObjectRef, parseScheduleFilter } from './object-ref.ts';
 
 /** One week of a schedule that fires every minute. */
 export const MAX_SLOTS_IN_WINDOW = 10_080;
@@ -39,14 +39,14 @@ async function nextInRepository(
 ): Promise<NextResult> {
   const settings = await readSettings(ports, options, 'manifests');
   const registry = { ...ports, forecastKinds: settings.forecastKinds };
-  const ref = options.schedule === undefined ? undefined : parseScheduleRef(registry, options.schedule);
+  const ref = options.schedule === undefined ? undefined : parseScheduleFilter(registry, options.schedule);
   const { targets, unresolved, diagnostics } = await loadRepository(ports, source, settings, options);
   const now = resolveNow(ports, options);
   const named = targets.filter(
     ({ objects }) => ref && objects.some(({ object }) => matchesRef(keyOf(object), ref)),
   );
   const results: NextResult[] = [];
-  for (const target of targetsWith(named.length > 0 ? named : targets, ref?.name, options)) {
+  for (const target of targetsWith(named.length > 0 ? named : targets, ref?.name || undefined, options)) {
     const manifests = toSource(target, results.length === 0 ? diagnostics : [], true);
     const result = await next(
       ports,

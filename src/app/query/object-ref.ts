@@ -10,6 +10,7 @@ import { nearestName } from '#core/text/nearest-name.ts';
 /** A parsed `KIND/NAME`. The kind may match several types. */
 export interface ObjectRef {
   readonly types: readonly ResourceType[];
+  /** Empty for all objects of the kind. */
   readonly name: string;
 }
 
@@ -38,6 +39,10 @@ function suggestType(word: string, types: readonly ResourceType[]): string {
   return nearest === undefined ? `use one of ${list}` : `did you mean ${nearest}?`;
 }
 
+function scheduleTypes({ kinds, forecastKinds = [] }: Nameable): readonly ResourceType[] {
+  return [...kinds, ...forecastKinds].map(({ resource }) => resource);
+}
+
 function orderTypes({ drivers }: Registry): readonly ResourceType[] {
   return drivers.flatMap(({ orders }) => orders);
 }
@@ -59,7 +64,7 @@ export function parseScheduleKind(
   word: string,
   suggestOrders = false,
 ): readonly ResourceType[] {
-  const schedules = [...registry.kinds, ...(registry.forecastKinds ?? [])].map(({ resource }) => resource);
+  const schedules = scheduleTypes(registry);
   const types = schedules.filter((type) => matchesType(word, type));
   if (types.length > 0) return types;
   const record = registry.forecastRecords.find((one) => matchesType(word, resourceOf(one)));
@@ -87,6 +92,12 @@ export function parseScheduleRef(registry: Nameable, text: string, suggestOrders
   return { types: parseScheduleKind(registry, kind, suggestOrders), name };
 }
 
+/** Also accepts a `KIND` alone, for the commands that list schedules. */
+export function parseScheduleFilter(registry: Nameable, text: string): ObjectRef {
+  const types = scheduleTypes(registry).filter((type) => matchesType(text, type));
+  return types.length > 0 ? { types, name: '' } : parseScheduleRef(registry, text);
+}
+
 /** Parses the `KIND/NAME` of an order. Returns undefined for any other kind. */
 export function parseOrderRef(registry: Registry, text: string): ObjectRef | undefined {
   const [kind, name] = splitRef(text);
@@ -95,7 +106,10 @@ export function parseOrderRef(registry: Registry, text: string): ObjectRef | und
 }
 
 export function matchesRef(key: ObjectKey, { types, name }: ObjectRef): boolean {
-  return key.name === name && types.some(({ group, kind }) => group === key.group && kind === key.kind);
+  return (
+    (name === '' || key.name === name) &&
+    types.some(({ group, kind }) => group === key.group && kind === key.kind)
+  );
 }
 
 export function kindNames({ types }: ObjectRef): string {

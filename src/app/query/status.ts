@@ -5,6 +5,7 @@ import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
+import { expressionsText } from '#core/forecast/entries.ts';
 import { keyId } from '#core/object/key.ts';
 import type { StatusDocument } from '#schemas/status-schema.ts';
 import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
@@ -41,6 +42,10 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
       rows,
       now,
       complete,
+      source: store.kind === 'cluster' ? evaluation.store.description : undefined,
+      expressions: new Map(
+        [...listed].map((id) => [id, expressionsText(tick.reconciliation.entries.get(id))]),
+      ),
       history: historyState(evaluation.history, rows),
       isWhole: options.history,
     };

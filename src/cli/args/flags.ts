@@ -8,6 +8,7 @@ import {
   readText,
 } from '#app/config/parsers.ts';
 import type { FlagValues } from '#cli/define-command.ts';
+import { DEFAULT_WAIT } from './habits.ts';
 
 export type OutputFormat = 'text' | 'json' | 'yaml';
 
@@ -140,6 +141,12 @@ export const outputFlags = {
 export const dryRunFlag = choiceFlag(
   ['client', 'server'],
   'Preview the change (client), or have the API server validate it without storing it (server)',
+);
+
+export const waitFlag = optionalFlag(
+  readDuration,
+  'DURATION',
+  `Show the progress for up to this long (without a value: ${DEFAULT_WAIT}), and exit with 3 unless it succeeds`,
 );
 
 export const tickFlags = { ...clusterFlags, ...selectionFlags, ...decisionFlags } as const;

@@ -30,7 +30,21 @@ const HINTS: ReadonlyMap<string, string> = new Map([
   ['prune', 'preview pruning with minutehand reconcile -f PATH --prune --dry-run=client'],
   ['context', 'this command does not connect to a cluster'],
   ['kubeconfig', 'this command does not connect to a cluster'],
+  ['timeout', 'run and verify take a time limit as --wait DURATION'],
+  ['watch', 'repeat the command with watch, or follow a manual run with run --wait'],
 ]);
+
+/** What to use for the commands that users expect from kubectl and from backup tools. */
+const COMMAND_HINTS: readonly (readonly [RegExp, string])[] = [
+  [/^(describe|show|events|history)$/, 'minutehand explain KIND/NAME'],
+  [/^logs?$/, 'minutehand status KIND/NAME, which prints the kubectl logs command for a failed run'],
+  [/^(list|ls)$/, 'minutehand status for schedules, or minutehand get backups'],
+  [/^restore$/, 'minutehand run restorejob --backup NAME'],
+  [/^backups?$/, 'minutehand run plan/NAME to take a backup, or minutehand get backups'],
+  [/^(create|trigger|start|wait)$/, 'minutehand run KIND/NAME, with --wait for its result'],
+  [/^(pause|stop)$/, 'minutehand suspend KIND/NAME'],
+  [/^(apply|edit|patch|delete)$/, 'kubectl to change objects, and minutehand diff to preview the effect'],
+];
 
 function hintText(flag: string): string | undefined {
   const hint = HINTS.get(flag.replace(/=.*$/s, ''));
@@ -69,14 +83,16 @@ function scannerMessage(problem: ArgumentScannerError, takesFiles: boolean): str
     const { input, corrections } = problem;
     return `unknown flag --${escapeText(input)}${hintText(input) ?? suggestFlag(input, corrections)}`;
   }
-  if (problem instanceof AliasNotFoundError) return `unknown flag -${escapeText(problem.input)}`;
+  if (problem instanceof AliasNotFoundError)
+    return `unknown flag -${escapeText(problem.input)}${problem.input === 'w' ? hintText('watch') : ''}`;
   if (problem instanceof ArgumentParseError) {
     const { externalFlagNameOrPlaceholder, input, exception } = problem;
     return `${where(externalFlagNameOrPlaceholder)}${shown(input)} ${escapeText(messageOf(exception))}`;
   }
   if (problem instanceof EnumValidationError)
     return `--${problem.externalFlagName} cannot be ${shown(problem.input)}: use ${oneOf(problem.values)}`;
-  if (problem instanceof UnsatisfiedFlagError) return `--${problem.externalFlagName} needs a value`;
+  if (problem instanceof UnsatisfiedFlagError)
+    return `--${problem.externalFlagName} needs a value${problem.externalFlagName === 'dry-run' ? ': use --dry-run=client or --dry-run=server' : ''}`;
   return countMessage(problem, takesFiles);
 }
 
@@ -109,7 +125,9 @@ export function usageText(takesFiles: boolean): ApplicationText {
       `error: ${problem instanceof ArgumentScannerError ? scannerMessage(problem, takesFiles) : escapeText(messageOf(problem))}`,
     noCommandRegisteredForInput: ({ input, corrections }) => {
       const commands = corrections.map((one) => one.replaceAll('`', ''));
-      return `error: unknown command ${shown(input)}${suggestion(input, commands, '')}`;
+      if (input.startsWith('-')) return `error: no command follows ${shown(input)}: put the command first`;
+      const [, hint] = COMMAND_HINTS.find(([words]) => words.test(input)) ?? [];
+      return `error: unknown command ${shown(input)}${hint ? `; use ${hint}` : suggestion(input, commands, '')}`;
     },
   };
 }

@@ -29,7 +29,7 @@ import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
 import { diffText } from '#render/diff/diff-text.ts';
-import { ACKNOWLEDGE_HINT, guardText, trailerLines } from '#render/diff/guard-lines.ts';
+import { acknowledgementLines, guardText } from '#render/diff/guard-lines.ts';
 import { isUnchanged } from '#render/diff/totals-lines.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { truncateCodeUnits } from '#render/markdown/inert.ts';
@@ -147,19 +147,11 @@ function codeOf({ comparison, status }: DiffResult, flags: Flags): ExitCode {
 }
 
 /** Repeats the failure on standard error, unless the user already sees it in the report. */
-function printGuards({ tripped, base }: DiffResult, { output = 'text' }: Flags, io: Io): void {
-  const trailers = trailerLines(tripped);
-  const isOnScreen = output === 'text' && io.stdout.isTerminal && io.stderr.isTerminal;
-  const lines = [
-    ...(isOnScreen ? [] : tripped.map((one) => `guard ${guardText(one)}`)),
-    ...(output === 'text' || trailers.length === 0 ? [] : [ACKNOWLEDGE_HINT, ...trailers]),
-  ];
-  for (const line of lines) io.stderr.write(`${line}\n`);
-  if (trailers.length > 0 && revisionOf(base.source) === undefined)
-    printNotice(
-      io,
-      notice("commit trailers need a git: base; pass the trailer's value to --acknowledge instead"),
-    );
+function printGuards({ tripped, comparison }: DiffResult, { output }: Flags, io: Io): void {
+  const isRedirected = io.stderr.isTerminal && !io.stdout.isTerminal;
+  if (tripped.length === 0 || (output === 'text' && !isRedirected)) return;
+  const guards = tripped.map((one) => `guard ${guardText(one)}`);
+  io.stderr.write(`${[...guards, ...acknowledgementLines(comparison, tripped)].join('\n')}\n`);
 }
 
 /** Renders a URL as a link, and anything else as plain text. */

@@ -1,4 +1,5 @@
 import { BACKUP } from '#api/backups/resources.ts';
+import { resourceOf } from '#api/forecast/open-record.ts';
 import { readText } from '#app/config/parsers.ts';
 import { listBackups } from '#app/query/backups.ts';
 import { listHandovers } from '#app/query/handovers.ts';
@@ -18,7 +19,9 @@ import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import { EXIT, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
+import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 import { backupsText } from '#render/manual/backups-text.ts';
 import { handoversText } from '#render/manual/handovers-text.ts';
 
@@ -62,7 +65,7 @@ get handovers lists the handed-over schedules, which would stay suspended withou
     3: 'some files or lists could not be read',
   },
   flags: FLAGS,
-  positional: wordArgument('RESOURCE', 'Resource to list: backups or handovers', ['backups', 'handovers']),
+  positional: wordArgument('RESOURCE', 'Resource to list: backups or handovers', ['backups', 'handovers'], 2),
   run,
 });
 
@@ -77,13 +80,28 @@ function getHandovers(flags: Flags, io: Io): Promise<ExitCode> {
   });
 }
 
-function run(flags: Flags, io: Io, [resource = '']: readonly string[]): Promise<ExitCode> {
+/** Names the command that shows what `get` does not. */
+function alternative(resource: string, flags: Flags, { kinds, forecastRecords, drivers }: Io): string {
+  const [kind = '', name] = resource.split('/');
+  const isNamed = (type: ResourceType): boolean => matchesType(kind, type);
+  if ([...kinds.map((one) => one.resource), ...forecastRecords.map(resourceOf)].some(isNamed))
+    return followUp(['status', resource], flags);
+  if (name && drivers.some(({ orders }) => orders.some(isNamed)))
+    return followUp(['explain', resource], flags);
+  return 'get backups or get handovers, minutehand status for schedules, or kubectl get';
+}
+
+function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
+  const resource = args.join('/');
   if (/^handovers?$/i.test(resource)) return getHandovers(flags, io);
   if (!matchesType(resource, BACKUP))
-    throw invalidOptions(`"${resource}" is not a supported resource: use get backups or get handovers`);
+    throw invalidOptions(
+      `"${resource}" is not a supported resource: use ${alternative(resource, flags, io)}`,
+    );
   if (flags['detailed-exitcode']) throw invalidOptions('--detailed-exitcode applies only to get handovers');
   const options = { ...optionsOf(flags), application: flags.application, plan: flags.plan };
-  return present(io, flags, listBackups(io, storeOf(flags), options), (result) =>
+  // A missing CRD explains an empty list.
+  return present(io, { ...flags, verbose: true }, listBackups(io, storeOf(flags), options), (result) =>
     printResult(io, flags, result, (style) => backupsText(result.backups, result.now, style)),
   );
 }

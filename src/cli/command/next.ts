@@ -1,4 +1,4 @@
-import { readDuration, readPositiveInteger } from '#app/config/parsers.ts';
+import { readLongDuration, readPositiveInteger } from '#app/config/parsers.ts';
 import { MAX_SLOTS_IN_WINDOW, next } from '#app/query/next.ts';
 import { inspectionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
@@ -14,13 +14,13 @@ const FLAGS = {
   ...inspectionFlags,
   ...outputFlags,
   count: optionalFlag(readPositiveInteger, 'N', 'Number of slots per schedule (default: 5)'),
-  for: optionalFlag(readDuration, 'DURATION', 'Show only slots within this period, such as 24h'),
+  for: optionalFlag(readLongDuration, 'DURATION', 'Show only slots within this period, such as 24h'),
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Show upcoming slots in UTC and local time',
-  description: `Lists the next slots of all schedules, or of KIND/NAME, in chronological order. Slots that a
+  description: `Lists the next slots of all schedules, a KIND or KIND/NAME, in chronological order. Slots that a
 clock change skips or repeats are marked.
 
 With -f, add --state to get the same slots as reconcile. Otherwise @every slots may differ, and a

@@ -1,7 +1,7 @@
 import { orderPhase } from '#api/backups/order-phase.ts';
 import { referenceText } from '#api/backups/reference.ts';
 import { RESTORE_JOB } from '#api/backups/resources.ts';
-import { readDuration, readText } from '#app/config/parsers.ts';
+import { readText } from '#app/config/parsers.ts';
 import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { runSchedule } from '#app/manual/run.ts';
 import { matchesType } from '#app/query/object-ref.ts';
@@ -16,6 +16,7 @@ import {
   selectionFlags,
   sessionFlags,
   switchFlag,
+  waitFlag,
 } from '#cli/args/flags.ts';
 import { kindCompletions } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
@@ -45,11 +46,7 @@ const FLAGS = {
     'restorejob: name of the RestoreJob (default: the Backup name and the time)',
   ),
   parameter: { ...parameterFlag, brief: 'restorejob: override a recorded parameter; may be repeated' },
-  wait: optionalFlag(
-    readDuration,
-    'DURATION',
-    'Wait this long, and exit with 3 unless the run or restore succeeds',
-  ),
+  wait: waitFlag,
   'despite-running': switchFlag('Start even while a conflicting run, backup or restore is unfinished'),
   'dry-run': dryRunFlag,
   ...inputFlags,
@@ -81,7 +78,8 @@ warning, or an error if --target names it on a cluster.
 With -f, objects are written to the state directory (default: ./.minutehand).
 
 Without -n, all namespaces are searched. On a cluster, a match in the context's namespace is preferred.
-Otherwise, a name with several matches is an error.`,
+Otherwise, a name with several matches is an error. At a terminal, a restore outside the context's
+namespace asks first.`,
   examples: {
     'Run a CronJob now': 'run cronjob/nightly -n shop',
     'Take a backup before an upgrade, and wait for it': 'run plan/db -n shop --wait 30m',

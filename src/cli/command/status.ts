@@ -38,7 +38,7 @@ type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Show which schedules are failing, overdue or stuck',
-  description: `Shows the health of all schedules, or of KIND/NAME, worst first. It includes schedules that other
+  description: `Shows the health of all schedules, a KIND or KIND/NAME, worst first. It includes schedules that other
 controllers run. Nothing is written.
 
 With -f, add --state to include the status and runs that reconcile recorded.`,

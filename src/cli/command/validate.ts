@@ -71,6 +71,7 @@ server, such as those about the requesting user, are listed as not evaluated.`,
 });
 
 function closingText({ objects, schedules, others }: ValidateDocument): string {
+  if (objects === 0) return 'Nothing was checked: the input has no readable objects.\n';
   const counts = others.map(
     ({ apiVersion, kind, count }) => `${escapeText(`${kind} (${apiVersion})`)} ${count}`,
   );
@@ -120,7 +121,11 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
   };
   io.stdout.write(output === 'text' ? text(textOptions(io.stdout, io, flags)) : await renderers[output]());
   const { rules, counts } = document();
-  io.stderr.write(rulesEvaluatedText(rules.evaluated, rules.notEvaluated));
+  // These policies restrict only Minutehand's own accounts, which apply no manifests.
+  const open = rules.notEvaluated.filter(
+    ({ owner }) => flags.verbose || !/^policy minutehand-.*-account$/.test(owner),
+  );
+  io.stderr.write(rulesEvaluatedText(rules.evaluated, open));
   if (!(await writeReports(reports, renderers, io))) return EXIT.failed;
   return flags.strict && counts.warnings > 0 ? EXIT.partly : EXIT_BY_STATUS[result.status];
 }

@@ -1,5 +1,4 @@
 import { BACKUP } from '#api/backups/resources.ts';
-import { readDuration } from '#app/config/parsers.ts';
 import { type VerifyResult, verifyBackup } from '#app/manual/verify.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
@@ -7,11 +6,11 @@ import {
   clusterFlags,
   dryRunFlag,
   inputFlags,
-  optionalFlag,
   outputFlags,
   parameterFlag,
   selectionFlags,
   sessionFlags,
+  waitFlag,
 } from '#cli/args/flags.ts';
 import { wordArgument } from '#cli/args/object-argument.ts';
 import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
@@ -25,11 +24,7 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 
 const FLAGS = {
-  wait: optionalFlag(
-    readDuration,
-    'DURATION',
-    'Wait this long for the result, and exit with 3 unless the test passes',
-  ),
+  wait: waitFlag,
   parameter: parameterFlag,
   'dry-run': dryRunFlag,
   ...inputFlags,

@@ -11,6 +11,8 @@ import { textOptions } from './style.ts';
 
 export interface ReportOptions {
   readonly 'no-color': boolean;
+  /** Also names the kinds that the cluster does not serve. Most clusters lack some. */
+  readonly verbose?: boolean | undefined;
   /** The capture file, if any. Its diagnostics get no source lines, because they refer to files on another machine. */
   readonly from?: string | undefined;
   /** A directory that has been written to since its line numbers were read. */
@@ -50,7 +52,9 @@ export async function printProblems(
   options: ReportOptions,
   { diagnostics: all, notices = [] }: Pick<UseCaseResult, 'diagnostics' | 'notices'>,
 ): Promise<void> {
-  const diagnostics = summarizeObserved(all);
+  const diagnostics = summarizeObserved(all).filter(
+    ({ code }) => code !== 'KindAbsent' || options.verbose || io.onDiagnostics,
+  );
   if (io.onDiagnostics !== undefined) io.onDiagnostics(diagnostics);
   else if (diagnostics.length > 0) {
     const lineOf = await sourceLines(options.from === undefined ? diagnostics : [], io, options.rewritten);
@@ -73,7 +77,7 @@ export async function withErrorReporting(
     if (code === 'Stopped') io.stderr.write('Stopped before anything was written.\n');
     if (summary !== undefined) printNotice(io, notice(summary, 'error'), details);
     const isLocalFile = code === 'InvalidInput' || code === 'InvalidConfig';
-    await printProblems(io, isLocalFile ? { ...options, from: undefined } : options, error);
+    await printProblems(io, { ...options, verbose: true, ...(isLocalFile && { from: undefined }) }, error);
     return EXIT_BY_ERROR[code] ?? EXIT.failed;
   }
 }

@@ -7,7 +7,7 @@ const SECRET_NAME =
   /pass(word|wd|phrase)?$|secret|token|credential|api[-_]?key|private[-_]?key|authorization/i;
 /** Field names that look secret but only reference or configure a secret. */
 const REFERENCE_NAME =
-  /^(secretName|secretRef|secretKeyRef|imagePullSecrets|automountServiceAccountToken|serviceAccountToken|tokenExpirationSeconds)$/;
+  /^(secretName|secretRef|secretKeyRef|imagePullSecrets|automountServiceAccountToken|serviceAccountToken|tokenExpirationSeconds)$|\/parameter[./]secret$/;
 /** Long words that mix letters and digits are probably keys or tokens. */
 const KEY_LIKE = /^(?=.*[A-Za-z])(?=.*\d)[A-Za-z0-9+/=_-]{32,}$/;
 /** A segment of a name, path or uid. A word made only of these is not a key. */
@@ -19,7 +19,7 @@ const WEB_TOKEN = /(?<![\w-])eyJ[\w-]+\.[\w-]*(?:\.[\w-]*)?/g;
 const PEM = '-----BEGIN ';
 /** Matches `--token=…`, `PGPASSWORD=…` and `password: …`, unless the value is a shell variable or the name is an app's. */
 const ASSIGNMENT =
-  /(?<![\w-])(?<!\b(?:Application|ApplicationSet|Kustomization|HelmRelease) [\w-]{1,63}\/)([\w-]*(?:pass|secret|token|credential|api[-_]?key|private[-_]?key|authorization)[\w-]{0,40})(["']?\s*[=:]\s*(?:(?:bearer|basic)\s+)?)("(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'$&;,][^\s"'&;,]*)/gis;
+  /(?<![\w-])(?!secret(?<=\/parameter[./]secret)\b)(?<!\b(?:Application|ApplicationSet|Kustomization|HelmRelease) [\w-]{1,63}\/)([\w-]*(?:pass|secret|token|credential|api[-_]?key|private[-_]?key|authorization)[\w-]{0,40})(["']?\s*[=:]\s*(?:(?:bearer|basic)\s+)?)("(?:[^"\\]|\\.)*"|'[^']*'|[^\s"'$&;,][^\s"'&;,]*)/gis;
 /** The password of `scheme://user:password@host`. */
 const USER_INFO = /(?<![a-z\d+.-])([a-z][a-z\d+.-]*:\/\/[^\s/:@]*:)([^\s/@]+)(?=@)/gi;
 /** Fast path: a shorter string without special characters cannot contain a secret. */

@@ -213,3 +213,8 @@ export function splitLogs(message: string): Pick<PodCause, 'text' | 'logs'> {
     /^(.*); see (kubectl logs -n [\w.-]+ [\w.-]+ -c [\w-]+(?: --previous)?)$/s.exec(message) ?? [];
   return text === undefined || logs === undefined ? { text: message } : { text, logs };
 }
+
+/** Drops the parts of a cause that differ between retries: pod names, counts, and the stage of an image pull. */
+export function normalizedCause(cause: string): string {
+  return cause.replace(/(ErrImagePull|ImagePullBackOff).*|-[a-z0-9]{5}\b|\d+/g, '');
+}

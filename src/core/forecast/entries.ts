@@ -37,3 +37,12 @@ export function triggersOf(
     ? [{ name: '', written: timing.expression, timing, compiled, range: entry.range, debt }]
     : [];
 }
+
+/** The valid expressions as they are written, each with its time zone unless that is UTC or part of it. */
+export function expressionsText(entry: AnyEntry | undefined): string {
+  return triggersOf(entry)
+    .map(({ written, compiled: { zone } }) =>
+      zone.name === 'UTC' || written.includes(zone.name) ? written : `${written} ${zone.name}`,
+    )
+    .join('; ');
+}

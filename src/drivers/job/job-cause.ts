@@ -2,7 +2,7 @@ import { CAUSE_ANNOTATION } from '#api/backups/annotations.ts';
 import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { diagnoseJob, hasRunningContainer, isJobStalled, warningEventReads } from '#api/job-trouble.ts';
-import { causeText } from '#core/decide/pod-cause.ts';
+import { causeText, normalizedCause } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -26,11 +26,6 @@ export function causeReads(job: KubeObject, now: Instant, live: Live): readonly 
   if (jobPhase(job) !== 'failed' && !isJobStalled(job, now)) return [];
   const pods = readJobPods(job, live);
   return pods === undefined ? [podsOfJob(job)] : warningEventReads(job, pods);
-}
-
-/** Drops the parts of a cause that differ between retries: pod names, counts, and the stage of an image pull. */
-function normalizedCause(cause: string): string {
-  return cause.replace(/(ErrImagePull|ImagePullBackOff).*|-[a-z0-9]{5}\b|\d+/g, '');
 }
 
 /**

@@ -7,7 +7,12 @@ import {
 import { backupStatus } from '#api/backups/backup-status.ts';
 import { isOfSameApplication } from '#api/backups/plan-backups.ts';
 import { BACKUP } from '#api/backups/resources.ts';
-import { type StoredVerification, testParameters, verificationOf } from '#api/backups/verification.ts';
+import {
+  type StoredVerification,
+  testJobName,
+  testParameters,
+  verificationOf,
+} from '#api/backups/verification.ts';
 import { verificationDueAt } from '#api/backups/verify-schedule.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import type {
@@ -20,12 +25,10 @@ import type {
 } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
-import { fnv1a32 } from '#core/object/hash.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import {
-  artifactJobName,
   artifactJobsOf,
   type BackupDecision,
   buildArtifactJob,
@@ -72,8 +75,8 @@ export function restoreTestsOf(group: BackupGroup, input: DriverInput): readonly
   return group.backups.flatMap((backup) => {
     const requestedAt = backup === due ? input.now : verificationOf(backup).verifyingSince;
     if (requestedAt === undefined || backupStatus(backup).phase !== 'Ready') return [];
-    const { uid, namespace = '' } = backup.metadata;
-    const jobName = artifactJobName(backup, `-${fnv1a32(`${uid} ${requestedAt}`)}-verify`);
+    const { namespace = '' } = backup.metadata;
+    const jobName = testJobName(backup, requestedAt);
     return { backup, requestedAt, namespace, jobName, check: group.settings.verifyCheck };
   });
 }

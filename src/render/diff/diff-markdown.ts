@@ -33,13 +33,7 @@ import {
   sentenceOf,
   shownFields,
 } from './effect-lines.ts';
-import {
-  ACKNOWLEDGE_HINT,
-  failureText,
-  guardText,
-  NOT_ACKNOWLEDGEABLE,
-  trailerLines,
-} from './guard-lines.ts';
+import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
 import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
 import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
@@ -173,10 +167,10 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
   ];
 }
 
-function acknowledgementBlocks(tripped: readonly Tripped[]): readonly string[] {
-  const trailers = trailerLines(tripped);
-  if (trailers.length > 0) return [ACKNOWLEDGE_HINT, codeBlock(trailers.join('\n'), 'text').trimEnd()];
-  return tripped.length > 0 ? [NOT_ACKNOWLEDGEABLE] : [];
+function acknowledgementBlocks(comparison: Diff, tripped: readonly Tripped[]): readonly string[] {
+  if (tripped.length === 0) return [];
+  const [hint, ...lines] = acknowledgementLines(comparison, tripped);
+  return lines.length === 0 ? [hint] : [hint, codeBlock(lines.join('\n'), 'text').trimEnd()];
 }
 
 function footOf(comparison: Diff): string {
@@ -214,7 +208,7 @@ export function diffMarkdown(
     ...(target === undefined ? [] : [`Target: ${codeSpan(target)}`]),
     ...changeTable(changes, comparison.until - comparison.now),
     ...(findings.length > 0 ? [findings.join('\n')] : []),
-    ...acknowledgementBlocks(tripped),
+    ...acknowledgementBlocks(comparison, tripped),
   ].join('\n\n');
   const sections = groupChanges(changes, bodyOf).map(sectionOf);
   return fitMarkdown({ marker, head, sections, fold: 'Details', foot: footOf(comparison) }, options);

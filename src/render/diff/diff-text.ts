@@ -15,13 +15,7 @@ import {
   referentEffectLines,
   sentenceOf,
 } from './effect-lines.ts';
-import {
-  ACKNOWLEDGE_HINT,
-  failureText,
-  guardText,
-  NOT_ACKNOWLEDGEABLE,
-  trailerLines,
-} from './guard-lines.ts';
+import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
 import { basisText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
@@ -74,12 +68,12 @@ function guardLines(
     (one) => `${palette.good('acknowledged')}  ${guardText(one)} (commit ${one.commit})`,
   );
   if (tripped.length === 0) return accepted;
-  const trailers = trailerLines(tripped);
   return [
     ...accepted,
     palette.strong(hanging('', `${failureText(comparison, tripped)}.`, width)),
     ...tripped.map((one) => `${palette.bad('guard')}  ${guardText(one)}`),
-    ...(trailers.length === 0 ? ['', NOT_ACKNOWLEDGEABLE] : ['', ACKNOWLEDGE_HINT, ...trailers]),
+    '',
+    ...acknowledgementLines(comparison, tripped),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { isLoss } from '#analysis/coverage/changes.ts';
+import { ACKNOWLEDGE_TRAILER } from '#analysis/diff/acknowledgement.ts';
 import type { Accepted, Diff, GuardName, Tripped } from '#analysis/diff/diff.ts';
 import { isRepositoryError } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
@@ -26,10 +27,6 @@ const FINDINGS: Readonly<Record<Exclude<GuardName, 'peak' | 'unprotected'>, read
     'changes to schedules need a manual review',
   ],
 };
-
-export const NOT_ACKNOWLEDGEABLE = 'A failed build or an unreadable input cannot be acknowledged.';
-export const ACKNOWLEDGE_HINT =
-  'If this is intended, add the following to the message of a commit in this change:';
 
 const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '');
 
@@ -66,7 +63,15 @@ export function guardText({ guard, schedules }: Tripped | Accepted, nameOf = obj
   return names.length === 0 ? name : `${name}: ${listed(names)}`;
 }
 
-/** Returns the commit trailers that acknowledge all findings. */
-export function trailerLines(tripped: readonly Tripped[]): readonly string[] {
-  return [...new Set(tripped.flatMap(({ trailers }) => trailers))];
+/** Says how to acknowledge all findings. Commit trailers are read only after a base in Git. */
+export function acknowledgementLines(
+  { base }: Diff,
+  tripped: readonly Tripped[],
+): readonly [hint: string, ...lines: string[]] {
+  const trailers = [...new Set(tripped.flatMap((one) => one.trailers))];
+  if (trailers.length === 0) return ['A failed build or an unreadable input cannot be acknowledged.'];
+  if (/(^| of )git:/.test(base))
+    return ['If this is intended, add the following to the message of a commit in this change:', ...trailers];
+  const values = trailers.map((one) => one.slice(`${ACKNOWLEDGE_TRAILER}: `.length));
+  return ['If this is intended, add this flag:', `--acknowledge ${values.join(',')}`];
 }

@@ -34,7 +34,7 @@ function spanned({ slot, until }: ForecastSlot, text: (at: Instant) => string): 
   return `${start} to ${text(until).replace(day, '')}`;
 }
 
-function cells(row: Row, now: Instant, hasTargets: boolean): readonly string[] {
+function cells(row: Row, now: Instant, hasTargets: boolean, hasZones: boolean): readonly string[] {
   const { schedule, slot } = row;
   const { zone } = schedule;
   const inUtc = (at: Instant): string => utcText(at).replace(/ UTC$/, '');
@@ -42,7 +42,7 @@ function cells(row: Row, now: Instant, hasTargets: boolean): readonly string[] {
   const name = zone === undefined ? '' : ` ${escapeText(zone.name)}`;
   return [
     spanned(slot, inUtc),
-    spanned(slot, local) + name,
+    ...(hasZones ? [spanned(slot, local) + name] : []),
     distanceText(slot.slot - now),
     objectText(schedule.key),
     ...(hasTargets ? [escapeText(schedule.target ?? '')] : []),
@@ -58,13 +58,14 @@ export function nextSlotsText(
 ): string {
   if (schedules.length === 0) return `${noneText(options)}\n`;
   const hasTargets = new Set(schedules.map(({ target }) => target)).size > 1;
+  const hasZones = schedules.some(({ zone }) => zone !== undefined && !/^(Etc\/)?UTC$/.test(zone.name));
   const rows = schedules
     .map(targetShortener(schedules))
     .flatMap((schedule) => schedule.slots.map((slot): Row => ({ schedule, slot })))
     .sort((a, b) => a.slot.slot - b.slot.slot || compareKeys(a.schedule.key, b.schedule.key));
   const [head = '', ...lines] = table(
-    ['UTC', 'LOCAL', 'IN', 'OBJECT', ...(hasTargets ? ['TARGET'] : []), 'NOTE'],
-    rows.map((row) => cells(row, now, hasTargets)),
+    ['UTC', ...(hasZones ? ['LOCAL'] : []), 'IN', 'OBJECT', ...(hasTargets ? ['TARGET'] : []), 'NOTE'],
+    rows.map((row) => cells(row, now, hasTargets, hasZones)),
   );
   const listed = rows.length === 0 ? [] : [options.palette.faint(head), ...lines];
   const none = schedules

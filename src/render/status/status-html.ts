@@ -3,6 +3,7 @@ import type { HealthReport } from '#analysis/health/status-document.ts';
 import { SLOT_OUTCOMES, type SlotOutcome, type SlotRecord } from '#analysis/history/records.ts';
 import { summarize } from '#analysis/history/summary.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
+import { keyId } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -72,7 +73,7 @@ function details(row: ScheduleHealth, now: Instant): readonly string[] {
   ];
 }
 
-function schedule(row: ScheduleHealth, now: Instant): string {
+function schedule(row: ScheduleHealth, now: Instant, cron = ''): string {
   const { key } = row;
   const summary = summarize(row.history);
   const usual = summary?.usualSeconds;
@@ -86,13 +87,13 @@ function schedule(row: ScheduleHealth, now: Instant): string {
   const name = escapeMarkup(key.namespace === '' ? key.name : `${key.namespace}/${key.name}`);
   const more = details(row, now).join('');
   return `<li>${healthBadge(row)}
-<h2><span class="kind">${escapeMarkup(key.kind)}</span> ${name}</h2>
+<h2><span class="kind">${escapeMarkup(key.kind + (cron && ` · ${cron}`))}</span> ${name}</h2>
 <dl class="facts">${facts.join('')}</dl>
 ${more && `<dl class="details">${more}</dl>`}</li>`;
 }
 
 /** Renders a self-contained page without scripts. */
-export function statusHtml({ rows, now, complete, history }: HealthReport): string {
+export function statusHtml({ rows, now, complete, history, source, expressions }: HealthReport): string {
   const unhealthy = rows.filter(({ state }) => isUnhealthy(state)).length;
   const summary =
     rows.length === 0 ? 'No schedules found' : `${unhealthy} of ${plural(rows.length, 'schedule')} unhealthy`;
@@ -110,12 +111,12 @@ export function statusHtml({ rows, now, complete, history }: HealthReport): stri
 <body class="status">
 <header>
 <h1>Schedule health</h1>
-<p class="muted">${summary}, as of <span class="date">${utcText(now)}</span>.</p>
+<p class="muted">${summary}${source ? ` in ${safe(source)}` : ''}, as of <span class="date">${utcText(now)}</span>.</p>
 </header>
 <main>
 ${complete ? '' : incomplete}${note ? `<p class="muted">${safe(note)}</p>` : ''}
 <ul id="counts" aria-label="Schedules by health">${counts.join('')}</ul>
-<ol id="schedules" class="frame" aria-label="Schedules, worst first">${rows.map((row) => schedule(row, now)).join('\n')}</ol>
+<ol id="schedules" class="frame" aria-label="Schedules, worst first">${rows.map((row) => schedule(row, now, expressions?.get(keyId(row.key)))).join('\n')}</ol>
 </main>
 <footer>Slots are shown oldest first: ${legend.join(' ')}</footer>
 </body>

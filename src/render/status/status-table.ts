@@ -3,6 +3,7 @@ import type { HealthReport } from '#analysis/health/status-document.ts';
 import { SLOT_OUTCOMES } from '#analysis/history/records.ts';
 import { summarize } from '#analysis/history/summary.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
+import { keyId } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
@@ -70,16 +71,19 @@ function historyCells({ history }: ScheduleHealth): readonly string[] {
   ];
 }
 
-/** The columns of the run history come before the reason, if any schedule has one. */
-function statusTable({ rows, now }: HealthReport): {
+/** Adds the cron expression before the reason, and the run history if any schedule has one. */
+function statusTable({ rows, now, expressions }: HealthReport): {
   columns: readonly string[];
   cells: (readonly string[])[];
 } {
   const hasHistory = rows.some(({ history }) => history);
-  const widened = (cells: readonly string[], more: readonly string[]) => cells.toSpliced(-1, 0, ...more);
+  const widened = (cells: readonly string[], cron: string, history: readonly string[]) =>
+    cells.toSpliced(-1, 0, cron, ...(hasHistory ? history : []));
   return {
-    columns: widened(HEALTH_COLUMNS, hasHistory ? HISTORY_COLUMNS : []),
-    cells: rows.map((row) => widened(healthCells(row, now), hasHistory ? historyCells(row) : [])),
+    columns: widened(HEALTH_COLUMNS, 'Cron', HISTORY_COLUMNS),
+    cells: rows.map((row) =>
+      widened(healthCells(row, now), escapeText(expressions?.get(keyId(row.key)) || '-'), historyCells(row)),
+    ),
   };
 }
 

@@ -90,6 +90,11 @@ const syncError = (lastTransitionTime: string) => ({
 });
 
 test.each([
+  [
+    'a Velero Schedule with ttl: 0s and no Backup',
+    [{ ...velero(), spec: { schedule: '0 3 * * *', template: { ttl: '0s' } } }],
+    'NoBackup',
+  ],
   ['a completed Velero Backup', [velero(), completed(20)], 'Succeeded'],
   [
     'a partial failure',

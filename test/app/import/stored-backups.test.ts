@@ -11,6 +11,7 @@ const destinationOf = (className: string) => ({
   applicationRef,
   strategyRef: { kind: 'JobBackupStrategy', name: 'command-s3' },
   parameters: { image: className, ...(className === 'tally' ? { dump: 'export' } : { format: className }) },
+  parametersFor: () => ({ image: className }),
   directory: 's3://backups/shop/',
   extension: '.dump',
   secrets: [],

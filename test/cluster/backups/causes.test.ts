@@ -8,6 +8,7 @@ import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { create, patchStatus, read } from '#test/cluster/world/api.ts';
 import { isWrite, lineOf, requestsSentTo } from '#test/cluster/world/sent.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 const NO_SECRET = 'CreateContainerConfigError: secret "orders-backup" not found';
@@ -182,11 +183,52 @@ function defineJobsOfBackups() {
     expect((await ready(RESTORE_JOB, 'undo')).message).toMatch(/will not be recreated.*exceeded quota/);
   });
 
+  test.each([
+    ['', false, 1, 1],
+    ['', true, 1, 0],
+    ['-n shop', false, 0, 0],
+  ])(
+    'at a terminal in another namespace, a restore with "%s" and the answer %s asks %i times and exits with %i',
+    async (flags, answer, asked, code) => {
+      const questions = [];
+      const confirm = async (question) => questions.push(question) && answer;
+      const line = `run restorejob --backup old --name asked --kubeconfig ${site.server.kubeconfig} ${flags}`;
+      expect((await runMinutehand(line.trim().split(' '), { confirm })).code).toBe(code);
+      expect(questions).toEqual(
+        Array(asked).fill(expect.stringMatching(/StatefulSet orders.* in namespace shop/)),
+      );
+      expect((await site.kubectl('delete restorejob asked --ignore-not-found')).includes('deleted')).toBe(
+        code === 0,
+      );
+    },
+  );
+
+  test("a restore with --wait prints each phase and its pod's cause once, while it waits", async () => {
+    const waited = site.run('run restorejob --backup old --name watched --wait');
+    await until(
+      'it exists',
+      async () => (await site.kubectl('get restorejobs')).includes('watched') || undefined,
+    );
+    await tick();
+    await setPod('watched-restore', waiting(NO_SECRET));
+    await tick();
+    await new Promise((resolve) => setTimeout(resolve, 2500));
+    await failJob('watched-restore');
+    await tick();
+    const { code, stderr } = await waited;
+    console.log(stderr);
+    expect(stderr).toMatch(/shop\/watched: waiting for a tick.*shop\/watched: Running, pod Pending/s);
+    expect([code, stderr.split(`watched: container download cannot start: ${NO_SECRET}`).length - 1]).toEqual(
+      [3, 1],
+    );
+  });
+
   test('a restore test that cannot start records the cause on the Backup, and then in its result', async () => {
     await site.minutehand('verify old');
     await tick();
     const job = await jobName('-verify');
     await setPod(job, waiting(NO_SECRET));
+    expect((await site.run('verify old --wait 1s')).stderr).toContain(NO_SECRET);
     expect((await tick()).writes).toEqual(['patch backups shop/old']);
     expect((await tick()).writes).toEqual([]);
     await failJob(job);

@@ -138,6 +138,8 @@ describe('maskSecrets recognizes a secret by its key, variable name or format', 
 
 describe('maskSecrets leaves values that only resemble secrets', () => {
   const rows: readonly (readonly [name: string, value: Json])[] = [
+    ["a Plan's Secret", { 'minutehand.dev/parameter.secret': 'pg' }],
+    ["a Plan's Secret in a message", 'minutehand.dev/parameter.secret: pg'],
     ['the name of a secret', { secretName: 'pg-credentials' }],
     ['a reference to a secret', { valueFrom: { secretKeyRef: { name: 'pg-credentials', key: 'password' } } }],
     ['an image', { image: 'registry.example/team/tool:1.2.3' }],

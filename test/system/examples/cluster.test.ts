@@ -93,11 +93,7 @@ describe('the example CronJob that runs ticks', () => {
   test('passes validate without findings, as does the run-once Job', async () => {
     const { code, stdout, stderr } = await runMinutehand(['validate', '-f', CRON_JOB, '-f', RUN_ONCE]);
     expect({ code, stdout }).toEqual({ code: 0, stdout: 'Checked 1 schedule in 2 objects.\n' });
-    // The policies for Minutehand's accounts depend on the requesting user, who is unknown offline.
-    expect(stderr).toBe(`7 rules evaluated, 3 not evaluated here:
-  policy minutehand-plan-account, validation 1: the requesting user is unknown offline
-  policy minutehand-reconcile-account, validation 1, validation 2: the requesting user is unknown offline
-`);
+    expect(stderr).toBe('7 rules evaluated.\n');
   });
 
   test('has the same Job spec as the run-once Job, which adds a time to live', () => {

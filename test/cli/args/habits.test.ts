@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { runMinutehand } from '#test/support/run-cli.ts';
+
+const cronJob = (name: string, schedule: string) => `apiVersion: batch/v1
+kind: CronJob
+metadata: { name: ${name} }
+spec:
+  schedule: "${schedule}"
+  timeZone: America/New_York
+  jobTemplate: { spec: { template: { spec: { restartPolicy: Never, containers: [{ name: main, image: busybox }] } } } }
+`;
+const DIGEST = cronJob('digest', '30 6 * * 1-5');
+const run = (line: string, stdin = DIGEST) =>
+  runMinutehand(`${line} -f - --now 2026-06-10T12:00:00Z`.split(' '), { stdin });
+
+test.each([
+  ['-n default status', 'status -n default'],
+  ['-n plan -ojson --no-color next', 'next -n plan -o json'],
+  ['-A status', 'status'],
+  ['status cj -f examples/etcd-defrag', 'status cj/digest'],
+  ['next cronjobs.batch', 'next'],
+  ['timeline cronjobs', 'timeline'],
+  ['status -o wide', 'status'],
+  ['get backups -owide', 'get backups'],
+  ['next --window 2d', 'next --for 48h'],
+  ['timeline --for=2d', 'timeline --window 2d'],
+])('%s prints the same as %s', async (habit, line) => {
+  expect(await run(habit)).toEqual({ ...(await run(line)), code: 0 });
+});
+
+test.each([
+  ['get cronjobs', 'minutehand status cronjobs'],
+  ['get plan db -n shop', 'minutehand status plan/db'],
+  ['get backup db-1', 'minutehand explain backup/db-1'],
+  ['get pods', 'kubectl get'],
+  ['describe cj digest', 'minutehand explain'],
+  ['-n shop restore db-1', 'run restorejob --backup NAME'],
+  ['run cj/digest --wait', 'needs a cluster'],
+  ['run --wait cj/digest', 'needs a cluster'],
+  ['run cj/digest --wait --timeout 5m', '--wait DURATION'],
+  ['suspend cj', 'use KIND/NAME'],
+])('%s is rejected with "%s"', async (line, text) => {
+  expect(await run(line)).toMatchObject({ code: 64, stderr: expect.stringContaining(text) });
+});
+
+test.each(['text', 'html'])('status -o %s shows the expression and its zone', async (format) => {
+  expect((await run(`status -o ${format}`)).stdout).toContain('30 6 * * 1-5 America/New_York');
+});
+
+test('validate passes empty input, and says that it checked nothing', async () => {
+  expect(await run('validate', '')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('Nothing was checked'),
+  });
+});
+
+test('@every 1constructor beside a valid CronJob is one invalid schedule', async () => {
+  const { stdout } = await run('plan -o json', `${DIGEST}---\n${cronJob('odd', '@every 1constructor')}`);
+  const { schedules, diagnostics } = JSON.parse(stdout);
+  expect([schedules.length, diagnostics.map(({ code }) => code)]).toEqual([2, ['InvalidSchedule']]);
+});
