@@ -9,8 +9,9 @@ import type { ReadyBackup } from './plan-backups.ts';
 import { planOfRunName } from './plan-backups.ts';
 import { BACKUP, RESTORE_JOB } from './resources.ts';
 
-/** The shipped scripts end a harmless failure like this. After several databases, they list the restored ones. */
-const UNCHANGED = /(was|were) not changed\.(?!.* Restored: (?!none\.))/;
+/** The harmless failures of the shipped strategies. After several databases, they list the restored ones. */
+const UNCHANGED =
+  /container download (exited|cannot start)|(was|were) not changed\.(?!.* Restored: (?!none\.))/;
 
 export function mayHaveLeftDamage(restore: KubeObject): boolean {
   return (

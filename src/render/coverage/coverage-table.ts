@@ -66,7 +66,7 @@ function summary({ rows, unresolved, complete }: CoverageReport): string {
   );
   const total =
     rows.length === 0
-      ? 'No data found.'
+      ? 'No volume or database was found, so nothing was checked.'
       : `${plural(rows.length, 'volume or database', 'volumes and databases')}: ${counts.join(', ')}.`;
   if (complete) return total;
   if (unresolved.length === 0) return `${total} Some input could not be read, so data may be missing.`;

@@ -35,7 +35,15 @@ import {
 } from './effect-lines.ts';
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
-import { basisText, dueRunCounts, isUnchanged, peakLine, sidesText, totalsLines } from './totals-lines.ts';
+import {
+  basisText,
+  dueRunCounts,
+  isUnchanged,
+  peakLine,
+  sidesText,
+  totalsLines,
+  unchangedHeadline,
+} from './totals-lines.ts';
 import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
 
 export interface CommentOptions extends FitOptions {
@@ -198,7 +206,7 @@ export function diffMarkdown(
   const { comparison, target } = withShortTargets(diff);
   const marker = commentMarker('diff', options.id);
   if (isUnchanged(comparison)) {
-    const head = `No change to the firings of ${plural(comparison.totals.unchanged, 'schedule')}.`;
+    const head = `${unchangedHeadline(comparison)}.`;
     return fitMarkdown({ marker, head, sections: [] }, options);
   }
   const changes = rankedChanges(comparison);

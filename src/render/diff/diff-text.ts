@@ -17,7 +17,7 @@ import {
 } from './effect-lines.ts';
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
 import { withShortTargets } from './short-targets.ts';
-import { basisText, isUnchanged, sidesText, totalsLines, unchangedText } from './totals-lines.ts';
+import { basisText, isUnchanged, sidesText, totalsLines, unchangedHeadline } from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
 
 const LABEL = 14;
@@ -80,7 +80,7 @@ function guardLines(
 /** Renders a comparison for a terminal. */
 export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextOptions): string {
   const { comparison, target } = withShortTargets(diff);
-  if (isUnchanged(comparison)) return `${unchangedText(comparison)}\n`;
+  if (isUnchanged(comparison)) return `${unchangedHeadline(comparison)}: ${sidesText(comparison)}.\n`;
   const { palette } = options;
   const basis = basisText(comparison);
   const head = [

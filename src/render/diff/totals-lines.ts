@@ -46,9 +46,10 @@ export function basisText({ basis }: Diff): string | undefined {
   return BASES[basis];
 }
 
-export function unchangedText(comparison: Diff): string {
-  const { unchanged } = comparison.totals;
-  return `No change to the firings of ${plural(unchanged, 'schedule')}: ${sidesText(comparison)}.`;
+export function unchangedHeadline({ totals: { unchanged } }: Diff): string {
+  return unchanged === 0
+    ? 'No schedule was found on either side, so no firings were checked'
+    : `No change to the firings of ${plural(unchanged, 'schedule')}`;
 }
 
 function countsText({ totals, referents }: Diff): string {

@@ -92,7 +92,10 @@ const syncError = (lastTransitionTime: string) => ({
 test.each([
   [
     'a Velero Schedule with ttl: 0s and no Backup',
-    [{ ...velero(), spec: { schedule: '0 3 * * *', template: { ttl: '0s' } } }],
+    [
+      { ...velero(), spec: { schedule: '0 3 * * *', template: { ttl: '0s' } } },
+      object('velero.io/v1', 'Backup', { name: 'other' }, {}),
+    ],
     'NoBackup',
   ],
   ['a completed Velero Backup', [velero(), completed(20)], 'Succeeded'],

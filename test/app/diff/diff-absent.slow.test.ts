@@ -124,7 +124,7 @@ describe.each(Object.entries(CASES))(
         ];
         const count = lines.length === 1 ? '1 warning.' : `${lines.length} warnings.`;
         expect(stderr.split('\n').slice(0, lines.length + 1)).toEqual([...lines, count]);
-        expect(stderr.includes('guard stops: EtcdDefragPolicy vault-a/night')).toBe(stops);
+        expect(stdout.includes('guard  stops: EtcdDefragPolicy vault-a/night')).toBe(stops);
         expect(code).toBe(stops ? 3 : 0);
       },
     );

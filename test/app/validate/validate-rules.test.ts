@@ -67,9 +67,9 @@ Checked 0 schedules in 1 object.
 `);
     expect({ code, first: stderr.split('\n')[0] }).toEqual({
       code: 3,
-      first: '14 rules evaluated, 2 not evaluated here:',
+      first: '14 rules evaluated.',
     });
-    expect(stderr).toContain(ACCOUNTS);
+    expect(stderr).not.toContain(ACCOUNTS);
   });
 
   test("do not repeat errors that the kind's own checks report", async () => {

@@ -12,7 +12,10 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
     ['plan', '-f', '.', flag],
     'error: unknown flag --dry-run; use minutehand plan to preview a tick',
   ]),
-  [['reconcile', '-f', '.', '--dry-run'], 'error: --dry-run needs a value'],
+  [
+    ['reconcile', '-f', '.', '--dry-run'],
+    'error: --dry-run needs a value: use --dry-run=client or --dry-run=server',
+  ],
   [
     ['reconcile', '-f', '.', '--dry-run', 'yes'],
     'error: --dry-run cannot be "yes": use one of client, server',
@@ -115,7 +118,7 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   [['next', '-f', '.', '--count', '0'], 'error: --count: "0" is not a whole number from 1 to 1000000'],
   [
     ['next', '-f', '.', '--for', 'tomorrow'],
-    'error: --for: "tomorrow" is not a duration such as 90s, 5m or 1h30m',
+    'error: --for: "tomorrow" is not a duration such as 12h, 7d, 2w or 1d12h',
   ],
   [['explain', '-f', '.'], 'error: KIND/NAME is missing'],
   [

@@ -51,10 +51,9 @@ test('the diff comment starts with the check result, then the riskiest change', 
     '| CronJob `shop/a` | `0 */4 * * *` | `0 0 * * *` Europe/Berlin | 42 → 7 firings a week |',
     '| CronJob `shop/b` | `0 3 * * *` | same | edits `spec.concurrencyPolicy: (none) → Replace` |',
     '- **Guard tripped**: stops: CronJob `shop/c` and CronJob `shop/d`',
-    expect.stringContaining('message of a commit'),
+    expect.stringContaining('add this flag'),
     '```text',
-    'Minutehand-Acknowledge: stops=shop/c',
-    'Minutehand-Acknowledge: stops=shop/d',
+    '--acknowledge stops=shop/c,stops=shop/d',
     '```',
   ]);
 });
