@@ -14,10 +14,11 @@ const UNCHANGED =
   /container download (exited|cannot start)|(was|were) not changed\.(?!.* Restored: (?!none\.))/;
 
 export function mayHaveLeftDamage(restore: KubeObject): boolean {
+  const attempts = (textMember(restore.status, 'message') ?? '').split(' Then ');
   return (
     orderPhase(restore) === 'failed' &&
     startOf(restore) !== undefined &&
-    !UNCHANGED.test(textMember(restore.status, 'message') ?? '')
+    !attempts.every((one) => UNCHANGED.test(one))
   );
 }
 

@@ -75,7 +75,9 @@ async function inspect(
   const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
   if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
   const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
-  const message = own && statusMessage(object).replace(/.*Job \S+ was created$/, '');
+  // The Job driver's message is a cause only after this opening.
+  const message =
+    own && statusMessage(object).replace(/.*Job \S+ was created(, but has no ready pod: |$)/, '');
   return {
     phase,
     cause: message || warning || (phase === UNTOUCHED ? whyUntouched(session, object, waitedMs) : undefined),

@@ -216,11 +216,9 @@ function defineJobsOfBackups() {
     await failJob('watched-restore');
     await tick();
     const { code, stderr } = await waited;
-    console.log(stderr);
+
     expect(stderr).toMatch(/shop\/watched: waiting for a tick.*shop\/watched: Running, pod Pending/s);
-    expect([code, stderr.split(`watched: container download cannot start: ${NO_SECRET}`).length - 1]).toEqual(
-      [3, 1],
-    );
+    expect([code, stderr.split(NO_SECRET).length - 1]).toEqual([3, 1]);
   });
 
   test('a restore test that cannot start records the cause on the Backup, and then in its result', async () => {

@@ -103,7 +103,9 @@ export class StorageCluster extends BackupCluster {
   protected async runPod(job: KubeObject): Promise<PodResult> {
     const { URI, ARTIFACTS = '' } = variablesOf(job);
     const listed = ARTIFACTS.split('\n').flatMap((line) => line.split(' ').slice(3));
-    const end = (exitCode: number, message: string) => [{ name: 'storage', exitCode, message }];
+    const end = (exitCode: number, message: string) => [
+      { name: modeOf(job) === 'restore' ? 'download' : 'storage', exitCode, message },
+    ];
     const loss = (uri: string) =>
       ({
         M: `The artifact ${uri} does not exist.`,
