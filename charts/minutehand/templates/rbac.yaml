@@ -59,6 +59,8 @@ aggregationRule: {{- toYaml $source.applications | nindent 2 }}
 {{- $_ := set (first $leaseRules) "resourceNames" $names }}
 {{- /* The other rules are for the run history. */}}
 {{- if not (include "minutehand.health" .) }}{{ $leaseRules = slice $leaseRules 0 2 }}{{ end }}
+{{- /* Ticks read handover and workloadNamespaces from their ConfigMap. */}}
+{{- $leaseRules = append $leaseRules (dict "apiGroups" (list "") "resources" (list "configmaps") "resourceNames" (list "minutehand") "verbs" (list "get")) }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -1,4 +1,6 @@
 import { isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
+import type { StartProblems } from '#analysis/next-run/next-run.ts';
+import { startObstacle } from '#analysis/next-run/next-run.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { type AnyEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';
@@ -19,6 +21,7 @@ export interface EvaluatedSchedules extends EntryList {
   readonly health?: readonly ScheduleHealth[] | undefined;
   /** Returns the reason why a change stops a schedule that is itself valid, such as a pending prune. */
   readonly whyStopped?: (schedule: ObjectKey) => string | undefined;
+  readonly startProblems?: StartProblems | undefined;
   readonly now: Instant;
 }
 
@@ -85,7 +88,7 @@ function suspensionText(entry: AnyEntry): string {
 
 /** Returns a function that adds a schedule's timing and health to its link with an object. */
 export function backupLinkEvaluator(
-  { entries, schedules, health, whyStopped, now }: EvaluatedSchedules,
+  { entries, schedules, health, whyStopped, startProblems, now }: EvaluatedSchedules,
   gapOf: GapMeter,
 ): (link: BackupLink, object: KubeObject | undefined) => TimedBackup {
   const verdicts = new Map(schedules.map(({ key, verdict }) => [keyId(key), effectiveVerdict(verdict)]));
@@ -105,7 +108,11 @@ export function backupLinkEvaluator(
     const triggers = triggersOf(entries.get(id)).filter(({ name }) => name === (link.trigger ?? name));
     const gap = gapOf(triggers);
     const state = stateOf(id, gap !== undefined, link);
-    const obstacle = whyStopped?.(link.schedule) ?? state.obstacle ?? link.obstacle;
+    const obstacle =
+      whyStopped?.(link.schedule) ??
+      state.obstacle ??
+      link.obstacle ??
+      startObstacle(startProblems, link.schedule);
     // A source with its own success record ignores the schedule's health, which another source may have caused.
     const row = link.lastSuccess === undefined ? healthById.get(id) : undefined;
     const facts = {

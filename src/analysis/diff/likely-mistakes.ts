@@ -14,6 +14,9 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   MissingReference: true,
   UnknownManager: true,
   InvalidHandover: true,
+  CannotStart: true,
+  // The class has no entry for the application.
+  ReferentUnusable: ({ path }) => path?.join('.') === 'spec.applicationRef.kind',
   // A field that resembles no known one may come from a newer CRD.
   UnknownField: ({ fix }) => fix?.startsWith('use ') === true,
   // Minutehand ignores an annotation of its own that has an invalid value.

@@ -1,3 +1,4 @@
+import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -7,6 +8,7 @@ import type { DiffedSchedule } from './merge-effects.ts';
 
 /** The base or the head of a diff, evaluated as a tick would evaluate it. */
 export interface ComparedSide {
+  readonly startProblems?: StartProblems;
   /** The name given by the user. */
   readonly name: string;
   readonly reconciliation: Reconciliation;

@@ -18,6 +18,8 @@ const HOUR = 3600;
 const START_SECONDS = 60;
 /** How long a pod may be unable to start. A node or a volume can take longer to arrive than an image. */
 const TIMEOUT_SECONDS = { blocked: 300, waiting: 540, hung: 300, failed: Infinity, lingering: Infinity };
+/** How long a container may outlast another one, and the usual duration of the run. */
+const SIDECAR_SECONDS = 120;
 /** How long a run may be pending while its status reports an error. */
 const PENDING_ERROR_SECONDS = 900;
 /** How long a run may be without a pod if nothing reports an error, unless the next slot comes sooner. */
@@ -135,10 +137,23 @@ function notProgressing(
   if (memberAt(object.spec, 'suspend') === true)
     return { reason: 'RunNotReady', message: `${name} is suspended` };
   const { pods, cause } = inspectRun(track, run, evidence);
-  if (cause !== undefined && cause.state !== 'lingering') return byCause(name, cause, started, now);
+  if (cause?.state === 'lingering') return withSidecar(name, cause, now - started - (usual ?? 0), now);
+  if (cause !== undefined) return byCause(name, cause, started, now);
   if (pods?.length) return withQuietPods(name, pods, started, now);
   if (isJob(run)) return withoutPods(run, name, started, now);
   return notBegun({ name, track, run, usual, hasNoPod: pods !== undefined }, context);
+}
+
+/** The remaining container may have work of its own, so the run is only stuck once it takes too long. */
+function withSidecar(
+  name: string,
+  { since, text, logs }: PodCause,
+  overrun: number,
+  now: Instant,
+): Diagnosis | undefined {
+  if (Math.min(overrun, now - (since ?? 0)) < SIDECAR_SECONDS) return undefined;
+  const message = `${name} does not end; if the remaining container is a sidecar, make it an init container with restartPolicy: Always`;
+  return { reason: 'RunNotReady', message, since, cause: text, logs };
 }
 
 interface Suspect {

@@ -1,5 +1,6 @@
 import { withRecordedRuns } from '#analysis/history/recall.ts';
 import type { ScheduleHistory } from '#analysis/history/records.ts';
+import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { splitLogs } from '#core/decide/pod-cause.ts';
 import type { EntryList } from '#core/forecast/entries.ts';
@@ -20,12 +21,14 @@ import {
   STATE_BY_REASON,
 } from './health.ts';
 import type { AppliedVerdict } from './series-view.ts';
+import { withStartProblems } from './start-problems.ts';
 import type { RunSeries } from './track.ts';
 import { withHistory } from './with-history.ts';
 
 export interface HealthInput extends EntryList, Partial<Pick<HealthContext, 'evidence' | 'isExcerpt'>> {
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
   readonly observed?: Observed;
+  readonly startProblems?: StartProblems;
   readonly storedHistory?: ((id: string, uid: string) => ScheduleHistory | undefined) | undefined;
   /** Starts a history for each schedule that has no stored one, or only for those whose entries have no runs. */
   readonly startsHistory?: boolean | 'forecastOnly' | undefined;
@@ -72,7 +75,10 @@ function diagnose(
   const health =
     entry &&
     (entry.decision
-      ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context)
+      ? withStartProblems(
+          entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context),
+          input.startProblems?.get(id),
+        )
       : externalHealth(entry, context));
   const facts = { ...health, cause: undefined, logs: undefined, history: stored };
   if (code === 'invalid')

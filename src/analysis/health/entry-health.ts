@@ -15,6 +15,7 @@ import {
   type Diagnosis,
   futureAnchor,
   type HealthContext,
+  isUnhealthyReason,
   type RunFacts,
   SUSPENDED,
   withProblem,
@@ -23,6 +24,8 @@ import { diagnoseSeries, runFactsOf } from './judge.ts';
 import { type RunSeries, START_FIELDS } from './track.ts';
 
 const MIN_TTL_SECONDS = 300;
+/** A restore that holds a slot for longer has probably been forgotten. */
+const MAX_HOLD_SECONDS = 6 * 3600;
 
 /** The first slot that should have a run and has none. */
 function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
@@ -126,10 +129,23 @@ function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
   const plausible = 'overlooked' in decision ? decision.overlooked + (timing.spread?.window ?? 0) : Infinity;
   if (schedule.anchor > (schedule.anchorFrom === 'status' ? context.now : plausible) + context.tolerance)
     return { ...runFactsOf(track, context), ...futureAnchor(schedule.anchor) };
-  return diagnoseSeries(track, context);
+  const holder = schedule.blocker?.();
+  const [waiting] = entry.runs.filter(({ phase }) => phase === 'pending');
+  const since = waiting?.slot ?? track.missed;
+  if (holder?.code !== 'held' || since === undefined || context.now - since > MAX_HOLD_SECONDS)
+    return diagnoseSeries(track, context);
+  const health = diagnoseSeries({ ...track, missed: undefined }, context);
+  if (isUnhealthyReason(health) && health.reason !== 'RunPending') return health;
+  return {
+    ...health,
+    reason: 'Held',
+    message: `the due slot is held: ${holder.what}`,
+    since,
+    cause: undefined,
+  };
 }
 
-/** Earlier successes do not make a schedule healthy if a setting is ignored or its next run cannot succeed. */
+/** Earlier successes do not make a schedule healthy if a setting is ignored or its runs do nothing. */
 function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
   const message =
     schedule.findings.find(({ severity }) => severity === 'error')?.what ?? schedule.misconfiguration?.();

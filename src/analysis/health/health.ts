@@ -43,6 +43,7 @@ export const STATE_BY_REASON = {
   RetentionBlocked: 'failing',
   RestoreFailed: 'failing',
   RunNotReady: 'unknown',
+  Held: 'unknown',
   NotVerified: 'unknown',
   BackupWarning: 'unknown',
   Unreadable: 'unknown',
@@ -80,6 +81,8 @@ export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problems'>> {
   readonly lastSuccess?: Instant | undefined;
   /** A lower bound, because failed runs may have been deleted. */
   readonly consecutiveFailures?: number | undefined;
+  /** Why no tick starts the schedule. */
+  readonly unscheduled?: string | undefined;
   /** The oldest unfinished run. */
   readonly activeRun?: { readonly name?: string; readonly since: Instant | undefined } | undefined;
 }

@@ -15,6 +15,8 @@ import { outcomesOf, type RunSeries } from './track.ts';
 /** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
 export interface AppliedVerdict extends Verdict {
   readonly started: readonly (Instant | undefined)[];
+  /** The minutes before this tick in which none ran. */
+  readonly withoutTicks?: { readonly first: Instant; readonly last: Instant } | undefined;
 }
 
 export interface Assessed {
@@ -28,6 +30,7 @@ export interface Assessed {
 }
 
 const SUSPENDED: NoRun = { outcome: 'skipped', cause: 'the schedule was suspended' };
+export const TICKS_STOPPED = 'ticks had stopped';
 const BUSY: NoRun = { outcome: 'skipped', cause: 'an earlier run was still active' };
 
 /** Says why the tick passed over a slot, if it did. */
@@ -41,6 +44,8 @@ function byVerdict(slot: Instant, verdict: AppliedVerdict | undefined, wasBusy: 
     : slot >= ((expired ?? superseded)?.oldest ?? Infinity);
   if (!isPassed) return undefined;
   if (code === 'suspended') return SUSPENDED;
+  const { first = Infinity, last = 0 } = verdict.withoutTicks ?? {};
+  if (!wasBusy && slot >= first && slot <= last) return { outcome: 'missed', cause: TICKS_STOPPED };
   const cause = isLatest ? 'it did not start before its deadline' : 'it did not start before the next slot';
   return wasBusy ? BUSY : { outcome: 'missed', cause };
 }

@@ -1,12 +1,15 @@
 import * as z from 'zod/mini';
 import { zodFindings } from '#api/zod-findings.ts';
+import type { Finding } from '#core/kind/kind.ts';
 import type { Referent, Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
-import type { Json } from '#core/object/object.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { applicationGroup, looseReference, TypedReference } from './reference.ts';
-import { JOB_BACKUP_STRATEGY } from './resources.ts';
+import { listed } from '#core/text/plural.ts';
+import { applicationGroup, applicationOf, looseReference, TypedReference } from './reference.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from './resources.ts';
 
 /** Matches applications by group and kind. */
 export const ApplicationSelector = z.object({
@@ -88,6 +91,45 @@ export function resolveBackupClass(found: Referent, application: ApplicationSele
   return index === -1 ? { state: 'noMatch' } : resolveEntry(entries[index], index);
 }
 
+/** Reports a BackupClass that has no entry for the application. */
+export function unmatchedApplication(
+  { applicationRef, backupClassName: name }: { applicationRef: TypedReference; backupClassName: string },
+  referents: Referents,
+): Finding | undefined {
+  const found = referents.find(BACKUP_CLASS, '', name);
+  if (found.state !== 'found' || resolveBackupClass(found, applicationRef).state !== 'noMatch')
+    return undefined;
+  const { kind, apiGroup } = applicationOf(applicationRef);
+  const groups = new Map(
+    itemsAt(found.object.spec, 'strategies')
+      .map((entry) => applicationOf(looseReference(memberAt(entry, 'application'))))
+      .map((one) => [one.kind, one.apiGroup]),
+  );
+  const nearest = nearestName(kind, groups.keys());
+  const other = nearest
+    ? `did you mean ${nearest}?`
+    : `it accepts ${listed([...groups.keys()], 8) || 'no kind'}`;
+  return {
+    code: 'ReferentUnusable',
+    severity: 'warning',
+    path: ['spec', 'applicationRef', 'kind'],
+    what: `BackupClass ${JSON.stringify(name.slice(0, 60))} has no strategy for ${kind} of ${apiGroup}`,
+    why: 'its backups fail immediately',
+    fix: nearest === kind ? `set spec.applicationRef.apiGroup to ${groups.get(kind)}` : other,
+  };
+}
+
+/** Many Plans share a strategy, whose text is long. */
+const parametersOfStrategy = new WeakMap<KubeObject, readonly string[]>();
+
+function usedParameters(strategy: KubeObject): readonly string[] {
+  const names = parametersOfStrategy.get(strategy) ?? [
+    ...new Set(JSON.stringify(strategy.spec ?? {}).match(/(?<=Parameters(?:\.|\[\\?["']))[\w-]+/g)),
+  ];
+  parametersOfStrategy.set(strategy, names);
+  return names;
+}
+
 /** Describes each parameter that the strategy does not use, but that resembles one that it does. */
 export function mistypedParameters(
   { strategyRef, parameters = {} }: Pick<z.infer<typeof BackupClassStrategy>, 'strategyRef' | 'parameters'>,
@@ -95,9 +137,7 @@ export function mistypedParameters(
 ): readonly (readonly [key: string, what: string])[] {
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
   if (strategyRef.apiGroup !== JOB_BACKUP_STRATEGY.group || found.state !== 'found') return [];
-  const used = [
-    ...JSON.stringify(found.object.spec ?? {}).matchAll(/Parameters(?:\.|\[\\?["'])([\w-]+)/g),
-  ].map(([, name = '']) => name);
+  const used = usedParameters(found.object);
   const unset = used.filter((name) => !(name in parameters));
   return Object.keys(parameters).flatMap((key) => {
     const meant = used.includes(key) ? undefined : nearestName(key, unset);

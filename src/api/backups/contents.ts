@@ -46,11 +46,17 @@ function releasedContents(notes = '', warnings = ''): Contents | undefined {
   };
 }
 
+const UNREADABLE: Contents = {
+  uncertain: [
+    `The annotation ${CONTENTS_ANNOTATION} is damaged, so the Backup may lack data. Take a new backup.`,
+  ],
+};
+
 export function contentsOf({ metadata: { annotations = {} } }: KubeObject): Contents | undefined {
   const text = annotations[CONTENTS_ANNOTATION];
   return text === undefined
     ? releasedContents(annotations[NOTES_ANNOTATION], annotations[WARNINGS_ANNOTATION])
-    : Contents.safeParse(parseJson(text)).data;
+    : (Contents.safeParse(parseJson(text)).data ?? UNREADABLE);
 }
 
 /** Whether the record lists all databases of the Backup, and this one is not among them. */

@@ -92,7 +92,7 @@ function matchesIn(source: KubeObject | Chart, pattern: RegExp): readonly RegExp
   });
 }
 
-function secrets({ declared }: Inventory): readonly Provider[] | undefined {
+export function secretProviders({ declared }: Pick<Inventory, 'declared'>): readonly Provider[] | undefined {
   const [plain] = SECRET_GENERATORS;
   if (plain === undefined || declared(plain) === undefined) return undefined;
   return SECRET_GENERATORS.flatMap(({ names = [], namespaced = true, ...type }) =>
@@ -133,7 +133,7 @@ function search(target: Target, inventory: Inventory): readonly Provider[] | und
     return inventory.isLive
       ? undefined
       : inventory.program(program).map((source) => ({ source, key: keyIn(type, '', '') }));
-  if (kind === 'Secret') return secrets(inventory);
+  if (kind === 'Secret') return secretProviders(inventory);
   return inventory
     .declared(type)
     ?.map(

@@ -1,6 +1,6 @@
 import type { AppliedOrder, AppliedRetention, AppliedSchedule, ApplyReport } from '#core/change/applied.ts';
 import type { OrderChanges, ScheduleChanges } from '#core/change/change-set.ts';
-import { isOnlyRejected, isRejection } from '#core/change/rejections.ts';
+import { isOnlyRejected, isRejection, lacksJobPermission } from '#core/change/rejections.ts';
 import { slotStillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
@@ -34,6 +34,8 @@ export interface ApplyOptions {
   readonly reuseBudget?: boolean;
   /** A write that is rejected because of its namespace or object is a warning, and not a failure. */
   readonly toleratesRejections?: boolean;
+  /** Whether the installation withholds the permission for Jobs in a namespace on purpose. */
+  readonly forbidsJobsIn?: (namespace: string) => Promise<boolean>;
 }
 
 const SHORT_TTL_SECONDS = 3600;
@@ -108,6 +110,13 @@ export async function applyChangeSet(
   const owners = [...schedules, ...retention, ...works];
   const isTolerant = options.toleratesRejections === true && halt.reason === undefined;
   const tolerated = new Set(isTolerant ? owners.filter(({ applied }) => isOnlyRejected(applied)) : []);
+  for (const one of works)
+    if (
+      halt.reason === undefined &&
+      isOnlyRejected(one.applied, lacksJobPermission) &&
+      (await options.forbidsJobsIn?.(one.work.key.namespace))
+    )
+      tolerated.add(one);
   const partial = owners
     .filter((owner) => !tolerated.has(owner))
     .some(({ applied }) =>
@@ -125,7 +134,11 @@ function asWarnings(
   owners: readonly Pick<AppliedSchedule, 'applied'>[],
 ): readonly Diagnostic[] {
   const ids = new Set(
-    owners.flatMap(({ applied }) => applied.filter(isRejection).map(({ change }) => keyId(change.key))),
+    owners.flatMap(({ applied }) =>
+      applied
+        .filter((one) => isRejection(one) || lacksJobPermission(one))
+        .map(({ change }) => keyId(change.key)),
+    ),
   );
   return diagnostics.map((one) =>
     one.object && ids.has(keyId(one.object)) ? { ...one, severity: 'warning' } : one,

@@ -10,6 +10,8 @@ import type { RepositorySource } from '#app/load/manifest-source.ts';
 import { buildErrors, distinctDiagnostics, renderRepositories, toSource } from '#app/load/repository.ts';
 import { isSelected } from '#app/load/select.ts';
 import { resolveNow, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { declaredNextRuns } from '#app/next-run/declared-next-runs.ts';
+import { schedulerOf } from '#app/next-run/read-scheduler.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
@@ -17,6 +19,7 @@ import { type HealthReadResult, readHealth } from '#app/query/read-health.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, evaluate } from '#app/tick/evaluate.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
 import { knownTypes } from '#core/kind/types-of.ts';
@@ -114,6 +117,15 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
     ...listed,
     ...runs,
   ]);
+  const startProblems =
+    health?.startProblems ??
+    (await declaredNextRuns(decidedEntries(tick.reconciliation), {
+      ...tick,
+      now,
+      drivers: ports.drivers,
+      scheduler: schedulerOf(session.installation),
+      objects: rendered?.objects ?? session.input.objects,
+    }));
   const coverage = assessCoverage(
     {
       kinds,
@@ -121,6 +133,7 @@ async function assessSession(session: Session, rendered?: Rendered): Promise<Cov
       entries: tick.reconciliation.entries,
       schedules: changeSet.schedules,
       health: health?.rows,
+      startProblems,
       unresolved: rendered?.unresolved ?? unrenderedFiles(session),
       isLive,
       now,

@@ -113,13 +113,14 @@ export async function findCoverageChanges(
   const { read, now, selection, guards } = request;
   const kinds = scheduleKinds(read);
   const gapOf = longestGapFinder(now);
-  const rowsOf: RowReader = ({ reconciliation: { entries, changeSet } }, objects, more) =>
+  const rowsOf: RowReader = ({ reconciliation: { entries, changeSet }, startProblems }, objects, more) =>
     assessCoverage(
       {
         kinds,
         observed: observeManifests(objects, kinds),
         entries,
         schedules: changeSet.schedules,
+        startProblems,
         unresolved: [],
         isLive: false,
         now,

@@ -29,6 +29,7 @@ import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
 import { idOf, withDefaultNamespaces } from './live-state.ts';
+import { withNextRuns } from './next-run-changes.ts';
 import { configurationNotices, guardNotices, nothingComparedNotices } from './notices.ts';
 import { repositorySides, type TargetSides } from './repository-sides.ts';
 import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.ts';
@@ -179,7 +180,8 @@ async function decideTarget(
   const more =
     merge && sides.targets ? await unevaluatedProblems(sides.targets, head, ticks[1], request) : [];
   const diagnostics = [...head.diagnostics, ...more];
-  return { ...sides, ...corrected, base, head: { ...head, diagnostics }, inputs, ticks, policyErrors };
+  const [before, after] = await withNextRuns([base, { ...head, diagnostics }], inputs, ticks, sides.targets);
+  return { ...sides, ...corrected, base: before, head: after, inputs, ticks, policyErrors };
 }
 
 async function readSides(

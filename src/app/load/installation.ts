@@ -72,7 +72,7 @@ function containerItems(cronJob: KubeObject | undefined, field: string): readonl
   return itemsAt(cronJob?.spec, ...POD_SPEC, 'containers', '0', field);
 }
 
-function isSuspended(cronJob: KubeObject | undefined): boolean {
+export function isSuspended(cronJob: KubeObject | undefined): boolean {
   const args = containerItems(cronJob, 'args').map(String);
   const isPreview = args[0] === 'plan' || args.some((arg) => arg.startsWith('--dry-run'));
   return isPreview || memberAt(cronJob?.spec, 'suspend') === true;
@@ -83,7 +83,7 @@ function shardsOf(cronJob: KubeObject | undefined): number {
   return Number(textAt(variable, 'value')) || 1;
 }
 
-function permissionsOf(files: Json): FoundInstallation['permissions'] {
+export function permissionsOf(files: Json): FoundInstallation['permissions'] {
   const [handover, workloadNamespaces = []] = ['handover', 'workloadNamespaces'].map((key) =>
     textAt(files, key)?.split(' ').filter(Boolean),
   );

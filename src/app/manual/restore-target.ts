@@ -1,8 +1,8 @@
-import { shippedFormat } from '#api/backups/formats.ts';
 import { type Parameters, recordedParameters } from '#api/backups/parameters.ts';
 import { referenceText } from '#api/backups/reference.ts';
 import type { RestorePoint } from '#api/backups/restore-point.ts';
 import { capacityOf } from '#api/backups/target/capacity.ts';
+import { engineOf } from '#api/backups/target/engine.ts';
 import type { Session } from '#app/load/session.ts';
 import type { ApplicationRef } from '#app/query/application-ref.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
@@ -60,8 +60,8 @@ async function warnOfUnknownCapacity(
   if (found.state !== 'found') return;
   const application = found.object;
   const parameters = { ...recordedParameters(object), ...overrides };
-  const engine = shippedFormat(parameters, 'restore') ?? strategy.name;
-  if (parameters['capacity'] || !/^(mariadb|mysql|(postgres|redis)-(s3|volume))$/.test(engine)) return;
+  const { engine, isShipped } = engineOf(strategy.name, parameters, 'restore');
+  if (parameters['capacity'] || !isShipped || engine === 'sqlite') return;
   const listing = await store.listLabelled({ type: CLAIM, namespace, labels: {} });
   const claims = listing.state === 'read' ? listing.objects.map((one) => one.object) : [];
   if (capacityOf(application, claims).data !== undefined) return;

@@ -1,4 +1,6 @@
+import { rehearsingDriver } from '#analysis/next-run/next-run.ts';
 import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
+import { readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
@@ -12,9 +14,10 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import { decideManualRun, type ManualRunDecision } from '#core/manual/manual-run.ts';
 import { diagnosticsAbout } from '#core/model/diagnostic.ts';
-import { keyOf, keyText } from '#core/object/key.ts';
+import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
+import { startProblemText } from '#core/run/start-problem.ts';
 import { listed } from '#core/text/plural.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';
@@ -56,6 +59,22 @@ export async function lockForWriting(evaluation: Evaluation): Promise<Evaluation
   return evaluate(evaluation);
 }
 
+/** Throws if a driver could not execute the run. Other runs need no tick, and their controller may wait. */
+async function assertCanStart(evaluation: Evaluation, entry: Entry): Promise<void> {
+  const { tick, ports, notices, ref } = evaluation;
+  if (ref.kind !== 'cluster') return;
+  const key = keyOf(entry.schedule.object);
+  const problems = (await readNextRuns(evaluation, tick, [entry])).problems.get(keyId(key)) ?? [];
+  const fatal = problems.filter(({ effect }) => effect === 'fails');
+  const isDriven = rehearsingDriver(entry.kind, ports.drivers) !== undefined;
+  if (isDriven && fatal.length > 0)
+    throw new MinutehandError(
+      'Rejected',
+      `no run of ${keyText(key)} was started: ${startProblemText(fatal)}`,
+    );
+  for (const one of isDriven ? problems : fatal) notices.push(notice(startProblemText([one]), 'warning'));
+}
+
 /** Creates a schedule's runs once, outside any slot. */
 export async function runSchedule(
   ports: Ports,
@@ -80,6 +99,7 @@ export async function runSchedule(
     if (decision.state === 'held') throw blockedByRunsError(entry, decision.by);
     if (!despiteRunning)
       for (const run of decision.runs) await assertNoConflictingOrder(evaluation.store, run.build());
+    if (decision.runs.length > 0) await assertCanStart(evaluation, entry);
     if (entry.schedule.suspended)
       evaluation.notices.push(
         notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`),

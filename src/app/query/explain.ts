@@ -53,7 +53,6 @@ import {
 } from './object-ref.ts';
 import { readEvents } from './read-events.ts';
 import { readHealth } from './read-health.ts';
-import { withSchedulerProblems } from './scheduler-health.ts';
 
 const MAX_ORDERS = 5;
 
@@ -144,7 +143,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     { ...changeSet, schedules: [schedule] },
     { startsHistory: 'forecastOnly' },
   );
-  const [health] = await withSchedulerProblems(evaluation, reading.rows);
+  const [health] = reading.rows;
   const state = historyState(evaluation.history, reading.rows);
   const assessed = health && {
     health: toHealthDocument(health),

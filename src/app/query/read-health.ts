@@ -1,10 +1,14 @@
 import { assessSchedule, type HealthInput, worstFirst } from '#analysis/health/assess.ts';
 import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
+import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import { POD } from '#api/resources.ts';
 import type { Session } from '#app/load/session.ts';
+import type { NextRunOptions } from '#app/next-run/read-next-runs.ts';
+import { readNextRuns } from '#app/next-run/read-next-runs.ts';
 import { listTypes } from '#app/tick/staged-read.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { incompleteReason, type Listing, type Observed, typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -26,6 +30,7 @@ export interface HealthReadResult {
   readonly rows: readonly ScheduleHealth[];
   /** False if the runs of a forecast-only kind could not be read, so that its failures go unnoticed. */
   readonly hasAllRuns: boolean;
+  readonly startProblems: StartProblems;
   /** Names the lists that could not be read. */
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -152,11 +157,14 @@ function evidenceReader(
 
 /** Assesses the schedules of `changeSet`. It reads pods and events only for those that look wrong. */
 export async function readHealth(
-  { store, origin, history }: Pick<Session, 'store' | 'origin' | 'history'>,
+  session: Session,
   tick: Tick,
   changeSet: ChangeSet,
-  options: Pick<HealthInput, 'startsHistory' | 'applied'> = {},
+  options: Pick<HealthInput, 'startsHistory' | 'applied'> & NextRunOptions = {},
 ): Promise<HealthReadResult> {
+  const { store, origin, history } = session;
+  const entries = changeSet.schedules.flatMap(({ key }) => decidedEntry(tick.reconciliation, key) ?? []);
+  const { problems: startProblems, ...next } = await readNextRuns(session, tick, entries, options);
   const unread = new Map<string, string>();
   const onUnread = (what: string, listing: Listing): void => {
     if (listing.state === 'unreadable') unread.set(what, listing.fault?.reason ?? listing.reason);
@@ -170,6 +178,7 @@ export async function readHealth(
     ...options,
     changeSet,
     observed,
+    startProblems,
     storedHistory: history?.get,
     isExcerpt: origin === 'manifests',
   };
@@ -193,5 +202,10 @@ export async function readHealth(
       fix: 'grant the list verb on them, as the current ClusterRole minutehand-read does for the built-in kinds',
     }),
   );
-  return { rows: worstFirst(rows), hasAllRuns, diagnostics };
+  return {
+    rows: worstFirst(rows),
+    hasAllRuns,
+    startProblems,
+    diagnostics: [...diagnostics, ...next.diagnostics],
+  };
 }

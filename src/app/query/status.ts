@@ -11,7 +11,6 @@ import type { StatusDocument } from '#schemas/status-schema.ts';
 import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { readHealth } from './read-health.ts';
-import { withSchedulerProblems } from './scheduler-health.ts';
 
 export type StatusOptions = CommonOptions &
   Optional<{
@@ -29,7 +28,7 @@ export function status(ports: Ports, store: StoreRef, options: StatusOptions): P
     const { tick, now, failedReads } = evaluation;
     const changeSet = findSchedules(evaluation, ref);
     const reading = await readHealth(evaluation, tick, changeSet, { startsHistory: options.history });
-    const rows = await withSchedulerProblems(evaluation, reading.rows);
+    const { rows } = reading;
     const listed = new Set(rows.map(({ key }) => keyId(key)));
     // A row already gives the reason for its schedule.
     const diagnostics = changeSet.diagnostics.filter(

@@ -14,6 +14,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
+import { nextRunChecks } from './next-run-checks.ts';
 import { type AfterTick, LATER_TICK } from './read-unrecorded-runs.ts';
 import type { TickResult } from './report.ts';
 import { findStillHealthy } from './still-healthy.ts';
@@ -37,12 +38,12 @@ function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns
   );
 }
 
-function appliedVerdicts({ outcome, reconciliation }: TickResult): ReadonlyMap<string, AppliedVerdict> {
+function appliedVerdicts({ outcome, reconciliation, lag }: TickResult): ReadonlyMap<string, AppliedVerdict> {
   const due = outcome.report.schedules.filter(({ verdict }) => verdict.slot !== undefined);
   return new Map(
     due.map(({ schedule: { key }, verdict }) => {
       const started = decidedEntry(reconciliation, key)?.runs.map(({ slot }) => slot) ?? [];
-      return [keyId(key), { ...verdict, started }];
+      return [keyId(key), { ...verdict, started, withoutTicks: lag?.missed }];
     }),
   );
 }
@@ -75,6 +76,7 @@ export async function healthAfterTick(
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
   const { history } = session;
   const startsHistory = history?.pages !== undefined;
+  const checks = await nextRunChecks(session, result);
   let healthy: ReturnType<typeof findStillHealthy> = new Map();
   const tick = await decideTick(session.store, {
     ...session,
@@ -82,7 +84,8 @@ export async function healthAfterTick(
     ...{ reading: startsHistory ? 'history' : 'health', shard, forecasts },
     afterTick: { finishedRuns: finishedRunsOf(result), isShortOfTime },
     skip: (observed) => {
-      if (history && session.origin === 'cluster') healthy = findStillHealthy(result, history, observed);
+      if (history && session.origin === 'cluster')
+        healthy = findStillHealthy(result, history, observed, checks.isExcluded);
       return healthy;
     },
   });
@@ -90,6 +93,7 @@ export async function healthAfterTick(
   const reading = await readHealth(session, tick, changeSet, {
     startsHistory,
     applied: appliedVerdicts(result),
+    ...checks,
   });
   const warnings = [
     ...changeSet.diagnostics

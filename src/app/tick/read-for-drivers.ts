@@ -29,7 +29,7 @@ function searchId({ type, namespace, labels }: LabelledReference): string {
   return labelledId({ ...type, namespace, labels });
 }
 
-function referred(listing: Listing, { namespace, type }: LabelledReference): ReferentList {
+export function referred(listing: Listing, { namespace, type }: LabelledReference): ReferentList {
   if (listing.state === 'unreadable') return { state: 'unreadable', reason: listing.reason };
   if (listing.state === 'absent')
     return { state: 'unreadable', reason: `${type.plural} are not served by the API server` };

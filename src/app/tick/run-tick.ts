@@ -1,5 +1,8 @@
+import type { Scheduler } from '#analysis/next-run/scheduler.ts';
+import { forbidsJobsIn } from '#analysis/next-run/scheduler.ts';
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { prepareStore, type Session } from '#app/load/session.ts';
+import { readOwnScheduler } from '#app/next-run/read-scheduler.ts';
 import type { Optional } from '#app/options.ts';
 import { diagnosticError, MinutehandError, notice } from '#app/result.ts';
 import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
@@ -106,8 +109,13 @@ async function apply(
   { lease, saved, onProgress, toleratesRejections = false }: RunOptions,
 ): Promise<AppliedPass> {
   await lease?.renewIfDue();
+  let scheduler: Promise<Scheduler> | undefined;
   const options = {
     ...limits,
+    forbidsJobsIn: async (namespace: string) => {
+      scheduler ??= readOwnScheduler(checked);
+      return forbidsJobsIn(namespace, await scheduler);
+    },
     toleratesRejections,
     reuseBudget: !saved && checked.passedSelfCheck,
     ...(onProgress && { onSchedule: onProgress }),

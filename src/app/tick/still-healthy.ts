@@ -3,6 +3,7 @@
 import { type ScheduleHealth, SUCCEEDED } from '#analysis/health/health.ts';
 import { lastSuccessOf } from '#analysis/history/summary.ts';
 import { isSettled } from '#analysis/history/unrecorded-runs.ts';
+import type { OpenSchedule } from '#analysis/next-run/next-run.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -31,6 +32,7 @@ export function findStillHealthy(
   { reconciliation }: TickResult,
   history: StoredHistory,
   observed: Observed,
+  isExcluded: (entry: OpenSchedule) => boolean,
 ): ReadonlyMap<KubeObject, ScheduleHealth> {
   const rows = new Map<KubeObject, ScheduleHealth>();
   for (const [kind, entries] of Map.groupBy(decidedEntries(reconciliation), (entry) => entry.kind)) {
@@ -41,7 +43,7 @@ export function findStillHealthy(
     );
     for (const { schedule, decision } of entries) {
       const object = current.get(schedule.object.metadata.uid);
-      if (object === undefined || decision.state !== 'waiting') continue;
+      if (object === undefined || decision.state !== 'waiting' || isExcluded({ kind, schedule })) continue;
       const key = keyOf(object);
       const stored = history.get(keyId(key), object.metadata.uid);
       const { next } = decision;

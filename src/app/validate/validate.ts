@@ -5,10 +5,13 @@ import type { ManifestSource, RepositorySource } from '#app/load/manifest-source
 import { readPolicies } from '#app/load/read-policies.ts';
 import { distinctDiagnostics, loadRepository, toSource } from '#app/load/repository.ts';
 import { loadCall } from '#app/load/session.ts';
+import { declaredNextRuns, withStartDiagnostics } from '#app/next-run/declared-next-runs.ts';
+import { schedulerOf } from '#app/next-run/read-scheduler.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import { openSchedule } from '#core/kind/open-schedule.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import {
   compareDiagnostics,
@@ -116,6 +119,7 @@ async function validateRepository(
           advice.push(...notes);
           return [];
         },
+        target.collected().map(fromCollected),
       ),
     );
   const documents = results.map((result) => result.document());
@@ -173,6 +177,7 @@ async function validateManifests(
   source: Exclude<ManifestSource, RepositorySource>,
   options: ValidateOptions,
   selectAdvice: (notes: readonly Diagnostic[]) => readonly Diagnostic[],
+  collected: readonly SourcedObject[] = [],
 ): Promise<ValidateResult> {
   const inputOptions = { ...options, checksOtherKinds: true, keepsTexts: true };
   const loaded = await loadCall({
@@ -209,11 +214,22 @@ async function validateManifests(
   const valid = objects.filter(({ object }) => !invalid.has(keyId(keyOf(object))));
   const unevaluated = (): readonly UnresolvedInput[] =>
     unevaluatedIn({ texts: input.texts ?? [], objects }, knownTypes(context));
+  const schedules = objects.flatMap((object) => {
+    const kind = kindOf(object, kinds);
+    const opened = kind && openSchedule(kind, object, context);
+    return kind && opened?.state === 'open' ? { kind, schedule: opened.schedule } : [];
+  });
+  const scheduler = schedulerOf(loaded.installation);
+  const problems = await declaredNextRuns(schedules, {
+    ...context,
+    scheduler,
+    objects: [...objects, ...collected],
+  });
   const diagnostics = [
     ...withObsoleteAsErrors(input.diagnostics),
     ...input.installations.flatMap(({ errors }) => errors),
     ...policies.diagnostics,
-    ...findings,
+    ...withStartDiagnostics(findings, problems, objects),
     ...objects.flatMap((object) => admission.check(object, reported)),
     ...admission.unbound,
     ...(source.kind === 'rendered'

@@ -15,7 +15,11 @@ export function isRejection({ change, state, message = '' }: AppliedChange): boo
 }
 
 /** Whether at least one write failed and every failure is a rejection (see `isRejection`). */
-export function isOnlyRejected(applied: readonly AppliedChange[]): boolean {
+export function isOnlyRejected(applied: readonly AppliedChange[], test = isRejection): boolean {
   const failed = applied.filter(({ change, state }) => state === 'failed' && change.verb !== 'event');
-  return failed.length > 0 && failed.every(isRejection);
+  return failed.length > 0 && failed.every(test);
+}
+
+export function lacksJobPermission({ state, message = '' }: AppliedChange): boolean {
+  return state === 'failed' && / cannot \S+ resource "jobs"/.test(message);
 }

@@ -19,7 +19,7 @@ export interface PodCause {
   readonly text: string;
   /** The command that prints the container's log, if it has run. */
   readonly logs?: string;
-  /** When the container of a hung pod failed, or else when the pod was created. */
+  /** When the container of a hung or lingering pod ended, or else when the pod was created. */
   readonly since?: Instant | undefined;
 }
 
@@ -157,7 +157,8 @@ export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): P
   const [done, running] = [main.find(({ ended }) => ended), main.find(({ isRunning }) => isRunning)];
   if (done && running) {
     const text = `container ${done.name} has finished, but container ${running.name} is still running`;
-    return { state: 'lingering', text, ...logsCommand(pod, running.name) };
+    const since = timeOf(readTime(done.ended, 'finishedAt')) ?? createdAt(pod);
+    return { state: 'lingering', text, since, ...logsCommand(pod, running.name) };
   }
   if (!isStarting(pod)) return undefined;
   const warning = warningsAbout(events, (name, kind) => kind === 'Pod' && name === pod.metadata.name).find(

@@ -12,6 +12,7 @@ import { compareText } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PartPlay } from '#core/run/pod-simulator.ts';
+import type { Rehearsal } from '#core/run/start-problem.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { EventDraft, Finding, Settings } from './kind.ts';
 
@@ -21,6 +22,8 @@ export interface LiveReference {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
+  /** A store may leave out everything else. */
+  readonly isMetadataOnly?: boolean;
 }
 
 /** Objects that carry all of these labels. */
@@ -274,6 +277,8 @@ export interface Driver {
   readonly checkChange: (old: KubeObject, fresh: KubeObject) => readonly Finding[];
   /** Reports missing referents and templates that fail to render. */
   readonly follow: (object: KubeObject, input: FollowInput) => readonly Finding[];
+  /** Plans a run that a schedule has not created yet. Undefined if it belongs to another driver. */
+  readonly rehearse?: (order: KubeObject, input: OrderInput) => Rehearsal | undefined;
   readonly wants: (input: DriverInput) => Wants;
   /** Plans all orders, including those that need no changes. */
   readonly works: (input: OrderInput) => readonly OrderPlan[];

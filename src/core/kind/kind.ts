@@ -14,6 +14,7 @@ import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import type { RunPlan, UnmetTarget } from '#core/run/plan.ts';
 import type { RunReader } from '#core/run/run-reading.ts';
+import type { Need } from '#core/run/start-problem.ts';
 import type { Workload } from '#core/run/workload.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import type { DstRule } from '#core/slot/dialect.ts';
@@ -198,7 +199,9 @@ export interface Schedule extends ScheduleWithRuns {
   readonly forecastRetention?: (successes: readonly Instant[]) => RetentionForecast;
   /** Reports referents that are missing from the manifests. They may exist in the cluster. */
   readonly absent: () => readonly Finding[];
-  /** Explains why the next run cannot succeed, if the kind's `healthTypes` show that. */
+  /** The objects that its runs need, and that ticks do not read. */
+  readonly needs?: readonly Need[];
+  /** Explains why its runs do nothing, whichever controller starts them. */
   readonly misconfiguration?: () => string | undefined;
   /** Set if its scheduler may skip the slots that follow a run by less than this. */
   readonly minSpacingSeconds?: number;

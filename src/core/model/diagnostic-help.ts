@@ -65,6 +65,7 @@ export const DIAGNOSTIC_HELP = {
   AmbiguousDefault: 'Several objects give different defaults for one field.',
   SlotGivenUp: 'A due slot was dropped because the schedule was edited.',
   ReferentUnusable: 'A referenced object is missing or unusable.',
+  CannotStart: 'The next run of a schedule cannot start.',
   TemplateFails: 'A strategy template is invalid or fails to render.',
   RestoreHeld: 'A RestoreJob may have run before and waits for confirmation.',
   RestoreUnsupported:

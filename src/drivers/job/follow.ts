@@ -1,6 +1,6 @@
-import { absentApplication, backupClassFindings } from '#api/backups/absent.ts';
+import { absentApplication, absentBackupReferents } from '#api/backups/absent.ts';
 import { BackupSpec } from '#api/backups/backup.ts';
-import { BackupClassSpec, mistypedParameters } from '#api/backups/backup-class.ts';
+import { BackupClassSpec, mistypedParameters, unmatchedApplication } from '#api/backups/backup-class.ts';
 import { BackupJobSpec } from '#api/backups/backup-job.ts';
 import { JOB_PARAMETER } from '#api/backups/parameters.ts';
 import { looseReference, type TypedReference } from '#api/backups/reference.ts';
@@ -79,11 +79,8 @@ function classFindings({ spec, referents }: ReferenceInput): readonly Finding[] 
 function backupJobFindings({ spec, namespace, referents }: ReferenceInput): readonly Finding[] {
   const parsed = BackupJobSpec.safeParse(spec);
   if (!parsed.success) return [];
-  const path = ['spec', 'applicationRef'];
-  return [
-    ...backupClassFindings(parsed.data, referents),
-    ...absentApplication(parsed.data.applicationRef, { namespace, path, referents }),
-  ];
+  const unmatched = unmatchedApplication(parsed.data, referents);
+  return [...absentBackupReferents(parsed.data, namespace, referents), ...(unmatched ? [unmatched] : [])];
 }
 
 /** If the Backup is missing, a target without an apiGroup uses the default group. */

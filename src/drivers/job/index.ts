@@ -22,6 +22,7 @@ import { plansOf } from './plans.ts';
 import { podsOf } from './pod-reports.ts';
 import { PodSettings } from './pod-settings.ts';
 import { withRecordSteps } from './recovery/record.ts';
+import { rehearseBackup } from './rehearsal/rehearse.ts';
 import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
 import { evaluateRestoreJob } from './restore-order.ts';
 import { hintedBackup } from './restore-test.ts';
@@ -163,6 +164,7 @@ export const JOB_DRIVER: Driver = {
   check: checkObject,
   checkChange: () => [],
   follow: checkReferences,
+  rehearse: rehearseBackup,
   wants,
   works,
   loadTemplates: async () => {

@@ -55,6 +55,8 @@ function parse(object: KubeObject): Parsed {
   return { ok: false, findings: zodFindings(parsed.error.issues, spec, ['spec']) };
 }
 
+const parsedStrategies = new WeakMap<KubeObject, Parsed>();
+
 export function readStrategy(found: Referent, name: string): Strategy {
   switch (found.state) {
     case 'missing':
@@ -62,7 +64,8 @@ export function readStrategy(found: Referent, name: string): Strategy {
     case 'unreadable':
       return found;
     case 'found': {
-      const parsed = parse(found.object);
+      const parsed = parsedStrategies.get(found.object) ?? parse(found.object);
+      parsedStrategies.set(found.object, parsed);
       if (parsed.ok) return { ...found, spec: parsed.spec };
       const what = parsed.findings[0]?.what ?? 'invalid spec';
       return { state: 'notReady', message: `JobBackupStrategy ${name} is invalid: ${what}` };

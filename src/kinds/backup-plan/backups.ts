@@ -1,4 +1,4 @@
-import { type Resolution, resolveBackupClass } from '#api/backups/backup-class.ts';
+import { resolveBackupClass } from '#api/backups/backup-class.ts';
 import { annotatedParameters, type Parameters } from '#api/backups/parameters.ts';
 import {
   APPLICATION_GROUP,
@@ -22,11 +22,6 @@ import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
 
-function classCaveat(name: string, application: Application, { state }: Resolution): BackupCaveat {
-  if (state === 'matched' || state === 'missing') return {};
-  return { obstacle: `BackupClass ${name} has no usable strategy for ${application.kind}` };
-}
-
 /** Whether the object has the labels that Cozystack sets on the objects of this application. */
 function belongsTo(
   { metadata: { labels = {} } }: KubeObject,
@@ -45,7 +40,9 @@ function databaseCaveat(
   if (cluster === undefined || inventory.isLive) return {};
   const names = databasesBeyondSecret(cluster, inventory.declared(POSTGRES_DATABASE) ?? [], parameters);
   const fix = 'set enableSuperuserAccess, or select databases with minutehand.dev/parameter.databases';
-  return names.length > 0 ? { doubt: `the owner's Secret leaves out ${listed(names, 8)}; ${fix}` } : {};
+  const { secret } = parameters;
+  const what = secret ? `the Secret ${secret} may leave` : "the owner's Secret leaves";
+  return names.length > 0 ? { doubt: `${what} out ${listed(names, 8)}; ${fix}` } : {};
 }
 
 const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
@@ -68,13 +65,13 @@ const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
     const { apiGroup, kind, name } = application;
     const className = textMember(spec, 'backupClassName') ?? '';
     const entry = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', className), application);
-    const shared = classCaveat(className, application, entry);
+
     const parameters = {
       ...(entry.state === 'matched' && entry.parameters),
       ...annotatedParameters(plan),
     };
     const { dataClaim } = parameters;
-    if (dataClaim) return [{ key: keyIn(CLAIM, namespace, dataClaim), isNamed: true, ...shared }];
+    if (dataClaim) return [{ key: keyIn(CLAIM, namespace, dataClaim), isNamed: true }];
     const type = inventory.dataTypes.find((one) => one.group === apiGroup && one.kind === kind);
     const labelled = inventory.dataTypes
       .flatMap((one) => inventory.list(one, namespace))
@@ -91,9 +88,9 @@ const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
     const partial =
       !isForeign && databaseCaveat(type && inventory.find(type, namespace, name), parameters, inventory);
     return [
-      ...(type ? [{ key: keyIn(type, namespace, name), isNamed: true, ...partial, ...shared }] : []),
-      ...labelled.map((one) => ({ key: keyOf(one), ...shared })),
-      ...similar.map((claim) => ({ key: keyOf(claim), doubt, ...shared })),
+      ...(type ? [{ key: keyIn(type, namespace, name), isNamed: true, ...partial }] : []),
+      ...labelled.map((one) => ({ key: keyOf(one) })),
+      ...similar.map((claim) => ({ key: keyOf(claim), doubt })),
     ];
   },
 });

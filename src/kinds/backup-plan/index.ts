@@ -1,9 +1,4 @@
-import {
-  absentApplication,
-  backupClassFindings,
-  classProblem,
-  planParameterFindings,
-} from '#api/backups/absent.ts';
+import { absentBackupReferents } from '#api/backups/absent.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts';
 import { restoreBlocker } from '#api/backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
@@ -153,17 +148,7 @@ function scheduleOf(
     lanes: () => [
       { group: BACKUP_CLASS.group, kind: BACKUP_CLASS.kind, namespace: '', name: spec.backupClassName },
     ],
-    absent: () => [
-      ...backupClassFindings(spec, referents),
-      ...planParameterFindings(object, spec, referents),
-      ...absentApplication(spec.applicationRef, {
-        namespace,
-        path: ['spec', 'applicationRef'],
-        referents,
-      }),
-    ],
-    misconfiguration: () =>
-      classProblem(spec, referents) ?? planParameterFindings(object, spec, referents)[0]?.what,
+    absent: () => absentBackupReferents(spec, namespace, referents),
     restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
     readRun: (run) => readRun(run, object),
     judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),

@@ -61,7 +61,10 @@ function contentsProblem([newest]: readonly ReadyBackup[]): BackupProblem | unde
     };
   if (contents?.stale?.length)
     return { reason: 'BackupStale', message: `${key.name} is from a replica that was behind`, since };
-  return undefined;
+  const cause = contents?.uncertain?.find((one) => !newest.warnings?.includes(one));
+  return cause === undefined
+    ? undefined
+    : { reason: 'BackupWarning', message: `${key.name} may lack data`, cause };
 }
 
 export function restoreEvidence(

@@ -120,6 +120,7 @@ function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: ReturnType<typ
     readRun: (run) => readRun(run, object),
     lanes: () => [clusterKey(object, spec.clusterRef.name)],
     absent: () => [],
+    needs: [{ ...clusterKey(object, spec.clusterRef.name), names: [spec.clusterRef.name] }],
     recordedFailures: undefined,
     recordedSuccess: timeOf(readTime(object.status, 'lastSuccessfulTime')),
     judged: () => () => true,

@@ -60,3 +60,33 @@ test('the slots of a suspended Plan raise no alarm after it is resumed', async (
   site.annotate(site.first('Plan'), { suspend: 'false' });
   expect(await reasonAfter(site)).toBe('NoOutcome');
 });
+
+test.each(['BackupClass', 'JobBackupStrategy'])(
+  'after a success, a Plan without any %s is misconfigured',
+  async (kind) => {
+    const site = await new BackupCluster().days(1);
+    site.store.remove(keyOf(site.first(kind)));
+    expect(await site.health()).toMatchObject({
+      reason: 'Misconfigured',
+      message: expect.stringContaining(kind),
+    });
+  },
+);
+
+test('a Plan whose slot a restore holds is Held, and overdue after six hours', async () => {
+  const site = await new BackupCluster().days(1);
+  site.restore('slow');
+  expect([await reasonAfter(site, 25), await reasonAfter(site, 6)]).toEqual(['Held', 'SlotNotStarted']);
+});
+
+test.each(['{"missing":["a', '{"missing":"a"}', ''])(
+  'the contents annotation %j leaves the health unknown',
+  async (contents) => {
+    const site = await new BackupCluster().days(1);
+    site.annotate(site.first('Backup'), { contents });
+    expect(await site.health()).toMatchObject({
+      state: 'unknown',
+      cause: expect.stringContaining('damaged'),
+    });
+  },
+);

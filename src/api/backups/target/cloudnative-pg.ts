@@ -31,8 +31,11 @@ export function databasesBeyondSecret(
   databases: readonly KubeObject[],
   parameters: Parameters,
 ): readonly string[] {
-  const isChosen = ['secret', 'databases', 'excludeDatabases'].some((name) => parameters[name]);
-  if (isChosen || !isPostgresCluster(cluster) || hasSuperuser(cluster)) return [];
+  const { secret = clusterSecret(cluster) } = parameters;
+  // As in postgres-databases.sh, a Secret that was made for backups leaves out the other databases on purpose.
+  const isChosen = parameters['databases'] || parameters['excludeDatabases'] || secret.endsWith('-backup');
+  const isSuperuser = hasSuperuser(cluster) && secret === clusterSecret(cluster);
+  if (isChosen || !isPostgresCluster(cluster) || isSuperuser) return [];
   const { name, namespace } = cluster.metadata;
   return databases
     .filter(

@@ -1,6 +1,7 @@
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import type { ClassEngine } from './engine.ts';
 
 /** The credentials with which a workload starts its server. */
 export interface WorkloadLogin {
@@ -11,13 +12,14 @@ export interface WorkloadLogin {
 }
 
 /** The variables of the official, Bitnami and Red Hat images. An engine's administrator comes first. */
-const VARIABLES: readonly { engine: RegExp; password: RegExp; user?: RegExp }[] = [
-  { engine: /postg/, password: /^POSTGRES(QL)?_(POSTGRES|ADMIN)_PASSWORD$/ },
-  { engine: /postg/, password: /^POSTGRES(QL)?_PASSWORD$/, user: /^POSTGRES(QL)?_USER(NAME)?$/ },
+const VARIABLES: readonly { engine?: RegExp; password: RegExp; user?: RegExp }[] = [
+  { engine: /postgres/, password: /^POSTGRES(QL)?_(POSTGRES|ADMIN)_PASSWORD$/ },
+  { engine: /postgres/, password: /^POSTGRES(QL)?_PASSWORD$/, user: /^POSTGRES(QL)?_USER(NAME)?$/ },
   { engine: /mariadb|mysql/, password: /^(MARIADB|MYSQL)_(MASTER_)?ROOT_PASSWORD$/ },
   { engine: /mariadb|mysql/, password: /^(MARIADB|MYSQL)_PASSWORD$/, user: /^(MARIADB|MYSQL)_USER$/ },
-  { engine: /redis|valkey/, password: /^(REDIS|VALKEY)_PASSWORD$/ },
-  { engine: /command/, password: /_ROOT_PASSWORD$/, user: /_ROOT_USER(NAME)?$/ },
+  { engine: /redis/, password: /^(REDIS|VALKEY)_PASSWORD$/ },
+  // For any class with its own commands.
+  { password: /_ROOT_PASSWORD$/, user: /_ROOT_USER(NAME)?$/ },
 ];
 
 const nameOf = (item: Json): string => textMember(item, 'name') ?? '';
@@ -46,14 +48,14 @@ function secretOf(name: RegExp, container: Json, pod: Json | undefined): Workloa
   return secret ? { secret, passwordKey: textAt(variable, 'valueFrom', 'secretKeyRef', 'key') } : undefined;
 }
 
-/**
- * Finds the Secret from which a workload's pods get the server's password.
- * @param engine a text that contains the engine's name
- */
-export function workloadLogin({ spec }: KubeObject, engine: string): WorkloadLogin | undefined {
+/** Finds the Secret from which a workload's pods get the server's password. */
+export function workloadLogin(
+  { spec }: KubeObject,
+  { engine, isShipped }: ClassEngine,
+): WorkloadLogin | undefined {
   const pod = memberAt(memberAt(spec, 'template'), 'spec');
   const containers = itemsAt(pod, 'containers');
-  const known = VARIABLES.filter((one) => one.engine.test(engine));
+  const known = VARIABLES.filter((one) => one.engine?.test(engine ?? '') ?? !isShipped);
   const userIn = (container: Json | undefined, name: RegExp | undefined): Json | undefined =>
     itemsAt(container, 'env').find((one) => name?.test(nameOf(one)));
   for (const { password, user } of known)

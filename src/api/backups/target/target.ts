@@ -4,6 +4,7 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { capacityOf, memoryOf } from './capacity.ts';
 import { clusterSecret, isPostgresCluster } from './cloudnative-pg.ts';
+import { engineOf } from './engine.ts';
 import { type WorkloadLogin, workloadLogin } from './login.ts';
 
 /** The parameters with which a Plan says how to log in. */
@@ -38,7 +39,7 @@ export function resolveTarget({
   const isCluster = isPostgresCluster(application);
   const format =
     SHIPPED_FORMATS.find((one) => one === parameters['format']) ?? shippedFormat(parameters, 'dump');
-  const engine = format ?? `${strategyName} ${parameters['image']}`;
+  const engine = engineOf(strategyName, parameters, 'dump');
   const isStated = CONNECTION_PARAMETERS.some((one) => parameters[one] !== undefined);
   const headless = textMember(application.spec, 'serviceName');
   const { data, log } = capacityOf(application, claims);

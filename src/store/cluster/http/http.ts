@@ -17,6 +17,7 @@ export interface HttpRequest {
   readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
   /** The path and query, relative to the server URL. */
   readonly path: string;
+  readonly accept?: string;
   readonly contentType?: string;
   readonly body?: string;
 }
@@ -136,7 +137,7 @@ export function httpClient(
       agent,
       signal,
       headers: {
-        Accept: 'application/json',
+        Accept: request.accept ?? 'application/json',
         'Accept-Encoding': 'gzip',
         'User-Agent': 'minutehand',
         ...credentials,

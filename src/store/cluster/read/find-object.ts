@@ -5,6 +5,8 @@ import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { discoverKind } from '#store/cluster/http/served-kind.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 
+const METADATA_ONLY = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1';
+
 /** Prevents path traversal through a reference. */
 function isSegment(text: string): boolean {
   return text !== '' && text !== '.' && text !== '..' && !/[/%]/.test(text);
@@ -17,13 +19,17 @@ function missingPermissionText({ group, plural }: ResourceType, namespace: strin
 
 /** Gets an object of any group and kind, using discovery. */
 export async function findObject(session: Session, reference: LiveReference): Promise<LiveObject> {
-  const { group, kind, namespace, name } = reference;
+  const { group, kind, namespace, name, isMetadataOnly } = reference;
   if (group !== '' && !isSegment(group)) return { state: 'unserved' };
   const served = await discoverKind(session, group, kind);
   if (served.state !== 'served') return served;
   if (!isSegment(name) || !isSegment(namespace)) return { state: 'missing' };
   const { type } = served;
-  const answer = await session.client.send({ method: 'GET', path: resourcePath(type, { namespace, name }) });
+  const answer = await session.client.send({
+    method: 'GET',
+    path: resourcePath(type, { namespace, name }),
+    ...(isMetadataOnly && { accept: METADATA_ONLY }),
+  });
   switch (answer.state) {
     case 'ok': {
       const object = readObject(answer.body, type);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { NOT_DECLARED } from '#app/load/installation.ts';
 import { readHealth } from '#app/query/read-health.ts';
 import type { ReadMode } from '#app/tick/tick.ts';
 import type { Settings } from '#core/kind/kind.ts';
@@ -7,6 +8,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
+import { REGISTRY } from '#test/support/registry.ts';
 import { FAULTS } from '#test/system/properties/support/crash-at-write.ts';
 import { Crash, faultyStore } from '#test/system/properties/support/faulty-store.ts';
 import { read, runTick, SETTINGS, type Tick } from '#test/system/properties/support/tick.ts';
@@ -197,7 +199,14 @@ export class BackupCluster {
   /** The Plan's row in `status`. */
   async health() {
     const tick = await read(this.store, this.now, this.settings, 'health');
-    const session = { store: { ...this.store, diagnostics: () => [] }, origin: 'cluster' } as const;
+    const session = {
+      store: { ...this.store, diagnostics: () => [] },
+      origin: 'cluster',
+      ref: { kind: 'capture' },
+      ports: REGISTRY,
+      installation: NOT_DECLARED,
+      now: this.now,
+    } as const;
     return (await readHealth(session, tick, tick.reconciliation.changeSet)).rows[0];
   }
 

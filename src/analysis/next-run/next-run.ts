@@ -1,0 +1,114 @@
+/** The one answer to "can the next run start?". An input that cannot be seen is never a problem. */
+
+import type { Entry } from '#core/decide/settle.ts';
+import { isUncertain } from '#core/kind/backup-rules.ts';
+import type { Driver, Live, OrderInput } from '#core/kind/driver.ts';
+import type { Finding, ScheduleKind } from '#core/kind/kind.ts';
+import { writerOf } from '#core/kind/writer.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { RunPlan } from '#core/run/plan.ts';
+import type { StartProblem } from '#core/run/start-problem.ts';
+import { isCertainProblem, startProblemText } from '#core/run/start-problem.ts';
+import { podNeeds, unmetNeeds } from './needs.ts';
+import type { Scheduler } from './scheduler.ts';
+import { bindingNeeds, exclusionOf, outageOf } from './scheduler.ts';
+
+export interface NextRunInput extends OrderInput {
+  /** Includes those that are turned off. */
+  readonly drivers: readonly Driver[];
+  readonly scheduler: Scheduler;
+  /** Whether an object that was not found is known not to exist. Manifests may leave it out. */
+  readonly isAbsent: (key: ObjectKey) => boolean;
+  /** Looks up the objects that runs need. Without it, they are not checked. */
+  readonly findNeeded?: Live['object'] | undefined;
+}
+
+export interface NextRun {
+  /** The first run that the schedule would create, and then the Job that a driver would create for it. */
+  readonly objects: readonly KubeObject[];
+  readonly problems: readonly StartProblem[];
+}
+
+/** By the `keyId` of the schedule.  */
+export type StartProblems = ReadonlyMap<string, readonly StartProblem[]>;
+
+export type OpenSchedule = Pick<Entry, 'kind' | 'schedule'>;
+
+export function rehearsingDriver({ run }: ScheduleKind, drivers: readonly Driver[]): Driver | undefined {
+  return drivers.find(({ orders, rehearse }) => rehearse && orders.includes(run));
+}
+
+/** Whether Minutehand creates the schedule's runs, or may execute them. */
+export function mayRun(
+  { kind, schedule }: OpenSchedule,
+  { drivers, settings }: Pick<NextRunInput, 'drivers' | 'settings'>,
+): boolean {
+  return !!rehearsingDriver(kind, drivers) || writerOf(kind, schedule.object, settings).state === 'ours';
+}
+
+/** Explains a schedule that has no target. The targets are other objects, so it counts as one that is missing. */
+function withoutTargets(
+  { schedule }: OpenSchedule,
+  { runs, blocked, omitted }: RunPlan,
+): readonly StartProblem[] {
+  if (runs.length > 0) return [];
+  const [absent] = schedule.absent();
+  const [reason] = absent ? blocked : omitted;
+  const missing = { ...keyOf(schedule.object), name: '' };
+  return reason ? [{ effect: absent ? 'fails' : 'doubt', what: reason.what, fix: absent?.fix, missing }] : [];
+}
+
+/** Plans the next run of a schedule for which `mayRun` holds, with the code of its kind and its driver. */
+export function nextRun(open: OpenSchedule, input: NextRunInput): NextRun {
+  const { kind, schedule } = open;
+  const { object } = schedule;
+  const { scheduler, findNeeded, isAbsent } = input;
+  const plan = schedule.manualRuns(input.now);
+  const candidate = rehearsingDriver(kind, input.drivers);
+  const run = candidate || findNeeded ? plan.runs[0]?.build() : undefined;
+  const { job, problems = [], needs = [], assignedBy } = (run && candidate?.rehearse?.(run, input)) ?? {};
+  const scheduled = { kind, object, driver: assignedBy && candidate };
+  const isOurs = assignedBy !== undefined || writerOf(kind, object, input.settings).state === 'ours';
+  const objects = [run, job].filter((one) => one !== undefined);
+  const needed = [
+    ...needs,
+    ...(schedule.needs ?? []),
+    ...objects.flatMap(podNeeds),
+    ...bindingNeeds(scheduled, scheduler),
+  ];
+  const all = [
+    ...(isOurs ? [exclusionOf(scheduled, scheduler), outageOf(scheduled, scheduler, assignedBy)] : []),
+    ...withoutTargets(open, plan),
+    ...problems,
+    ...(findNeeded ? unmetNeeds(needed, object.metadata.namespace ?? '', findNeeded) : []),
+  ];
+  const isKnown = ({ missing, what, fix = '' }: StartProblem): boolean =>
+    // A variable in a manifest is substituted before the object reaches a cluster.
+    (!missing || isAbsent(missing)) && (!!object.metadata.managedFields || !isUncertain(what + fix));
+  return { objects, problems: all.filter((one) => one !== undefined).filter(isKnown) };
+}
+
+/** Why a schedule certainly makes no backup. */
+export function startObstacle(problems: StartProblems | undefined, schedule: ObjectKey): string | undefined {
+  return startProblemText(problems?.get(keyId(schedule))?.filter(isCertainProblem) ?? []) || undefined;
+}
+
+export function startFinding({
+  effect,
+  what,
+  fix,
+  code,
+  severity,
+  path = ['metadata', 'name'],
+}: StartProblem): Finding {
+  const isDoubt = effect === 'doubt';
+  return {
+    code: code ?? (isDoubt ? 'ReferentUnusable' : 'CannotStart'),
+    severity: severity ?? (isDoubt || effect === 'stopped' ? 'warning' : 'error'),
+    path,
+    what,
+    ...(!isDoubt && { why: 'its next run cannot start' }),
+    ...(fix && { fix }),
+  };
+}

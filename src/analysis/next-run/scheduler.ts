@@ -1,0 +1,131 @@
+/** Finds the schedules that the installed ticks will not start. */
+
+import type { Driver } from '#core/kind/driver.ts';
+import { isHandedOver } from '#core/kind/handover.ts';
+import type { ScheduleKind } from '#core/kind/kind.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { Need, StartProblem } from '#core/run/start-problem.ts';
+import { isCertainProblem } from '#core/run/start-problem.ts';
+import { configKeyOf } from '#core/text/field-of.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { formatInstant } from '#core/time/instant.ts';
+
+/** What is known about the installed ticks. An undefined field cannot be seen. */
+export interface Scheduler {
+  /** Set unless ticks are running, or may be. */
+  readonly outage?: keyof typeof OUTAGES | { readonly lastSuccess: Instant | undefined } | undefined;
+  /** A user who passes a configuration may run the ticks outside the cluster. */
+  readonly hasConfig?: boolean;
+  /** The namespace of the installation. */
+  readonly namespace?: string | undefined;
+  /** The modes that the installation sets, by the id of a kind or driver. */
+  readonly modes?: Readonly<Record<string, string | undefined>>;
+  readonly isSelected?: (schedule: KubeObject) => boolean;
+  /** The chart's values. Empty `workloadNamespaces` permit Jobs in every namespace. */
+  readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;
+}
+
+export interface Scheduled {
+  readonly kind: ScheduleKind;
+  readonly object: KubeObject;
+  /** Set if one of Minutehand's drivers executes the runs. */
+  readonly driver?: Driver | undefined;
+}
+
+export function forbidsJobsIn(namespace: string | undefined, { permissions }: Scheduler): boolean {
+  const { workloadNamespaces = [] } = permissions ?? {};
+  return !!namespace && workloadNamespaces.length > 0 && !workloadNamespaces.includes(namespace);
+}
+
+function modeProblem({ kind, driver }: Scheduled, { modes }: Scheduler): StartProblem | undefined {
+  if (driver && modes && (modes[driver.id] ?? driver.unset) !== 'manage') {
+    const what = `ticks do not execute its runs, because ${configKeyOf(driver.id)} is not set to manage`;
+    return { effect: 'fails', what, fix: "set that, or the chart's value backups.bucket or backups.claim" };
+  }
+  const mode = modes?.[kind.id];
+  const setting = `the configuration sets ${configKeyOf(kind.id)}: ${mode}`;
+  if (mode === 'off') return { effect: 'ignored', what: `${setting}, so ticks ignore it` };
+  if (!driver || mode !== 'observe') return undefined;
+  return {
+    effect: 'doubt',
+    severity: 'note',
+    what: `${setting}, so only ${kind.rules.otherWriter} starts its runs`,
+  };
+}
+
+/** Checks the configuration and the permissions of the ticks. */
+export function exclusionOf(scheduled: Scheduled, scheduler: Scheduler): StartProblem | undefined {
+  const { kind, object, driver } = scheduled;
+  const { namespace } = object.metadata;
+  const hasHandover = isHandedOver(kind, object);
+  const effect = driver ? 'fails' : 'ignored';
+  const configured: StartProblem | undefined =
+    namespace && scheduler.isSelected?.(object) === false
+      ? { effect, what: 'the configured namespaces or selector exclude it, so ticks ignore it' }
+      : modeProblem(scheduled, scheduler);
+  // The kind's own controller may run what the ticks leave out.
+  if (configured && isCertainProblem(configured)) return hasHandover || driver ? configured : undefined;
+  const field = configKeyOf(kind.id);
+  if (hasHandover && scheduler.permissions?.handover.includes(field) === false)
+    return {
+      effect,
+      what: 'ticks may not start its runs',
+      fix: `add ${field} to the chart's value handover`,
+    };
+  if (!createsJobs(scheduled) || !forbidsJobsIn(namespace, scheduler)) return configured;
+  return {
+    effect,
+    what: 'ticks may not create its Jobs',
+    fix: `add ${namespace} to the chart's value workloadNamespaces`,
+  };
+}
+
+function createsJobs({ kind, driver }: Scheduled): boolean {
+  return driver !== undefined || kind.run.kind === 'Job';
+}
+
+/** The chart's binding is lost if its namespace is deleted and created again. */
+export function bindingNeeds(scheduled: Scheduled, { permissions, namespace }: Scheduler): readonly Need[] {
+  const isBound = permissions?.workloadNamespaces.includes(scheduled.object.metadata.namespace ?? '');
+  if (!isBound || !createsJobs(scheduled)) return [];
+  const fix = 'upgrade the Helm release, so that ticks may create Jobs there again';
+  return [
+    {
+      group: 'rbac.authorization.k8s.io',
+      kind: 'RoleBinding',
+      names: [`minutehand.${namespace}.workloads`],
+      fix,
+    },
+  ];
+}
+
+const OUTAGES = {
+  missing: 'is not installed',
+  removed: 'is removed',
+  suspended: 'is suspended',
+  preview: 'only previews changes',
+};
+
+/** @param assignedBy see `Rehearsal` */
+export function outageOf(
+  { kind, object, driver }: Scheduled,
+  { outage, hasConfig }: Scheduler,
+  assignedBy: KubeObject | undefined,
+): StartProblem | undefined {
+  if (outage === undefined || (outage === 'missing' && hasConfig)) return undefined;
+  if (typeof outage === 'object') {
+    const since = outage.lastSuccess === undefined ? 'yet' : `since ${formatInstant(outage.lastSuccess)}`;
+    return {
+      effect: 'late',
+      what: `no tick has succeeded ${since}, so the next run may not start`,
+      fix: 'check the log of the ticks',
+    };
+  }
+  const what = `Minutehand's CronJob ${OUTAGES[outage]}, so no tick is running, unless you start ticks in another way`;
+  if (isHandedOver(kind, object)) return { effect: 'stopped', what };
+  if (outage !== 'missing')
+    return outage === 'suspended' && hasConfig ? undefined : { effect: 'stopped', what };
+  // An uninstall leaves the classes that a Helm hook created. Without them, there may never have been a CronJob.
+  const wasInstalled = assignedBy?.metadata.labels?.['app.kubernetes.io/name'] === 'minutehand';
+  return driver && { effect: wasInstalled ? 'ignored' : 'doubt', what };
+}

@@ -1,0 +1,68 @@
+import { inspectUnrendered, mayCreate } from '#analysis/coverage/unrendered.ts';
+import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import type { Scheduler } from '#analysis/next-run/scheduler.ts';
+import { fromCollected } from '#app/coverage/objects.ts';
+import { NOT_DECLARED } from '#app/load/installation.ts';
+import { declaredNextRuns, indexDeclared, withStartDiagnostics } from '#app/next-run/declared-next-runs.ts';
+import { schedulerOf } from '#app/next-run/read-scheduler.ts';
+import type { Tick } from '#app/tick/tick.ts';
+import { decidedEntries } from '#core/forecast/entries.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import { idOf } from './live-state.ts';
+import type { TargetPair } from './merge-target.ts';
+import type { ConfiguredSide } from './side-settings.ts';
+
+type Pair<T> = readonly [base: T, head: T];
+
+/** Adds to each side why the next runs of its schedules cannot start. The comparison reports the new reasons. */
+export async function withNextRuns(
+  sides: Pair<ComparedSide>,
+  inputs: Pair<ConfiguredSide>,
+  ticks: Pair<Tick>,
+  targets: TargetPair | undefined,
+): Promise<Pair<ComparedSide>> {
+  const objectsOf = (index: 0 | 1): readonly SourcedObject[] => [
+    ...inputs[index].input.objects,
+    ...(targets?.[index].collected() ?? []).map(fromCollected),
+  ];
+  const check = async (index: 0 | 1, scheduler: Scheduler, isRemoved: (key: ObjectKey) => boolean) => {
+    const [side, tick, { request }] = [sides[index], ticks[index], inputs[index]];
+    const entries = decidedEntries(tick.reconciliation);
+    const startProblems = await declaredNextRuns(entries, {
+      ...tick,
+      now: request.now,
+      drivers: request.ports.drivers,
+      objects: objectsOf(index),
+      scheduler,
+      isRemoved,
+    });
+    // A schedule of the cluster can be affected without being declared.
+    const sources = new Map(
+      [...entries.map(({ schedule: { object } }) => ({ object })), ...side.sources].map((one) => [
+        idOf(one),
+        one,
+      ]),
+    );
+    return {
+      ...side,
+      startProblems,
+      diagnostics: withStartDiagnostics(side.diagnostics, startProblems, [...sources.values()]),
+    };
+  };
+  // An object may have moved into an input that is not rendered.
+  const oldInputs = new Set(targets?.[0].unresolved.map(({ id }) => id));
+  const newInputs = (targets?.[1].unresolved ?? [])
+    .filter(({ id }) => !oldInputs.has(id))
+    .map(inspectUnrendered);
+  const { find } = indexDeclared(objectsOf(0));
+  const isRemoved = (key: ObjectKey): boolean =>
+    sides[1].complete && find(key).state === 'found' && !newInputs.some((one) => mayCreate(one, key));
+  const [{ installation: before }, { installation: after }] = inputs;
+  const isUninstalled =
+    before.state === 'found' && after === NOT_DECLARED && before.cronJob && isRemoved(keyOf(before.cronJob));
+  return [
+    await check(0, schedulerOf(before), () => false),
+    await check(1, isUninstalled ? { outage: 'removed' } : schedulerOf(after), isRemoved),
+  ];
+}

@@ -1,0 +1,84 @@
+/** Reads what is known about the installed ticks. */
+
+import type { Scheduler } from '#analysis/next-run/scheduler.ts';
+import { POD } from '#api/resources.ts';
+import { listTickCronJobs } from '#app/load/cluster-installation.ts';
+import type { Installation } from '#app/load/installation.ts';
+import { CONFIG_MAP, isSuspended, permissionsOf, TICK_LABELS } from '#app/load/installation.ts';
+import { isSelected } from '#app/load/select.ts';
+import type { Session } from '#app/load/session.ts';
+import { installationOf } from '#app/load/session.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
+import type { Listing } from '#core/model/observed.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import { memberAt, valueAt } from '#core/object/value-at.ts';
+import { JOB_NAME_LABEL } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
+
+/** In seconds, as in the alert MinutehandTickNotSucceeding. */
+const MAX_TICK_AGE = 300;
+/** The exit code of a tick that started the runs that it could, and failed in part. */
+const PARTIAL_EXIT_CODE = 3;
+
+function objectsIn(listing: Listing): readonly KubeObject[] {
+  return listing.state === 'read' ? listing.objects.map(({ object }) => object) : [];
+}
+
+function pauseOf(cronJob: KubeObject | undefined): Scheduler['outage'] {
+  if (!isSuspended(cronJob)) return undefined;
+  return memberAt(cronJob?.spec, 'suspend') === true ? 'suspended' : 'preview';
+}
+
+/** Nothing is known if another installation may be responsible. */
+export function schedulerOf(installation: Installation): Scheduler {
+  if (installation.state !== 'found' || installation.doubt) return {};
+  const { name, config, permissions, cronJob } = installation;
+  return {
+    namespace: name.split('/')[0],
+    modes: config.modes,
+    permissions,
+    isSelected: (schedule) => isSelected(schedule, config),
+    outage: pauseOf(cronJob),
+  };
+}
+
+async function readOutage({ store, now }: Session, cronJob: KubeObject): Promise<Scheduler['outage']> {
+  const isRecent = (time: Instant | undefined): boolean => now - (time ?? -Infinity) <= MAX_TICK_AGE;
+  const lastSuccess = timeOf(readTime(cronJob.status, 'lastSuccessfulTime'));
+  if (isSuspended(cronJob) || isRecent(lastSuccess)) return pauseOf(cronJob);
+  const { name, namespace = '' } = cronJob.metadata;
+  const pods = objectsIn(await store.listLabelled({ type: POD, namespace, labels: TICK_LABELS }));
+  const hasPartialTick = pods.some(({ metadata, status = null }) => {
+    const ended = valueAt(status, ['containerStatuses', 0, 'state', 'terminated']);
+    return (
+      metadata.labels?.[JOB_NAME_LABEL]?.replace(/-\d+$/, '') === name &&
+      memberAt(ended, 'exitCode') === PARTIAL_EXIT_CODE &&
+      isRecent(timeOf(readTime(ended, 'finishedAt')))
+    );
+  });
+  return hasPartialTick ? undefined : { lastSuccess };
+}
+
+export async function readScheduler(session: Session): Promise<Scheduler> {
+  const { ref, store, hasConfig, config } = session;
+  const installed = { ...schedulerOf(await installationOf(session)), hasConfig };
+  if (ref.kind !== 'cluster') return installed;
+  const listing = await listTickCronJobs(store);
+  const outages = await Promise.all(objectsIn(listing).map((cronJob) => readOutage(session, cronJob)));
+  const isComplete = listing.state === 'read' && !listing.scope && !listing.incomplete;
+  const outage = outages.includes(undefined) ? undefined : (outages[0] ?? 'missing');
+  return {
+    ...installed,
+    ...(isComplete && { outage }),
+    ...(hasConfig && { isSelected: (schedule) => isSelected(schedule, config) }),
+  };
+}
+
+/** A tick knows that it runs, and what it selects. The chart's ConfigMap, named like the Lease, has its permissions. */
+export async function readOwnScheduler({ store, config, origin }: Session): Promise<Scheduler> {
+  const { lease, modes } = config;
+  if (origin !== 'cluster' || lease === undefined) return {};
+  const read = await store.get(CONFIG_MAP, keyIn(CONFIG_MAP, lease.namespace, lease.name));
+  return read.state === 'found' ? { modes, permissions: permissionsOf(read.object['data'] as Json) } : {};
+}

@@ -1,0 +1,122 @@
+/** Plans a BackupJob that does not exist yet, with the functions that plan a real one. */
+
+import { mistypedParameters, resolveBackupClass, unmatchedApplication } from '#api/backups/backup-class.ts';
+import { BackupJobSpec } from '#api/backups/backup-job.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
+import { pathText } from '#api/issue.ts';
+import { checkJobSpec } from '#api/job-template.ts';
+import { exceededLimit } from '#api/namespace-limits.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
+import type { Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
+import type { Referents } from '#core/model/referents.ts';
+import { referentsOf } from '#core/model/referents.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import type { Rehearsal, StartProblem } from '#core/run/start-problem.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
+import { listed } from '#core/text/plural.ts';
+import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
+import type { StartableOrder } from '#drivers/job/order-evaluation.ts';
+import { containersOf } from '#drivers/job/pod-settings.ts';
+import { applicationReference, planStart } from '#drivers/job/start.ts';
+import { BAD_PARAMETER, scriptNeeds, scriptProblems } from './script-rules.ts';
+
+const SAMPLE_UID = '00000000-0000-4000-8000-000000000000';
+
+/** Today's Jobs, Backups and restores will be different ones at the slot. */
+function withoutRuns(referents: Referents): Referents {
+  const none = referentsOf(new Map());
+  const lasting = [PLAN, BACKUP_CLASS, JOB_BACKUP_STRATEGY];
+  return {
+    ...none,
+    find: (type, ...name) => (lasting.includes(type) ? referents : none).find(type, ...name),
+  };
+}
+
+function missingProblem(type: ResourceType, name: string, referents: Referents): Partial<StartProblem> {
+  if (referents.find(type, '', name).state !== 'missing') return {};
+  const others = referents.inNamespace(type, '');
+  const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];
+  const nearest = nearestName(name, names);
+  const otherwise =
+    names.length > 0
+      ? `use one of ${listed(names, 12)}`
+      : "set the chart's value backups.bucket or backups.claim";
+  return { missing: keyIn(type, '', name), fix: nearest ? `did you mean ${nearest}?` : otherwise };
+}
+
+/** A read that failed is no problem of the order. */
+function problemsOf({ state, detail = state }: OrderPlan, more: Partial<StartProblem> = {}): StartProblem[] {
+  return state === 'unreadable' || state === 'started' ? [] : [{ effect: 'fails', what: detail, ...more }];
+}
+
+function rejectionsOf({ metadata, spec }: KubeObject, live: Live): readonly StartProblem[] {
+  const [issue] = checkJobSpec(spec, ['spec'], {});
+  const what = issue
+    ? `its Job would be rejected: ${pathText(issue.path)}: ${issue.message}`
+    : exceededLimit(containersOf(memberAt(spec, 'template') ?? null), metadata.namespace ?? '', live);
+  return what
+    ? [{ effect: 'fails', what, fix: "the chart's value backups.pods has the settings of the pod" }]
+    : [];
+}
+
+function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
+  const reference = applicationReference(start);
+  const found = input.live.object(reference);
+  const application = found.state === 'found' ? found.object : undefined;
+  const work = planStart(start, input);
+  const job = work.steps.find((step) => step.verb === 'create')?.change.object;
+  const absent = {
+    missing: reference,
+    path: ['spec', 'applicationRef', 'name'],
+    fix: `spec.applicationRef must name an object in the namespace ${reference.namespace}`,
+  };
+  // A manifest lacks the status and the defaults of the live application.
+  const isUnknown =
+    !application?.metadata.managedFields && work.detail?.includes('undefined variable: Application.');
+  const problems = [
+    ...mistypedParameters(start, input.referents).map(
+      ([, what]): StartProblem => ({ effect: 'fails', severity: 'warning', what }),
+    ),
+    ...scriptProblems(start, application),
+    ...(isUnknown ? [] : problemsOf(work, application ? {} : absent)),
+  ];
+  if (job && problems.length === 0) problems.push(...rejectionsOf(job, input.live));
+  return {
+    job,
+    problems,
+    needs: application && problems.length === 0 ? scriptNeeds(start, application) : [],
+  };
+}
+
+export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal | undefined {
+  const spec = BackupJobSpec.safeParse(object.spec).data;
+  if (spec === undefined) return undefined;
+  const { referents, settings } = given;
+  // The caller knows whether the installation runs this driver.
+  const input = { ...given, referents: withoutRuns(referents), settings: { ...settings, writers: {} } };
+  const { ownerReferences: _owners, ...metadata } = object.metadata;
+  const evaluation = evaluateBackupJob(
+    { object: { ...object, metadata: { ...metadata, uid: SAMPLE_UID } } },
+    input,
+  );
+  const found = referents.find(BACKUP_CLASS, '', spec.backupClassName);
+  const assignedBy = found.state === 'found' ? found.object : undefined;
+  if (evaluation.at === 'start') return { ...rehearseStart(evaluation.start, input), assignedBy };
+  if (evaluation.at === 'job' || evaluation.work.state === 'foreign') return undefined;
+
+  const { work } = evaluation;
+  const entry = resolveBackupClass(found, spec.applicationRef);
+  const path = ['spec', 'backupClassName'];
+  if (entry.state !== 'matched') {
+    const more =
+      unmatchedApplication(spec, referents) ?? missingProblem(BACKUP_CLASS, spec.backupClassName, referents);
+    return { problems: problemsOf(work, { path, ...more }) };
+  }
+  const isOfParameter = work.state === 'failed' && entry.strategyRef.kind === JOB_BACKUP_STRATEGY.kind;
+  const more = isOfParameter
+    ? BAD_PARAMETER
+    : missingProblem(JOB_BACKUP_STRATEGY, entry.strategyRef.name, referents);
+  return { problems: problemsOf(work, { path, ...more }), assignedBy };
+}

@@ -1,0 +1,124 @@
+/** A database with its Plan, and the mistakes of a user who sets them up. */
+
+export interface SetUp {
+  readonly namespace?: string;
+  readonly cron?: string;
+  readonly image?: string;
+  readonly className?: string;
+  readonly application?: object;
+  readonly parameters?: Readonly<Record<string, string>>;
+  /** The kinds to leave out. */
+  readonly without?: readonly string[];
+}
+
+export function databaseWithPlan(name: string, setUp: SetUp = {}) {
+  const { namespace = 'shop', image = 'postgres:17', className = 'postgres-17', parameters = {} } = setUp;
+  const metadata = { name, namespace };
+  const labels = { app: name };
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const container = { name: 'server', image, volumeMounts: [{ name: 'data', mountPath: '/data' }] };
+  const annotations = Object.entries(parameters).map(([key, value]) => [
+    `minutehand.dev/parameter.${key}`,
+    value,
+  ]);
+  return [
+    { apiVersion: 'v1', kind: 'Secret', metadata },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: { clusterIP: 'None', selector: labels } },
+    {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      metadata,
+      spec: {
+        serviceName: name,
+        selector: { matchLabels: labels },
+        template: { metadata: { labels }, spec: { containers: [container] } },
+        volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+      },
+    },
+    {
+      apiVersion: 'backups.cozystack.io/v1alpha1',
+      kind: 'Plan',
+      metadata: { ...metadata, annotations: Object.fromEntries(annotations) },
+      spec: {
+        applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name, ...setUp.application },
+        backupClassName: className,
+        schedule: { cron: setUp.cron ?? '0 3 * * *' },
+      },
+    },
+  ].filter(({ kind }) => !setUp.without?.includes(kind));
+}
+
+export const VALUES = `
+workloadNamespaces: [shop, bare, tight]
+handover: [cronJob]
+backups:
+  bucket: backups
+  classes:
+    encrypted: { type: postgres, image: "postgres:17", parameters: { encryptionSecret: passphrase } }
+    mistyped: { type: postgres, image: "postgres:17", parameters: { encryptionSecrt: passphrase } }
+    account: { type: postgres, image: "postgres:17", pods: { serviceAccountName: backup } }
+    trust: { type: postgres, image: "postgres:17", pods: { caBundle: { configMap: trust } } }
+    greedy: { type: postgres, image: "postgres:17", pods: { resources: { requests: { memory: 2Gi } } } }
+    urgent: { type: postgres, image: "postgres:17", pods: { priorityClassName: urgent } }
+`;
+
+type Mistakes = readonly (readonly [name: string, message: string, setUp: SetUp])[];
+
+/** Manifests are enough to show these. */
+export const DECLARED_MISTAKES: Mistakes = [
+  ['other-namespace', "add wiki to the chart's value workloadNamespaces", { namespace: 'wiki' }],
+  ['service-domain', 'without a domain', { parameters: { service: 'pg.shop.svc.cluster.local' } }],
+  ['unknown-parameter', 'does not allow the annotation', { parameters: { secretName: 'login' } }],
+  ['named-port', 'must be a port number', { parameters: { port: 'postgresql' } }],
+  ['secret-elsewhere', 'a Secret in this namespace', { parameters: { secret: 'vault/login' } }],
+  ['newer-server', 'runs postgres:18, and BackupClass postgres-17', { image: 'postgres:18' }],
+  ['newer-bitnami', 'version 18', { image: 'docker.io/bitnami/postgresql:18.1.0-debian-12-r0' }],
+  ['newer-pgvector', 'version 18', { image: 'pgvector/pgvector:0.8.1-pg18' }],
+  ['other-engine', 'use a class for redis', { image: 'valkey/valkey:9' }],
+  ['mariadb-as-mysql', 'use a class for mariadb', { image: 'mariadb:11.4', className: 'mysql' }],
+  ['sqlite-without-file', 'parameter.dataClaim', { image: 'wiki:1', className: 'sqlite' }],
+  ['class-parameter', 'did you mean encryptionSecret?', { className: 'mistyped' }],
+  ['request-above-limit', 'memory limit', { className: 'greedy' }],
+  ['no-group', 'apiGroup to apps', { application: { apiGroup: undefined } }],
+  ['group-with-version', 'apiGroup to apps', { application: { apiGroup: 'apps/v1' } }],
+  ['lower-case-kind', 'did you mean StatefulSet?', { application: { kind: 'statefulset' } }],
+];
+
+/** Only a cluster shows that an object does not exist. */
+export const MISSING_OBJECTS: Mistakes = [
+  ['class-name', 'did you mean postgres-17?', { className: 'postgresql-17' }],
+  ['no-application', 'StatefulSet no-application of apps does not exist', { without: ['StatefulSet'] }],
+  ['wrong-kind', 'Deployment wrong-kind of apps does not exist', { application: { kind: 'Deployment' } }],
+  ['no-operator', 'does not serve', { application: { apiGroup: 'postgresql.cnpg.io', kind: 'Cluster' } }],
+  ['no-storage-secret', 'no Secret backup-s3', { namespace: 'bare' }],
+  ['no-password', 'no Secret no-password or', { without: ['Secret'] }],
+  ['secret-name', 'no Secret login', { parameters: { secret: 'login' } }],
+  ['service-name', 'no Service primary', { parameters: { service: 'primary' } }],
+  [
+    'claim-name',
+    'no PersistentVolumeClaim data',
+    { className: 'sqlite', parameters: { dataClaim: 'data', path: 'a.db' } },
+  ],
+  ['no-passphrase', 'no Secret passphrase', { className: 'encrypted' }],
+  ['no-account', 'no ServiceAccount backup', { className: 'account' }],
+  ['small-quota', 'limits.memory=1Gi, but ResourceQuota team allows 512Mi', { namespace: 'tight' }],
+  ['no-ca', 'no ConfigMap trust', { className: 'trust' }],
+  ['no-priority', 'no PriorityClass urgent', { className: 'urgent' }],
+];
+
+export const DOUBTS: Mistakes = [
+  ['no-service', 'unless the Secret has the host', { without: ['Service'] }],
+  ['older-server', 'version 16', { image: 'postgres:16-alpine' }],
+  ['newer-redis', 'version 8', { image: 'redis:8.2', className: 'redis-7' }],
+  ['capacity-words', 'restores will fail', { parameters: { capacity: '20 gigs' } }],
+];
+
+export const CORRECT: readonly (readonly [name: string, setUp: SetUp])[] = [
+  ['plain', {}],
+  ['latest', { image: 'postgres:latest' }],
+  ['own-image', { image: 'registry.example:5000/team/database:18' }],
+  ['dated-tag', { image: 'registry.example/postgres:2026.1' }],
+  ['stated', { parameters: { service: 'stated', secret: 'stated', port: '5432' } }],
+  ['open-redis', { image: 'redis:7.4', className: 'redis-7', without: ['Secret'] }],
+  ['mariadb', { image: 'mariadb:10.11', className: 'mariadb' }],
+];
