@@ -14,7 +14,9 @@ const UNCHANGED =
   /container download (exited|cannot start)|(was|were) not changed\.(?!.* Restored: (?!none\.))/;
 
 export function mayHaveLeftDamage(restore: KubeObject): boolean {
-  const attempts = (textMember(restore.status, 'message') ?? '').split(' Then ');
+  const attempts = (textMember(restore.status, 'message') ?? '').split(
+    / Then |; the restore was interrupted/,
+  );
   return (
     orderPhase(restore) === 'failed' &&
     startOf(restore) !== undefined &&

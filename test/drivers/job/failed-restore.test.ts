@@ -24,6 +24,11 @@ test.each([
   ['The database was not changed. Failed: a. Restored: b.', {}, EARLIER],
   ['The database was not changed. Failed: a. Restored: none.', {}, []],
   ['Killed. Then The target was not changed.', {}, EARLIER],
+  [
+    'The target was not changed.; the restore was interrupted, so the target may have been changed',
+    {},
+    EARLIER,
+  ],
   ['The target was not changed.', {}, []],
   ['Killed.', { targetApplicationRef: { kind: 'Redis', name: 'staging' } }, []],
 ])('after the failure "%s" of a restore with %j, retention also keeps %j', async (message, spec, kept) => {
