@@ -37,6 +37,11 @@ workloadNamespaces: []
 health:
   enabled: false
 
+# Lets the roles admin and edit manage a namespace's Plans and see its health (docs/guides/tenants.md).
+# All users can then read the BackupClasses, the strategies and the scheduling settings. This switches health on.
+tenants:
+  enabled: false
+
 # Reports schedules that break and recover (docs/guides/notifications.md). Set url or existingSecret.
 # For several sinks, routing and reminders, see config.notifications.
 notifications:

@@ -39,7 +39,7 @@ metadata:
 
 {{/* Not empty if the tick reads health. */}}
 {{- define "minutehand.health" -}}
-{{- if or (.Values.health).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
+{{- if or (.Values.health).enabled (.Values.tenants).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
 {{- end }}
 
 {{/* The destination of the shipped strategies, or nothing. */}}
@@ -70,7 +70,23 @@ metadata:
 {{- /* healthTime leaves two seconds for metrics and pings before the pod's deadline of 50s. */}}
 {{- $config = mergeOverwrite (dict "rejectedWrites" "report" "telemetry" (dict "health" true) "budgets" (dict "healthTime" "46s")) $config }}
 {{- end }}
+{{- if (.Values.tenants).enabled }}{{ $_ := set $config.telemetry "tenantHistory" true }}{{ end }}
 {{- set $config "lease" (printf "%s/minutehand" .Release.Namespace) | toYaml }}
+{{- end }}
+
+{{/* The rules for config.forecastKinds, in the form of files/rbac.yaml. An override of a built-in kind may have no plural. */}}
+{{- define "minutehand.forecastRules" -}}
+{{- range $kind := .Values.config.forecastKinds }}
+{{- range concat (list $kind) ($kind.runs | default list) }}
+{{- if and .plural (dig "enabled" true $kind) }}
+- apiGroups: [{{ dig "group" $kind.group . | quote }}]
+  resources: [{{ quote .plural }}]
+  verbs: [list]
+  scope: {{ dig "namespaced" true $kind | ternary "Namespaced" "Cluster" }}
+  when: [health=true]
+{{- end }}
+{{- end }}
+{{- end }}
 {{- end }}
 
 {{/* Binds a role in each of the namespaces, or cluster-wide if there are none. */}}

@@ -14,23 +14,11 @@
 {{- end }}
 
 {{- $rules := dict "Namespaced" list "Cluster" list "Workload" list }}
-{{- range $source.rules }}
+{{- range concat $source.rules (include "minutehand.forecastRules" . | fromYamlArray) }}
 {{- $needed := false }}
 {{- range .when }}{{ $needed = or $needed (has . $modes) }}{{ end }}
 {{- $scope := and (eq .scope "Workload") (empty $.Values.workloadNamespaces) | ternary "Namespaced" .scope }}
 {{- if $needed }}{{ $_ := set $rules $scope (append (get $rules $scope) (omit . "when" "scope")) }}{{ end }}
-{{- end }}
-{{- if include "minutehand.health" . }}
-{{- /* An entry that overrides a built-in kind may have no plural. */}}
-{{- range $kind := $config.forecastKinds }}
-{{- range concat (list $kind) ($kind.runs | default list) }}
-{{- if and .plural (dig "enabled" true $kind) }}
-{{- $scope := dig "namespaced" true $kind | ternary "Namespaced" "Cluster" }}
-{{- $rule := dict "apiGroups" (list (dig "group" $kind.group .)) "resources" (list .plural) "verbs" (list "list") }}
-{{- $_ := set $rules $scope (append (get $rules $scope) $rule) }}
-{{- end }}
-{{- end }}
-{{- end }}
 {{- end }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".reconcile") "rules" (uniq $rules.Namespaced) "namespaces" $config.namespaces) }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".cluster-scoped") "rules" (uniq $rules.Cluster)) }}

@@ -45,17 +45,23 @@ function destinationOf({ spec }: KubeObject, parameters: Parameters, namespace: 
   return /:\/\/./.test(start) ? maskText(start, newMask()) : null;
 }
 
-function whyRetentionIsPaused(plan: KubeObject, settings: Settings): string | null {
+function whyRetentionIsPaused(plan: KubeObject, settings: Settings, hasDriver: boolean): string | null {
   const { findings, suspend } = planSettings(plan, settings);
   if (findings[0] !== undefined) return findings[0].what;
   if (suspend === 'true') return 'the Plan is suspended';
-  return settings.writers['job-driver'] === 'manage'
-    ? null
-    : 'the configuration does not set jobDriver: manage';
+  return hasDriver ? null : 'the configuration does not set jobDriver: manage';
 }
 
-/** Says what a Plan backs up, where to, what it keeps, and which Backups it has. */
-export function explainPlan(plan: KubeObject, referents: Referents, settings: Settings): PlanExplanation {
+/**
+ * Says what a Plan backs up, where to, what it keeps, and which Backups it has.
+ * @param hasDriver false if the ticks are known to run without the Job driver
+ */
+export function explainPlan(
+  plan: KubeObject,
+  referents: Referents,
+  settings: Settings,
+  hasDriver: boolean,
+): PlanExplanation {
   const { name, namespace = '' } = plan.metadata;
   const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
   const className = textMember(plan.spec, 'backupClassName') ?? '';
@@ -79,7 +85,7 @@ export function explainPlan(plan: KubeObject, referents: Referents, settings: Se
         ? destinationOf(strategy.object, { ...own, ...parameters }, namespace)
         : null,
     retention: retention === 'keep-all' ? null : retention,
-    retentionPaused: whyRetentionIsPaused(plan, settings),
+    retentionPaused: whyRetentionIsPaused(plan, settings, hasDriver),
     verify: planSettingText(plan, settings, 'verify') ?? null,
     count: index ? backups.length : null,
     latest: withObservations(backups, referents).slice(0, LATEST),

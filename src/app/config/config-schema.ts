@@ -212,6 +212,11 @@ function telemetryFields() {
           z.describe('Also push the health of each schedule, and keep its run history (default: false)'),
         ),
     ),
+    tenantHistory: z.optional(
+      z
+        .boolean()
+        .check(z.describe('Copy the run history of each namespace into that namespace (default: false)')),
+    ),
     pushgateway: url('Pushgateway URL for tick metrics'),
     ping: url('URL to request after a tick that exits with 0'),
     pingFail: url('URL to request after a tick that exits with another code'),

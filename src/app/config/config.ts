@@ -54,7 +54,7 @@ export interface Config {
         Record<'entries' | 'urls' | 'revisions' | 'apiVersions', readonly string[]> & { kubeVersion: string }
       >
     | undefined;
-  readonly telemetry?: TelemetryOptions | undefined;
+  readonly telemetry?: (TelemetryOptions & Optional<{ tenantHistory: boolean }>) | undefined;
 }
 
 export type ReadConfig =

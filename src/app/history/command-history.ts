@@ -7,13 +7,16 @@ import type { Session } from '#app/load/session.ts';
 import { keyId } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { openHistory, type StoredHistory } from './open-history.ts';
+import { openTenantHistory } from './tenant-history.ts';
 
 /** Adds the run history to the session of a command, if its store can have one. */
 export async function withStoredHistory(session: Session): Promise<Session> {
-  const { store, ref, origin, config } = session;
+  const { store, ref, origin, config, installation } = session;
   if (ref.kind === 'capture' || origin === 'manifests') return session;
   const lease = (ref.kind === 'cluster' && config.lease) || DEFAULT_LEASE;
-  return { ...session, history: await openHistory(store, lease) };
+  const history = await openHistory(store, lease);
+  const tenant = history.pages === undefined && installation.state === 'found' && installation.tenant;
+  return { ...session, history: tenant ? await openTenantHistory(store, tenant.namespace) : history };
 }
 
 function problemOf(

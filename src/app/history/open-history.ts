@@ -29,6 +29,8 @@ export interface StoredHistory {
   readonly pages: ReadonlyMap<number, StoredPage> | undefined;
   /** The index of the page that has each `keyId`. */
   readonly homes: ReadonlyMap<string, number>;
+  /** By `keyId`. A damaged one is undefined. */
+  readonly histories: ReadonlyMap<string, ScheduleHistory | undefined>;
   readonly get: (id: string, uid: string | undefined) => ScheduleHistory | undefined;
   /** Why all or part of it is unusable. */
   readonly problem: Required<HistoryState> | undefined;
@@ -52,10 +54,12 @@ function problemOf(pages: readonly StoredPage[], reason: string | undefined): St
     : undefined;
 }
 
-/** Never fails: a history that cannot be read has a problem and no entries. */
-export async function openHistory(store: Store, lease: LeaseName): Promise<StoredHistory> {
-  const { namespace } = lease;
-  const listing = await store.listLabelled({ type: LEASE, namespace, labels: HISTORY_LABELS });
+/** @param leases by index. @param reason why some or all could not be read */
+export function historyOfPages(
+  lease: LeaseName,
+  leases: readonly (KubeObject | undefined)[],
+  reason: string | undefined,
+): StoredHistory {
   const pages = new Map<number, StoredPage>();
   const homes = new Map<string, number>();
   const histories = new Map<string, ScheduleHistory | undefined>();
@@ -70,17 +74,25 @@ export async function openHistory(store: Store, lease: LeaseName): Promise<Store
     }
     return { lease: object, ids, flaw: own.every((id) => histories.get(id)) ? undefined : 'damaged' };
   };
-  for (let index = 0; listing.state === 'read' && index < MAX_PAGES; index++) {
-    const found = listing.objects.find(({ object }) => object.metadata.name === pageName(lease, index));
-    if (found !== undefined) pages.set(index, readPage(index, found.object));
-  }
-  const gap = listing.state === 'read' ? incompleteReason(listing, namespace) : undefined;
+  for (const [index, object] of leases.entries()) if (object) pages.set(index, readPage(index, object));
   return {
     lease,
-    pages: listing.state === 'unreadable' ? undefined : pages,
+    pages: reason !== undefined && leases.length === 0 ? undefined : pages,
     homes,
+    histories,
     // A schedule that was created again does not inherit the results of the old one.
     get: (id, uid) => (histories.get(id)?.uid === shortUid(uid) ? histories.get(id) : undefined),
-    problem: problemOf([...pages.values()], listing.state === 'unreadable' ? listing.reason : gap),
+    problem: problemOf([...pages.values()], reason),
   };
+}
+
+/** Never fails: a history that cannot be read has a problem and no entries. */
+export async function openHistory(store: Store, lease: LeaseName): Promise<StoredHistory> {
+  const { namespace } = lease;
+  const listing = await store.listLabelled({ type: LEASE, namespace, labels: HISTORY_LABELS });
+  if (listing.state !== 'read')
+    return historyOfPages(lease, [], listing.state === 'unreadable' ? listing.reason : undefined);
+  const byName = new Map(listing.objects.map(({ object }) => [object.metadata.name, object]));
+  const leases = Array.from({ length: MAX_PAGES }, (_, index) => byName.get(pageName(lease, index)));
+  return historyOfPages(lease, leases, incompleteReason(listing, namespace));
 }

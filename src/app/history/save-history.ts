@@ -4,7 +4,7 @@ import { choosePage, fitPage, MAX_PAGES, type Page, pageText } from '#analysis/h
 import type { ScheduleHistory } from '#analysis/history/records.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
@@ -80,7 +80,23 @@ function updatedText(
   return pageText(fitPage(page));
 }
 
-/** Writes a page if it changes. If another tick wrote it first, applies the updates to that version. */
+/** Writes a page if it changes. */
+export async function writePage(
+  store: Store,
+  key: ObjectKey,
+  current: KubeObject | undefined,
+  text: string,
+): Promise<WriteFailure | undefined> {
+  if (text === current?.metadata.annotations?.[HISTORY_ANNOTATION]) return undefined;
+  const annotations = { [HISTORY_ANNOTATION]: text };
+  const metadata = { namespace: key.namespace, name: key.name, labels: HISTORY_LABELS, annotations };
+  const result = await (current === undefined
+    ? store.create(LEASE, { apiVersion: apiVersionOf(LEASE), kind: LEASE.kind, metadata })
+    : store.annotate(LEASE, key, preconditionOf(current), annotations));
+  return result.ok ? undefined : result.failure;
+}
+
+/** If another tick wrote the page first, applies the updates to that version. */
 async function savePage(
   store: Store,
   { lease, pages }: StoredHistory,
@@ -92,20 +108,13 @@ async function savePage(
   const read = pages?.get(index)?.lease;
   for (let [current, attempt] = [read, 1]; ; attempt++) {
     const text = updatedText(read, current, updates);
-    if (text === undefined || text === current?.metadata.annotations?.[HISTORY_ANNOTATION]) break;
-    const annotations = { [HISTORY_ANNOTATION]: text };
-    const metadata = { namespace, name, labels: HISTORY_LABELS, annotations };
-    const result = await (current === undefined
-      ? store.create(LEASE, { apiVersion: apiVersionOf(LEASE), kind: LEASE.kind, metadata })
-      : store.annotate(LEASE, key, preconditionOf(current), annotations));
-    if (result.ok) break;
-    if (attempt === ATTEMPTS || !['conflict', 'exists', 'gone'].includes(result.failure.kind))
-      return result.failure;
+    const failure = text === undefined ? undefined : await writePage(store, key, current, text);
+    if (!failure || attempt === ATTEMPTS || !['conflict', 'exists', 'gone'].includes(failure.kind))
+      return failure;
     const fresh = await store.get(LEASE, key);
     if (fresh.state === 'failed') return { kind: 'transient', message: fresh.message };
     current = fresh.state === 'found' ? fresh.object : undefined;
   }
-  return undefined;
 }
 
 /** Each page is one write, so a killed tick leaves every schedule's history whole. @returns the first failure */

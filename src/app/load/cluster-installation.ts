@@ -15,6 +15,7 @@ import {
   POD_SPEC,
   TICK_LABELS,
 } from './installation.ts';
+import { findTenantInstallation } from './tenant-installation.ts';
 
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const CLUSTER_ROLE_BINDING = {
@@ -90,11 +91,16 @@ export async function findInstallation(
   if (outage) return { state: 'unusable', problem: outage.message, isOutage: true };
 
   const all = candidatesAmong(registry, [...cronJobs, ...reads.filter((read) => read.state === 'found')]);
+  const seesAll = listing.state === 'read' && !listing.scope && !listing.incomplete;
+  const home = seesAll || usual.state === 'found' ? undefined : (namespace ?? store.contextNamespace);
+  const published = home && (await findTenantInstallation(registry, store, home));
+  // A namespace that the published installation leaves out may have its own.
+  if (published && !(all.length > 0 && published.state === 'found' && published.config.namespaces))
+    return published;
   if (all.length > 0) return chooseTrusted(store, all, namespace);
   if (failures[0]) return { state: 'unknown', problem: failures[0].message };
-  const isAbsent = listing.state === 'read' && !listing.scope && !listing.incomplete && cronJobs.length === 0;
   return {
-    state: isAbsent ? 'none' : 'unknown',
+    state: seesAll && cronJobs.length === 0 ? 'none' : 'unknown',
     problem: `the ConfigMap ${DEFAULT_INSTALLATION} does not exist`,
   };
 }

@@ -2,6 +2,7 @@
 
 import { type Config, parseConfig, readConfigData } from '#app/config/config.ts';
 import { parseTickFlags, withFlags } from '#app/config/overrides.ts';
+import type { LeaseName } from '#app/config/parsers.ts';
 import type { Registry } from '#app/ports.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
@@ -30,6 +31,8 @@ export interface FoundInstallation {
   /** The CronJob is suspended, or only previews changes. */
   readonly suspended: boolean;
   readonly shards: number;
+  /** Set if the caller sees only what the chart publishes for this namespace. */
+  readonly tenant?: { readonly namespace: string; readonly tickLease: LeaseName };
   /** Why this may be the wrong installation. No run is started with its configuration then. */
   readonly doubt?: string;
   /** The caller can see that no administrator authorized it, so a tenant may have written it. */
@@ -90,14 +93,15 @@ export function permissionsOf(files: Json): FoundInstallation['permissions'] {
   return handover && { handover, workloadNamespaces };
 }
 
-function readCandidate(
+export function readCandidate(
   registry: Registry,
   configMap: SourcedObject,
   cronJob: KubeObject | undefined,
+  args = containerItems(cronJob, 'args'),
 ): Candidate | undefined {
   const name = idOf(configMap.object);
   const files = configMap.object['data'] as Json;
-  const flags = parseTickFlags(containerItems(cronJob, 'args').map(String));
+  const flags = parseTickFlags(args.map(String));
   const file = String(flags['config'] ?? 'config.yaml').replace(/.*\//, '');
   const text = textAt(files, file);
   if (text === undefined) return undefined;

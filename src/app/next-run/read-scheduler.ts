@@ -2,6 +2,7 @@
 
 import type { Scheduler } from '#analysis/next-run/scheduler.ts';
 import { POD } from '#api/resources.ts';
+import type { LeaseName } from '#app/config/parsers.ts';
 import { listTickCronJobs } from '#app/load/cluster-installation.ts';
 import type { Installation } from '#app/load/installation.ts';
 import { CONFIG_MAP, isSuspended, permissionsOf, TICK_LABELS } from '#app/load/installation.ts';
@@ -10,11 +11,13 @@ import type { Session } from '#app/load/session.ts';
 import { installationOf } from '#app/load/session.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Listing } from '#core/model/observed.ts';
+import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { LEASE } from '#core/object/resource.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
 
 /** In seconds, as in the alert MinutehandTickNotSucceeding. */
 const MAX_TICK_AGE = 300;
@@ -60,10 +63,29 @@ async function readOutage({ store, now }: Session, cronJob: KubeObject): Promise
   return hasPartialTick ? undefined : { lastSuccess };
 }
 
+/** A tenant cannot read the CronJob, whose arguments may hold URLs. The Lease has the time of the last tick. */
+async function readLeaseOutage(
+  { store, now }: Session,
+  { namespace, name }: LeaseName,
+): Promise<Scheduler['outage']> {
+  const read = await store.get(LEASE, keyIn(LEASE, namespace, name));
+  if (read.state !== 'found') return read.state === 'missing' ? { lastSuccess: undefined } : undefined;
+  const lastSuccess = parseInstant(read.object.metadata.annotations?.[LAST_COMPLETED_ANNOTATION] ?? '');
+  return now - (lastSuccess ?? -Infinity) <= MAX_TICK_AGE ? undefined : { lastSuccess };
+}
+
 export async function readScheduler(session: Session): Promise<Scheduler> {
   const { ref, store, hasConfig, config } = session;
-  const installed = { ...schedulerOf(await installationOf(session)), hasConfig };
+  const installation = await installationOf(session);
+  const installed = { ...schedulerOf(installation), hasConfig };
   if (ref.kind !== 'cluster') return installed;
+  if (installation.state === 'found' && installation.tenant && !hasConfig) {
+    const { suspended, tenant } = installation;
+    return {
+      ...installed,
+      outage: suspended ? 'suspended' : await readLeaseOutage(session, tenant.tickLease),
+    };
+  }
   const listing = await listTickCronJobs(store);
   const outages = await Promise.all(objectsIn(listing).map((cronJob) => readOutage(session, cronJob)));
   const isComplete = listing.state === 'read' && !listing.scope && !listing.incomplete;

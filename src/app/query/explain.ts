@@ -123,13 +123,20 @@ function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): re
 
 /** Also lists the classes and Backups of a Plan, which a tick without the Job driver does not read. */
 async function readPlan(
-  { store, tick }: Evaluation,
+  { store, tick, hasConfig, installation }: Evaluation,
   { kind, schedule }: Entry,
 ): Promise<Explanation['backup']> {
   if (kind.resource !== PLAN) return undefined;
   const unread = (kind.healthTypes ?? []).filter((type) => !tick.observed.has(typeId(type)));
   const listed = await listTypes(store, unread, () => ({ optional: true }));
-  return explainPlan(schedule.object, referentsOf(new Map([...tick.observed, ...listed])), tick.settings);
+  const hasDriver =
+    tick.settings.writers['job-driver'] === 'manage' || !(hasConfig || installation.state === 'found');
+  return explainPlan(
+    schedule.object,
+    referentsOf(new Map([...tick.observed, ...listed])),
+    tick.settings,
+    hasDriver,
+  );
 }
 
 async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {

@@ -2,6 +2,7 @@ import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { openHistory, type StoredHistory } from '#app/history/open-history.ts';
 import { saveHistory } from '#app/history/save-history.ts';
+import { copyHistory } from '#app/history/tenant-history.ts';
 import type { NotifyRequest, NotifyResult } from '#app/notify/notify.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import type { Store } from '#store/port.ts';
@@ -57,10 +58,15 @@ async function record(
 ): Promise<readonly Diagnostic[]> {
   const failure = history.pages && (await saveHistory(session.store, history, updates, shard));
   const { problem } = history;
-  return [
+  // Shards would overwrite each other's copies, so the first one writes them all.
+  const copies = session.config.telemetry?.tenantHistory && !shard?.index && !problem;
+  const uncopied = copies && (await copyHistory(session, history, updates));
+  const problems = [
     ...(problem ? [`${problem.message}; health is judged by the objects that exist`] : []),
     ...(failure ? [`the run history could not be stored: ${failure.message}`] : []),
   ].map((what) => historyProblem(what, history.lease));
+  const what = `the run history could not be copied for tenants: ${uncopied}`;
+  return uncopied ? [...problems, { code: 'HistoryUnavailable', severity: 'warning', what }] : problems;
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { TickPhase } from '#analysis/telemetry/tick-record.ts';
 import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { Input } from '#app/load/input.ts';
+import type { Installation } from '#app/load/installation.ts';
 import { hasFilters, type Selection, selectSchedules, unselectedSchedules } from '#app/load/select.ts';
 import { orderFilter } from '#app/load/select-orders.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -11,7 +12,7 @@ import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { compareDiagnostics, type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
-import { type Observed, objectsOf } from '#core/model/observed.ts';
+import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -69,6 +70,7 @@ export interface TickRequest extends HistoryReading {
   readonly drivers: readonly Driver[];
   readonly selection: Selection;
   readonly now: Instant;
+  readonly installation?: Installation;
   readonly reading?: ReadMode;
   /** If given, sweeps of large lists are skipped, and their namespaces are added here. */
   readonly postponedSweeps?: Set<string>;
@@ -99,7 +101,12 @@ async function observe(store: OpenedStore, request: TickRequest): Promise<Observ
   if (reading === 'needed')
     return readSchedulesAndReferents(store, { kinds, drivers, sweeps: sweepsOf(request) }, settings, besides);
   const events = settings.events === 'off' ? [] : [EVENT];
-  return listTypes(store, [...typesOf(kinds, drivers), ...besides, ...events]);
+  const observed = await listTypes(store, [...typesOf(kinds, drivers), ...besides, ...events]);
+  if (request.installation?.state !== 'found' || !request.installation.tenant) return observed;
+  // A tenant may not read every cluster-scoped referent, and needs none for a kind that it does not use.
+  const unused = typesOf(kinds.filter(({ resource }) => objectsOf(observed, resource).length === 0));
+  const spare = new Set(unused.filter(({ namespaced }) => !namespaced).map(typeId));
+  return new Map([...observed].filter(([id, { state }]) => state !== 'unreadable' || !spare.has(id)));
 }
 
 type TickInput = ReconcileInput &
@@ -174,6 +181,7 @@ async function withForecasts(
   if (forecasts.length === 0) return tick;
   const lists = await observeForecastKinds(store, forecasts, tick.observed);
   const observed = new Map([...tick.observed, ...lists]);
+  const selectable = forecasts.filter(({ resource }) => resource.namespaced || !selection.namespaces);
   const context = { settings, now, referents: referentsOf(observed) };
   const entries = await evaluateForecastSchedules(
     forecasts,
@@ -184,7 +192,7 @@ async function withForecasts(
     ...tick,
     observed,
     reconciliation: withForecastEntries(tick.reconciliation, entries),
-    diagnostics: [...tick.diagnostics, ...unreadForecastKinds(forecasts, lists)],
+    diagnostics: [...tick.diagnostics, ...unreadForecastKinds(selectable, lists)],
     unreachable: [...observed.values()].every(({ state }) => state === 'unreadable'),
     leftOut: [...tick.leftOut, ...unselectedSchedules(lists, forecasts, selection)],
   };

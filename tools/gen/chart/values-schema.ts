@@ -90,6 +90,7 @@ export function valuesSchema(): object {
         handover: list({ enum: KIND_SETTINGS }),
         workloadNamespaces: list({ ...string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$' }),
         health: fields({ enabled: boolean }),
+        tenants: fields({ enabled: boolean }),
         notifications: fields({
           type: { enum: SINK_TYPES },
           // A pattern would make Helm print a mistyped URL.
