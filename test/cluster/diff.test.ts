@@ -114,7 +114,7 @@ describeOnServer('diff on a cluster', () => {
       expect(stdout).toMatch(
         /^No change to the firings of 3 schedules: the cluster → a\.yaml, b\.yaml, as of .*\n$/,
       );
-      expect(stderr).toBe('');
+      expect(stderr).toMatch(/^note: using the default configuration.*\n$/);
       expect(code).toBe(0);
     });
 

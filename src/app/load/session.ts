@@ -236,7 +236,10 @@ export async function withSession<R extends UseCaseResult>(
   let source: readonly Notice[] = [];
   try {
     const session = { ...(await withClusterInstallation(loaded, store)), store, notices };
-    if (!session.hasConfig) source = sourceNotices(session.installation, call.scope ?? 'all');
+    // A script that is a cluster's only scheduler stays quiet.
+    const isOnlyScheduler = call.startsRuns && session.installation.state === 'none';
+    if (!session.hasConfig && !isOnlyScheduler)
+      source = sourceNotices(session.installation, call.scope ?? 'all');
     const result = await use(session);
     const diagnostics = [
       ...loaded.configWarnings,

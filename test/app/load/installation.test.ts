@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { dailySchedule, INSTALLED_TYPES, installation } from '#test/support/installation.ts';
 import { cronJob, job, list } from '#test/support/manifests.ts';
@@ -189,4 +191,21 @@ test('-n puts a manifest without a namespace in that namespace, so diff finds it
     { cwd },
   );
   expect(result).toMatchObject({ code: 3, stdout: expect.stringContaining('CronJob blog/digest') });
+});
+
+test.each([
+  [false, /This starts to delete the data of 1 Backup\./],
+  [true, /^(?!.*DeleteStarted).*nothing is deleted, because its CronJob is suspended/s],
+])('with suspend: %s and an expired Backup, plan prints %s', async (suspend, expected) => {
+  const stored = ['backups', 'strategies/postgres-s3', 'strategies/statefulsets']
+    .flatMap((name) =>
+      parseAllDocuments(readFileSync(`test/compatibility/released/0.2.0/${name}.yaml`, 'utf8')),
+    )
+    .map((one) => one.toJS())
+    .filter(({ metadata }) => !/sessions|redis/.test(metadata.name));
+  const installed = installation({ jobDriver: 'manage', plan: { retention: 'latest=1' } }, { suspend });
+  const { stdout, stderr } = await runMinutehand(['plan', '-f', '-', '--now', '2027-01-01T00:30:00Z'], {
+    stdin: list(...stored, ...installed),
+  });
+  expect(stdout + stderr).toMatch(expected);
 });

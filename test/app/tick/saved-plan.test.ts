@@ -10,7 +10,7 @@ import { KINDS } from '#kinds/index.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { cronJob } from '#test/store/fixtures.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
-import { type CliResult, runMinutehand, withoutSource } from '#test/support/run-cli.ts';
+import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 function manifest(schedule: string): string {
@@ -242,7 +242,7 @@ describe('a saved plan on a cluster', () => {
     const apply = await planned();
     const before = server.requests().length;
     const { code, stderr } = await apply();
-    expect([code, withoutSource(stderr)]).toEqual([0, '']);
+    expect([code, stderr]).toEqual([0, '']);
     expect(runs()).toBe(1);
     const lists = server
       .requests()
