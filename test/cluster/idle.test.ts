@@ -22,6 +22,9 @@ const FURTHER_PAGES = Math.ceil(SCHEDULES / PAGE) - 1;
 
 const BUILT_IN = new Set(['', 'batch', 'events.k8s.io']);
 
+/** As in the CronJob, --config saves the requests for the installation. */
+const installedTick: typeof tickAt = (...args) => [...tickAt(...args), '--config', '/dev/null'];
+
 let sent: SentRequests;
 
 function pathsOf(requests: readonly AuditEntry[]): readonly string[] {
@@ -55,7 +58,7 @@ describeOnServer('an idle tick', () => {
 
   test('lists each type once and reports missing CRDs once on a cluster without operators', async () => {
     const { kubeconfig } = await sharedServer();
-    const { code, stdout, stderr } = await runProcess(tickAt(kubeconfig, NOW));
+    const { code, stdout, stderr } = await runProcess(installedTick(kubeconfig, NOW));
     expect(code).toBe(0);
     expect(stdout).toContain('No schedules were found.');
     const absent = FIRST_TYPES.filter(({ group }) => !BUILT_IN.has(group)).map(({ plural }) => plural);
@@ -73,11 +76,11 @@ describeOnServer('an idle tick', () => {
     const server = await sharedServer();
     await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createSchedules();
-    const first = await runInProcess(tickAt(server.kubeconfig, NOW));
+    const first = await runInProcess(installedTick(server.kubeconfig, NOW));
     expect(first.code, first.stderr).toBe(0);
     expect((await sent.next()).filter(isWrite)).toHaveLength(SCHEDULES);
 
-    const { code, stdout, stderr } = await runProcess(tickAt(server.kubeconfig, NOW));
+    const { code, stdout, stderr } = await runProcess(installedTick(server.kubeconfig, NOW));
     expect(stdout).toContain('Nothing to do for 1,200 schedules');
     expect([code, stderr]).toEqual([0, '']);
     const requests = await sent.next();
@@ -97,7 +100,7 @@ describeOnServer('an idle tick', () => {
     const spec = { schedule: DAILY, concurrencyPolicy: 'Allow' };
     for (const name of names) await create(server, POLICY, defragPolicy(`${CELLARS}/${name}`, { spec }));
     await sent.next();
-    const { code, stderr } = await runInProcess(tickAt(server.kubeconfig, NOW));
+    const { code, stderr } = await runInProcess(installedTick(server.kubeconfig, NOW));
     expect([code, stderr]).toEqual([0, '']);
     const first = await sent.next();
     const each = (lines: readonly string[]) =>
@@ -113,7 +116,7 @@ describeOnServer('an idle tick', () => {
       expected([resourcePath(DEFRAG, { namespace: CELLARS }), ...pages, ...retried()]),
     );
 
-    const dayLater = tickAt(server.kubeconfig, daysAfter(NOW, 1), '--events=off');
+    const dayLater = installedTick(server.kubeconfig, daysAfter(NOW, 1), '--events=off');
     expect((await runInProcess(dayLater)).code).toBe(0);
     const second = (await sent.next()).filter(({ objectRef }) => objectRef?.namespace === CELLARS);
     expect(each(second.filter(isWrite).map(lineOf))).toEqual(

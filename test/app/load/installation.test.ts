@@ -202,6 +202,7 @@ test.each([
       parseAllDocuments(readFileSync(`test/compatibility/released/0.2.0/${name}.yaml`, 'utf8')),
     )
     .map((one) => one.toJS())
+    .map((one) => (one.kind === 'Plan' ? { ...one, metadata: { ...one.metadata, annotations: {} } } : one))
     .filter(({ metadata }) => !/sessions|redis/.test(metadata.name));
   const installed = installation({ jobDriver: 'manage', plan: { retention: 'latest=1' } }, { suspend });
   const { stdout, stderr } = await runMinutehand(['plan', '-f', '-', '--now', '2027-01-01T00:30:00Z'], {
