@@ -78,7 +78,7 @@ function define(): void {
   test('an idle tick logs no advice about absent kinds or observed CronJobs', async () => {
     await kubectl('create cronjob odd -n default --image=example --schedule=0\t3\t1\t*\t1');
     const { kubeconfig } = await sharedServer();
-    const { stderr } = await runMinutehand(['reconcile', '--kubeconfig', kubeconfig]);
+    const { stderr } = await runMinutehand(['reconcile', '--verbose', '--kubeconfig', kubeconfig]);
     expect(stderr).toMatch(/does not serve/);
     expect(stderr).toMatch(/CronJob default\/odd/);
     days -= 1;

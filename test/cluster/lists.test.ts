@@ -285,7 +285,10 @@ describeOnServer(
           .map((one) => (one.spec.names.plural === SCHEDULE.plural ? otherVersion(one) : one)),
       );
       await sent.next();
-      const { code, stderr } = await runInProcess(tickAt(server.kubeconfig, daysAfter(NOW, 3)));
+      const { code, stderr } = await runInProcess([
+        ...tickAt(server.kubeconfig, daysAfter(NOW, 3)),
+        '--verbose',
+      ]);
       const served = `${SCHEDULE.plural} (${apiVersionOf(SCHEDULE)})`;
       expect([code, stderr]).toEqual([
         0,

@@ -83,7 +83,8 @@ export const DIAGNOSTIC_HELP = {
   NotEvaluated: 'A tick skipped an object that is invalid or depends on something unreadable.',
   RunFailed: 'A BackupJob, RestoreJob, restore test or managed Job failed in this tick.',
   ListUnreadable: 'A resource could not be listed completely.',
-  KindAbsent: 'The cluster does not serve a kind.',
+  KindAbsent:
+    'The cluster does not serve a kind. Text output shows this with `--verbose`, or after an error.',
   FieldNotDeclared: 'The installed CRD lacks a status field.',
   ServerWarning: 'The API server returned a warning.',
   NamespaceFallback: 'Listing cluster-wide is forbidden, so only the namespace of the context was read.',

@@ -34,15 +34,18 @@ function spanned({ slot, until }: ForecastSlot, text: (at: Instant) => string): 
   return `${start} to ${text(until).replace(day, '')}`;
 }
 
+function localZone({ zone }: ScheduleForecast): ScheduleForecast['zone'] {
+  return /^(Etc\/)?UTC$/.test(zone?.name ?? '') ? undefined : zone;
+}
+
 function cells(row: Row, now: Instant, hasTargets: boolean, hasZones: boolean): readonly string[] {
   const { schedule, slot } = row;
-  const { zone } = schedule;
+  const zone = localZone(schedule);
   const inUtc = (at: Instant): string => utcText(at).replace(/ UTC$/, '');
-  const local = (at: Instant): string => (zone === undefined ? utcText(at) : localText(at, zone));
-  const name = zone === undefined ? '' : ` ${escapeText(zone.name)}`;
+  const local = zone && `${spanned(slot, (at) => localText(at, zone))} ${escapeText(zone.name)}`;
   return [
     spanned(slot, inUtc),
-    ...(hasZones ? [spanned(slot, local) + name] : []),
+    ...(hasZones ? [local ?? '-'] : []),
     distanceText(slot.slot - now),
     objectText(schedule.key),
     ...(hasTargets ? [escapeText(schedule.target ?? '')] : []),
@@ -58,7 +61,7 @@ export function nextSlotsText(
 ): string {
   if (schedules.length === 0) return `${noneText(options)}\n`;
   const hasTargets = new Set(schedules.map(({ target }) => target)).size > 1;
-  const hasZones = schedules.some(({ zone }) => zone !== undefined && !/^(Etc\/)?UTC$/.test(zone.name));
+  const hasZones = schedules.some(localZone);
   const rows = schedules
     .map(targetShortener(schedules))
     .flatMap((schedule) => schedule.slots.map((slot): Row => ({ schedule, slot })))

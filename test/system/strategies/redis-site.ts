@@ -124,7 +124,10 @@ export async function siteOf(spec: ImageSpec) {
     return { file, ...(await run('template', file, server)) };
   }
   const restore = (file: string, server: Target, secret = {}, Parameters = {}) =>
-    run('restoreTemplate', file, server, secret, { RestoreJob: { Parameters } });
+    run('restoreTemplate', file, server, secret, {
+      RestoreJob: { Parameters },
+      Parameters: { bucket: 'unused', restoreMode: 'exact', ...Parameters },
+    });
   const verify = (file: string, Check = '') =>
     run('verifyTemplate', file, undefined, {}, { Verify: { Check } });
 
@@ -133,9 +136,10 @@ export async function siteOf(spec: ImageSpec) {
     target: Target & { state(): Promise<string> },
     cause: RegExp,
     secret = {},
+    parameters = {},
   ) {
     const before = await target.state();
-    const result = await restore(file, target, secret);
+    const result = await restore(file, target, secret, parameters);
     expect(result).toMatchObject(failure(cause));
     expect(result?.message).toContain('The target was not changed.');
     expect(await target.state()).toBe(before);

@@ -72,10 +72,11 @@ async function define(spec: ImageSpec) {
     expect(await target.state()).toBe(await source.state());
   });
 
-  test('a restore into a server with full memory is exact, and says that it was not atomic', async () => {
+  test('a restore into a server with full memory needs eraseFirst, and says that it was not atomic', async () => {
     const target = await startRedis([...STRAY, 'debug populate 200 big 100000', 'config set maxmemory 8mb']);
-    const message = expect.stringMatching(/^note: .*not atomic.*no memory/);
-    expect(await restore(dump, target)).toMatchObject({ exitCode: 0, message });
+    const message = expect.stringMatching(/^note: .*not atomic.*MiB of memory/);
+    await expectRejection(dump, target, /eraseFirst=true/);
+    expect(await restore(dump, target, {}, { eraseFirst: 'true' })).toMatchObject({ exitCode: 0, message });
     expect(await target.state()).toBe(await source.state());
   });
 
@@ -150,6 +151,9 @@ async function define(spec: ImageSpec) {
     await expectRejection(file, target, /16 MiB.*allkeys-lru/);
     const needed = /about (\d+) MiB/.exec(`${(await restore(file, target))?.message}`)?.[1];
     await target.send(`config set maxmemory ${needed}mb`);
+    // The old keys need room too.
+    const more = /lacks (\d+) MiB/.exec((await restore(file, target)).message)?.[1] ?? 0;
+    await target.send(`config set maxmemory ${Number(needed) + Number(more)}mb`);
     expect(await restore(file, target)).toMatchObject({ exitCode: 0 });
     expect(await target.state()).toBe(await large.state());
   });
@@ -209,6 +213,7 @@ async function define(spec: ImageSpec) {
       target,
       cause,
       await beforeComparison(target, () => target.send(...commands)),
+      { eraseFirst: 'true' },
     );
   });
 
