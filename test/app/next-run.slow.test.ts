@@ -62,6 +62,7 @@ describe.skipIf(!HELM)('the next run, from the rendered chart and manifests', ()
     ['handover=null', "add cronJob to the chart's value handover"],
     ['backups.classes.postgres-17=null', 'BackupClass postgres-17 does not exist'],
     ['backups.bucket=', 'backups.bucket'],
+    ['config.backupPlan=observe', 'only the Cozystack backup controller'],
     ['suspend=true', "Minutehand's CronJob is suspended"],
     [undefined, "Minutehand's CronJob is removed"],
   ])('diff fails for the chart with %s: %s', async (value, message) => {

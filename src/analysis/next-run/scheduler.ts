@@ -20,6 +20,8 @@ export interface Scheduler {
   readonly namespace?: string | undefined;
   /** The modes that the installation sets, by the id of a kind or driver. */
   readonly modes?: Readonly<Record<string, string | undefined>>;
+  /** In the head of a diff, the modes of the base. */
+  readonly formerModes?: Scheduler['modes'];
   readonly isSelected?: (schedule: KubeObject) => boolean;
   /** The chart's values. Empty `workloadNamespaces` permit Jobs in every namespace. */
   readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;
@@ -37,7 +39,10 @@ export function forbidsJobsIn(namespace: string | undefined, { permissions }: Sc
   return !!namespace && workloadNamespaces.length > 0 && !workloadNamespaces.includes(namespace);
 }
 
-function modeProblem({ kind, driver }: Scheduled, { modes }: Scheduler): StartProblem | undefined {
+function modeProblem(
+  { kind, driver }: Scheduled,
+  { modes, formerModes }: Scheduler,
+): StartProblem | undefined {
   if (driver && modes && (modes[driver.id] ?? driver.unset) !== 'manage') {
     const what = `ticks do not execute its runs, because ${configKeyOf(driver.id)} is not set to manage`;
     return { effect: 'fails', what, fix: "set that, or the chart's value backups.bucket or backups.claim" };
@@ -46,9 +51,11 @@ function modeProblem({ kind, driver }: Scheduled, { modes }: Scheduler): StartPr
   const setting = `the configuration sets ${configKeyOf(kind.id)}: ${mode}`;
   if (mode === 'off') return { effect: 'ignored', what: `${setting}, so ticks ignore it` };
   if (!driver || mode !== 'observe') return undefined;
+  const isNew = formerModes !== undefined && formerModes[kind.id] !== mode;
   return {
     effect: 'doubt',
-    severity: 'note',
+    code: 'CannotStart',
+    severity: isNew ? 'warning' : 'note',
     what: `${setting}, so only ${kind.rules.otherWriter} starts its runs`,
   };
 }

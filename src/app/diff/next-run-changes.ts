@@ -63,6 +63,12 @@ export async function withNextRuns(
     before.state === 'found' && after === NOT_DECLARED && before.cronJob && isRemoved(keyOf(before.cronJob));
   return [
     await check(0, schedulerOf(before), () => false),
-    await check(1, isUninstalled ? { outage: 'removed' } : schedulerOf(after), isRemoved),
+    await check(
+      1,
+      isUninstalled
+        ? { outage: 'removed' }
+        : { ...schedulerOf(after), formerModes: schedulerOf(before).modes },
+      isRemoved,
+    ),
   ];
 }

@@ -20,6 +20,7 @@ import { SERVER_OPTIONS } from './site.ts';
 
 const APPLICATIONS = process.env['MINUTEHAND_TEST_APPLICATIONS'];
 const { classes } = parse(readFileSync('charts/minutehand/values.yaml', 'utf8')).backups;
+const CLAIM = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '8Gi' } } };
 const MARKER = 'CREATE TABLE marker (id int PRIMARY KEY); INSERT INTO marker VALUES (1);';
 
 async function postgres() {
@@ -58,12 +59,12 @@ async function sqlite({ directory }) {
 function workload(name: string, variable: string) {
   const labels = { app: name };
   const env = [{ name: variable, valueFrom: { secretKeyRef: { name: 'login', key: 'admin' } } }];
-  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '8Gi' } } };
+
   const spec = {
     serviceName: name,
     selector: { matchLabels: labels },
     template: { metadata: { labels }, spec: { containers: [{ name: 'server', image: name, env }] } },
-    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: CLAIM }],
   };
   return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name }, spec };
 }
@@ -78,6 +79,13 @@ async function define() {
     services = await startServices(server.start);
     await kubectl('create namespace shop');
     await kubectl('create serviceaccount default');
+    for (const name of ['backup-s3', 'login']) await kubectl(`create secret generic ${name}`);
+    await kubectl('create -f -', {
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      metadata: { name: 'data' },
+      spec: CLAIM,
+    });
     await kubectl('label namespace shop pod-security.kubernetes.io/enforce=restricted');
     await install(VALUES.replace('backups/production', 'backups'));
   }, 300_000);

@@ -29,7 +29,7 @@ const DAMAGE = `SET client_min_messages = warning;
   CREATE TABLE public.added (id int); CREATE VIEW public.added_view AS TABLE public.added;`;
 
 const images: Images = {};
-const secrets: Secrets = {};
+const secrets: Secrets = { 'orders-backup': {} };
 let services: Awaited<ReturnType<typeof startServices>>;
 let site: Site;
 
@@ -92,6 +92,7 @@ async function backUpAndUpgrade(_name: string, sql: string) {
   secrets['orders-backup'] = connection(standby, 'app');
   secrets['orders-restore'] = connection(primary, 'app');
   await site.setParameter('image', `postgres:${OLD}`);
+  await site.kubectl(`set image statefulset/orders *=postgres:${OLD}`);
   expect([...(await site.nextSlot()), ...(await site.work())]).toEqual([]);
   const { key, notes, warnings, verification } = await newest();
   expect([notes, warnings]).toEqual([expect.stringContaining('standby that was up to date'), undefined]);
@@ -106,6 +107,7 @@ async function backUpAndUpgrade(_name: string, sql: string) {
   const expected = { ...(await state()), content };
   secrets['orders-backup'] = connection(upgraded, 'app');
   await site.setParameter('image', `postgres:${NEW}`);
+  await site.kubectl(`set image statefulset/orders *=postgres:${NEW}`);
   await withNewImage(`verify backup/${key.name}`);
   expect((await newest()).verification).not.toEqual(verification);
   expect(await site.health()).toMatchObject(healthy);

@@ -34,6 +34,7 @@ function define() {
     }
     await kubectl('create namespace shop');
     await kubectl('create serviceaccount default');
+    for (const name of Object.keys(secrets)) await kubectl(`create secret generic ${name}`);
     await kubectl('label namespace shop pod-security.kubernetes.io/enforce=restricted');
     const hard = {
       'requests.cpu': '2',

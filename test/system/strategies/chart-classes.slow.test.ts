@@ -107,6 +107,8 @@ describeWith(['helm'], "the chart's classes", () => {
     [{ enableSuperuserAccess: true }, {}, 'protected'],
     [{ bootstrap: { initdb: { database: 'wiki' } } }, {}, 'protected'],
     [{}, { databases: 'app' }, 'protected'],
+    [{}, { secret: 'db-app' }, 'unknown'],
+    [{}, { secret: 'db-backup' }, 'protected'],
   ])('a Cluster with %j, the Database wiki and the parameters %j is %s', async (spec, parameters, state) => {
     const database = { ...cluster({ name: 'wiki', cluster: { name: 'db' } }), kind: 'Database' };
     const plan = {

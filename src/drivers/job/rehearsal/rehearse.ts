@@ -38,7 +38,12 @@ function missingProblem(type: ResourceType, name: string, referents: Referents):
   if (referents.find(type, '', name).state !== 'missing') return {};
   const others = referents.inNamespace(type, '');
   const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];
-  const nearest = nearestName(name, names);
+  // Another version is not a spelling of this one.
+  const version = /\d+/.exec(name)?.[0];
+  const nearest = nearestName(
+    name,
+    names.filter((one) => /\d+/.exec(one)?.[0] === version),
+  );
   const otherwise =
     names.length > 0
       ? `use one of ${listed(names, 12)}`

@@ -111,6 +111,12 @@ export function scriptProblems(
   const { parameters, strategyRef } = start;
   const { engine, isShipped } = engineOf(strategyRef.name, parameters, 'dump');
   const problems = [...syntaxProblems(parameters)];
+  if (!isShipped && start.strategy.scripts?.['command.sh'] && !parameters['dump'])
+    problems.push({
+      effect: 'fails',
+      what: 'its BackupClass has no parameter dump',
+      fix: 'set it to a shell command',
+    });
   if (!isShipped || engine === undefined) return problems;
   if (engine === 'sqlite') return [...problems, ...fileProblems(parameters, application)];
   if (application === undefined) return problems;
