@@ -16,7 +16,7 @@ const HOUR = 3600;
 const WEEK = 7 * 24 * HOUR;
 
 const images: Images = {};
-const secrets: Secrets = {};
+const secrets: Secrets = { 'orders-backup': {} };
 let services: Awaited<ReturnType<typeof startServices>>;
 let postgres: Awaited<ReturnType<typeof startPostgres>>;
 let site: Site;

@@ -221,6 +221,7 @@ function defineRecovery() {
     [lost, before] = [await newest(), await state()];
     await newServer();
     await install(await startApiServer(SERVER_OPTIONS), site.now);
+    await site.kubectl('delete secret backup-s3');
     const secret = (more = {}) =>
       site.kubectl('apply -f -', {
         apiVersion: 'v1',

@@ -42,8 +42,8 @@ export async function installSite(
   });
   for (const name of ['default', 'minutehand-reconcile'])
     await mustRequest(server, 'POST', '/api/v1/namespaces/shop/serviceaccounts', { metadata: { name } });
-  for (const name of Object.keys(services.secrets))
-    await mustRequest(server, 'POST', '/api/v1/namespaces/shop/secrets', { metadata: { name } });
+  for (const [name, stringData] of Object.entries(services.secrets))
+    await mustRequest(server, 'POST', '/api/v1/namespaces/shop/secrets', { metadata: { name }, stringData });
   await mustKubectl(server, ['apply', '-f', EXAMPLES]);
   for (const role of ['reconcile', 'job-driver', 'applications-statefulsets'])
     await kubectl(
