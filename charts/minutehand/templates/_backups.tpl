@@ -1,18 +1,3 @@
-{{/*
-The metadata of a strategy or BackupClass. Takes root, name and api. Helm cannot create an object in the same step as
-its CRD, so a hook creates it the first time, marked so that the next upgrade adopts it.
-*/}}
-{{- define "minutehand.backupMetadata" -}}
-{{- $annotations := dict "kustomize.toolkit.fluxcd.io/substitute" "disabled" }}
-{{- if not (.root.Capabilities.APIVersions.Has .api) }}
-{{- $_ := set $annotations "helm.sh/hook" "post-install,post-upgrade" }}
-{{- $_ := set $annotations "meta.helm.sh/release-name" .root.Release.Name }}
-{{- $_ := set $annotations "meta.helm.sh/release-namespace" .root.Release.Namespace }}
-{{- end }}
-{{- include "minutehand.metadata" . }}
-  annotations: {{- toYaml $annotations | nindent 4 }}
-{{- end }}
-
 {{/* Turns the value backups.pods into the BackupClass parameter minutehand.dev/job. */}}
 {{- define "minutehand.jobSettings" -}}
 {{- $pod := pick . "serviceAccountName" "nodeSelector" "tolerations" "affinity" "priorityClassName" "imagePullSecrets" "securityContext" }}

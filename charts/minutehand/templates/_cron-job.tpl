@@ -26,6 +26,7 @@
 {{- with $env }}{{ $_ = set $tick "env" . }}{{ end }}
 
 {{- $_ = set $pod.spec "serviceAccountName" .Values.serviceAccount.name }}
+{{- if include "minutehand.assignsUsers" . }}{{ $_ = set $pod.spec "securityContext" (omit $pod.spec.securityContext "runAsUser" "runAsGroup") }}{{ end }}
 {{- range $key, $value := pick .Values "imagePullSecrets" "nodeSelector" "tolerations" "affinity" "priorityClassName" }}
 {{- if $value }}{{ $_ = set $pod.spec $key $value }}{{ end }}
 {{- end }}

@@ -20,6 +20,11 @@ metadata:
   labels: {{- merge (include "minutehand.labels" .root | fromYaml) (.labels | default dict) | toYaml | nindent 4 }}
 {{- end }}
 
+{{/* Not empty on OpenShift, which gives each pod a user from its namespace's range and rejects all others. */}}
+{{- define "minutehand.assignsUsers" -}}
+{{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}true{{ end }}
+{{- end }}
+
 {{/* The kinds whose handed-over schedules the account may run. */}}
 {{- define "minutehand.handover" -}}
 {{- $kinds := list }}

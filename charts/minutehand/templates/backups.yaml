@@ -1,25 +1,31 @@
+{{- $classes := dict }}
+{{- $strategies := dict }}
 {{- with $destination := include "minutehand.destination" . }}
-{{- $backups := $.Values.backups }}
 {{- $source := $.Files.Get "files/backups.yaml" | fromYaml }}
+{{- $backups := deepCopy $.Values.backups }}
+{{- if not (and $backups.storageImage $backups.applications) }}
+{{- /* --reuse-values replaces this chart's defaults with those of the earlier chart, and 0.2.0 had none for backups. */}}
+{{- range $name, $class := $backups.classes }}{{ $_ := set $source.defaults.classes $name $class }}{{ end }}
+{{- $backups = merge (omit $backups "classes") $source.defaults }}
+{{- end }}
+
 {{- range $name, $class := $backups.classes }}
 {{- if $class }}
 {{- $type := get $source.types $class.type }}
-{{- $strategy := printf "%s-%s" $type.strategy $destination }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
-{{- with mergeOverwrite dict (deepCopy ($backups.pods | default dict)) (deepCopy ($class.pods | default dict)) }}
-{{- $_ := set $parameters "minutehand.dev/job" (include "minutehand.jobSettings" .) }}
+{{- $pods := mergeOverwrite dict (deepCopy ($backups.pods | default dict)) (deepCopy ($class.pods | default dict)) }}
+{{- $context := $pods.securityContext | default dict }}
+{{- if and (include "minutehand.assignsUsers" $) (kindIs "invalid" $context.runAsUser) }}
+{{- /* null removes the strategy's default. */}}
+{{- $_ := set $pods "securityContext" (set (set $context "runAsUser" nil) "fsGroup" $context.fsGroup) }}
 {{- end }}
----
-apiVersion: backups.cozystack.io/v1alpha1
-kind: BackupClass
-{{ include "minutehand.backupMetadata" (dict "root" $ "name" $name "api" "backups.cozystack.io/v1alpha1/BackupClass") }}
-spec:
-  strategies:
-    {{- range $backups.applications }}
-    - application: {{ pick . "apiGroup" "kind" | toJson }}
-      strategyRef: { apiGroup: jobdriver.backups.cozystack.io, kind: JobBackupStrategy, name: {{ $strategy }} }
-      parameters: {{- toYaml $parameters | nindent 8 }}
-    {{- end }}
+{{- with $pods }}{{ $_ := set $parameters "minutehand.dev/job" (include "minutehand.jobSettings" .) }}{{ end }}
+{{- $strategy := dict "apiGroup" "jobdriver.backups.cozystack.io" "kind" "JobBackupStrategy" "name" (printf "%s-%s" $type.strategy $destination) }}
+{{- $entries := list }}
+{{- range $backups.applications }}
+{{- $entries = append $entries (dict "application" (pick . "apiGroup" "kind") "strategyRef" $strategy "parameters" $parameters) }}
+{{- end }}
+{{- $_ := set $classes $name (dict "strategies" $entries | toYaml) }}
 {{- end }}
 {{- end }}
 
@@ -27,11 +33,7 @@ spec:
 {{- range $name, $spec := $source.strategies }}
 {{- $scripts := dict }}
 {{- range $spec.scripts }}{{ $_ := set $scripts . ($.Files.Get (print "scripts/" .)) }}{{ end }}
----
-apiVersion: jobdriver.backups.cozystack.io/v1alpha1
-kind: JobBackupStrategy
-{{ include "minutehand.backupMetadata" (dict "root" $ "name" $name "api" "jobdriver.backups.cozystack.io/v1alpha1/JobBackupStrategy") }}
-spec: {{- set $spec "scripts" $scripts | toYaml | replace $source.storageImage $backups.storageImage | nindent 2 }}
+{{- $_ := set $strategies $name (set $spec "scripts" $scripts | toYaml | replace $source.defaults.storageImage $backups.storageImage) }}
 {{- end }}
 
 {{- if $.Values.rbac.create }}
@@ -42,3 +44,8 @@ spec: {{- set $spec "scripts" $scripts | toYaml | replace $source.storageImage $
 {{ include "minutehand.grant" (dict "root" $ "name" (print (include "minutehand.prefix" $) ".backup-applications") "rules" $rules "namespaces" $.Values.config.namespaces) }}
 {{- end }}
 {{- end }}
+
+{{- include "minutehand.customResources" (dict "root" $ "apiVersion" "backups.cozystack.io/v1alpha1" "kind" "BackupClass" "specs" $classes) }}
+{{- /* More copies of the strategies would not fit Helm's record of 1 MiB. Ticks find this deadline invalid, and wait. */}}
+{{- $placeholder := "{ activeDeadlineSeconds: 9007199254740992, template: { spec: { containers: [{}] } } }" }}
+{{- include "minutehand.customResources" (dict "root" $ "apiVersion" "jobdriver.backups.cozystack.io/v1alpha1" "kind" "JobBackupStrategy" "specs" $strategies "placeholder" $placeholder) }}

@@ -136,7 +136,7 @@ function define() {
     expect(stderr).toMatch(/^warning: the capacity/);
   });
 
-  test("an upgrade adopts the strategies and classes, removes a class, and applies the administrator's settings", async () => {
+  test("an upgrade removes a class, and applies the administrator's settings", async () => {
     await kubectl('create serviceaccount backup');
     await install(`backups:
   bucket: backups

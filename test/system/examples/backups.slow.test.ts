@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { readStrategy } from '#drivers/job/strategy.ts';
 import { helmChart } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -57,6 +58,34 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
     );
     const definitions = objects.filter((one) => one?.kind === 'CustomResourceDefinition');
     expect(definitions.map(({ spec }) => spec.names.kind)).toEqual(['JobBackupStrategy']);
+  });
+
+  test('without a cluster, as under Argo CD, no object is a hook', async () => {
+    expect(await render('backups: { bucket: b }')).not.toContain('helm.sh/hook');
+  });
+
+  test('a tick waits for the placeholder with which Helm deletes a strategy', async () => {
+    const objects = await objectsOf('backups: { bucket: b }', '--api-versions=apps/v1/Scale');
+    const object = objects.find(
+      (one) => one?.metadata.name === 'redis-s3' && one.metadata.annotations['helm.sh/hook-delete-policy'],
+    );
+    expect(readStrategy({ state: 'found', object }, 'redis-s3').state).toBe('notReady');
+  });
+
+  test('on OpenShift, pods name no user unless their class sets one', async () => {
+    const objects = await objectsOf(
+      'backups: { bucket: b, classes: { sqlite: { pods: { securityContext: { runAsUser: 7 } } } } }',
+      '--api-versions=security.openshift.io/v1',
+    );
+    const contextOf = (name: string) => {
+      const [{ parameters }] = objects.find((one) => one?.metadata.name === name).spec.strategies;
+      return JSON.parse(parameters['minutehand.dev/job']).pod.securityContext;
+    };
+    expect(['mysql', 'sqlite'].map(contextOf)).toEqual([
+      { runAsUser: null, fsGroup: null },
+      { runAsUser: 7 },
+    ]);
+    expect(JSON.stringify(objects.find((one) => one?.kind === 'CronJob'))).not.toMatch(/runAs(User|Group)/);
   });
 
   test('a claim and a work volume give a class for the volume strategy, whose pods request no disk', async () => {

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { parse } from 'yaml';
 import { SHIPPED_FORMATS } from '#api/backups/formats.ts';
 import { STORAGE_IMAGE, shippedStrategies } from '#tools/gen/strategies.ts';
 
@@ -17,5 +19,7 @@ export function chartBackups(): object {
     metadata.name,
     { ...spec, scripts: Object.keys(spec.scripts) },
   ]);
-  return { storageImage: STORAGE_IMAGE, types: CLASS_TYPES, strategies: Object.fromEntries(strategies) };
+  const { classes, applications } = parse(readFileSync('charts/minutehand/values.yaml', 'utf8')).backups;
+  const defaults = { storageImage: STORAGE_IMAGE, classes, applications };
+  return { defaults, types: CLASS_TYPES, strategies: Object.fromEntries(strategies) };
 }
