@@ -1,10 +1,8 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { buildBundle } from '#test/support/build-bundle.ts';
-import { all, single, stagesOf } from '#test/support/dockerfile.ts';
-import { makeStage } from '#test/support/image-root.ts';
+import { buildImage } from '#test/system/image/build.ts';
 import { IMAGES } from '#test/system/node/images.ts';
 import { type Image, writeImageArchive } from './oci-layout.ts';
 import type { Packages } from './packages.ts';
@@ -30,24 +28,9 @@ const STAND_INS: readonly Image[] = [
   },
 ];
 
-/** Runs the stages of the Dockerfile on directories. */
 async function buildMinutehand(scratch: string, images: string): Promise<Image> {
-  const [build, , cache, final] = stagesOf(readFileSync('Dockerfile', 'utf8'));
-  if (build === undefined || cache === undefined || final === undefined)
-    throw new Error('the Dockerfile does not have four stages');
-  const places = new Map(['build', 'cache'].map((name) => [name, join(scratch, name)]));
-  const dist = join(scratch, 'build', single(build, 'WORKDIR'), 'dist');
-  await mkdir(dist, { recursive: true });
-  buildBundle(dist);
-  makeStage(join(scratch, 'cache'), cache, places);
-  makeStage(join(images, 'minutehand'), final, places);
-  const config = {
-    User: single(final, 'USER'),
-    WorkingDir: single(final, 'WORKDIR'),
-    Env: [PATH, ...all(final, 'ENV')],
-    Entrypoint: JSON.parse(single(final, 'ENTRYPOINT')),
-    Cmd: JSON.parse(single(final, 'CMD')),
-  };
+  const { root, config } = await buildImage(scratch);
+  await execa('cp', ['-a', root, join(images, 'minutehand')]);
   return { name: IMAGES.minutehand, tree: 'minutehand', config };
 }
 

@@ -11,6 +11,8 @@ const HOST = {
   mmdebstrap: 'mmdebstrap',
   mke2fs: 'e2fsprogs',
   socat: 'socat',
+  buildah: 'buildah',
+  debootstrap: 'debootstrap',
 };
 const CONDA = [
   ...['server', 'client', 'node'].map((part) => `kubernetes-${part}=1.34.3`),
