@@ -48,16 +48,43 @@ outputs:
 runs:
   using: composite
   steps:
-    # npm ci installs Node 24 locally and builds the command, so the job's own Node stays unchanged.
-    - name: Build
+    # The key is a hash of the sources, because a runner does not say which commit a branch or tag led to.
+    - name: Find the program
+      id: find
       shell: bash
       run: |
-        cd "$GITHUB_ACTION_PATH"
-        [[ -f dist/minutehand.mjs ]] || npm ci --include=dev --no-audit --no-fund
-        bin=$(mktemp -d "$RUNNER_TEMP/minutehand.XXXXXX")
-        printf '#!/usr/bin/env bash\nexec %q %q "$@"\n' "$PWD/node_modules/.bin/node" "$PWD/dist/minutehand.mjs" > "$bin/minutehand"
-        chmod +x "$bin/minutehand"
-        echo "$bin" >> "$GITHUB_PATH"
+        key=$(node "$GITHUB_ACTION_PATH/tools/build/standalone.mjs" --key)
+        path=${RUNNER_TOOL_CACHE:-$RUNNER_TEMP}/minutehand/$key
+        printf 'key=minutehand-%s\npath=%s\n' "$key" "$path" >> "$GITHUB_OUTPUT"
+        [[ -d $path ]] || echo missing=true >> "$GITHUB_OUTPUT"
+
+    - if: steps.find.outputs.missing
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      continue-on-error: true
+      with:
+        key: ${{ steps.find.outputs.key }}
+        path: ${{ steps.find.outputs.path }}
+
+    # The program has its own Node, so the job's stays unchanged.
+    - name: Build
+      id: build
+      shell: bash
+      env:
+        PROGRAM: ${{ steps.find.outputs.path }}
+      run: |
+        if [[ ! -d $PROGRAM ]]; then
+          node "$GITHUB_ACTION_PATH/tools/build/standalone.mjs" "$PROGRAM"
+          echo built=true >> "$GITHUB_OUTPUT"
+        fi
+        echo "$PROGRAM/bin" >> "$GITHUB_PATH"
+
+    # At the end of the job, a tripped guard would prevent the save.
+    - if: steps.build.outputs.built
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
+      continue-on-error: true
+      with:
+        key: ${{ steps.find.outputs.key }}
+        path: ${{ steps.find.outputs.path }}
 
     - name: Compare
       id: compare
@@ -124,6 +151,12 @@ runs:
         # Replace the previous commit's result, which may say that nothing changes.
         if [[ ! -f $REPORTS/comment.md ]]; then
           printf '<!-- minutehand:diff %s -->\nThe schedules could not be compared. See the job log.\n' "$COMMENT_ID" > "$REPORTS/comment.md"
+        fi
+        if [[ $code == 0 && ! $FAIL_ON$EXTRA_ARGS =~ recommended|loses-data ]] && grep -qE '"effect": ?"loses-data"' "$REPORTS/diff.json"; then
+          advice='This change loses data, but no guard fails it. To fail such changes, set "fail-on: recommended" in the workflow.'
+          echo "::warning::$advice"
+          # A comment can have 65,536 characters.
+          (($(wc -c < "$REPORTS/comment.md") > 65000)) || printf '\n**%s**\n' "$advice" >> "$REPORTS/comment.md"
         fi
         cat -- "$REPORTS/comment.md" >> "$GITHUB_STEP_SUMMARY"
         echo "comment=$COMMENT" >> "$GITHUB_OUTPUT"

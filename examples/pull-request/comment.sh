@@ -1,75 +1,84 @@
 #!/usr/bin/env bash
-# Posts the comment that `minutehand diff -o markdown` made, or updates the one that is there, or leaves it as it is.
+# Keeps one comment up to date with the report of `minutehand diff -o markdown`. It needs curl and jq.
+# A report without changes only updates an existing comment. A failed request is a warning.
 #
-#   comment.sh github PULL_REQUEST FILE     gh, jq; GH_TOKEN, GITHUB_REPOSITORY
-#   comment.sh gitlab MERGE_REQUEST FILE    curl, jq; MINUTEHAND_TOKEN, CI_API_V4_URL, CI_PROJECT_ID
+#   comment.sh github PULL_REQUEST FILE     GH_TOKEN, GITHUB_API_URL, GITHUB_REPOSITORY
+#   comment.sh gitlab MERGE_REQUEST FILE    MINUTEHAND_TOKEN, CI_API_V4_URL, CI_PROJECT_ID
 #
-# COMMENT_ID is the --comment-id of the diff. COMMENT_AUTHOR is the login that the token of GitHub posts as.
+# COMMENT_ID is the --comment-id of the diff. COMMENT_AUTHOR is the login that GitHub's token posts as.
 set -euo pipefail
 
-refuse() {
+reject() {
   echo "comment.sh: $1" >&2
   exit 64
 }
 
-[[ $# == 3 ]] || refuse 'say: comment.sh github|gitlab NUMBER FILE'
+[[ $# == 3 ]] || reject 'usage: comment.sh github|gitlab NUMBER FILE'
 host=$1 number=$2 file=$3
 marker="<!-- minutehand:diff ${COMMENT_ID:-default} -->"
 
-[[ $number =~ ^[1-9][0-9]*$ ]] || refuse "$number is no number of a pull request"
+[[ $number =~ ^[1-9][0-9]*$ ]] || reject "$number is not the number of a pull request"
 # The file may come from a fork, and a symbolic link could expose other files on this machine.
-[[ -f $file && ! -L $file ]] || refuse "$file is no file"
+[[ -f $file && ! -L $file ]] || reject "$file is not a file"
 IFS= read -r first <"$file" || true
-[[ $first == "$marker" ]] || refuse "$file does not begin with $marker"
+[[ $first == "$marker" ]] || reject "$file does not begin with $marker"
+
+# Pass the token through a file descriptor, because other processes can read arguments.
+call() { curl --fail --silent --show-error --max-time 60 --header @<(printf '%s\n' "$credentials") "$@"; }
+send() { # METHOD URL
+  jq -Rs '{body: .}' <"$file" | call --request "$1" "$2" --header 'Content-Type: application/json' --data-binary @- >/dev/null
+}
+list() {
+  local page found
+  for ((page = 1; ; page++)); do
+    found=$(call "$comments?${order}per_page=100&page=$page") || return
+    printf '%s\n' "$found"
+    [[ $(jq length <<<"$found") == 100 ]] || return 0
+  done
+}
+give_up() {
+  echo "${warning}the comment was not written, so an earlier one may be out of date; check that $access"
+  exit 0
+}
 
 case $host in
 github)
-  # Anyone can copy the marker, so only comments by this login are updated.
+  [[ -n ${GITHUB_API_URL:-} ]] || reject "GITHUB_API_URL is not set; set it to your server's API, such as https://api.github.com"
+  credentials="Authorization: Bearer ${GH_TOKEN:-${GITHUB_TOKEN:-}}"
+  warning='::warning::' access='the token has the permission pull-requests: write'
+  issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
+  comments=$issues/$number/comments order='' update=PATCH by_id=$issues/comments
   author=${COMMENT_AUTHOR:-github-actions[bot]}
-  comments="repos/$GITHUB_REPOSITORY/issues/$number/comments"
-  list() { gh api --paginate "$comments?per_page=100"; }
-  create() { gh api --silent --method POST "$comments" --field "body=@$file"; }
-  update() { gh api --silent --method PATCH "repos/$GITHUB_REPOSITORY/issues/comments/$1" --field "body=@$file"; }
   ;;
 gitlab)
-  comments="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$number/notes"
-  # Pass the token through a file descriptor, because other processes can read arguments.
-  call() { curl --fail --silent --show-error --header @<(printf 'PRIVATE-TOKEN: %s\n' "$MINUTEHAND_TOKEN") "$@"; }
-  author=$(call "$CI_API_V4_URL/user" | jq -er .username)
-  list() {
-    local page=1 notes
-    while true; do
-      notes=$(call "$comments?sort=asc&order_by=created_at&per_page=100&page=$page") || return
-      printf '%s\n' "$notes"
-      [[ $(jq length <<<"$notes") == 100 ]] || return 0
-      page=$((page + 1))
-    done
-  }
-  create() { call --output /dev/null --request POST "$comments" --data-urlencode "body@$file"; }
-  update() { call --output /dev/null --request PUT "$comments/$1" --data-urlencode "body@$file"; }
+  credentials="PRIVATE-TOKEN: $MINUTEHAND_TOKEN"
+  warning='warning: ' access='MINUTEHAND_TOKEN has not expired, and has the role Reporter and the scope api'
+  comments=$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$number/notes
+  order='sort=asc&order_by=created_at&' update=PUT by_id=$comments
+  author=$(call "$CI_API_V4_URL/user" | jq -er .username) || give_up
   ;;
-*) refuse "$host is neither github nor gitlab" ;;
+*) reject "$host is neither github nor gitlab" ;;
 esac
 
-# A failed listing must stop the script, or it would post a duplicate comment. Git hosts may change line
-# endings and drop the final newline.
+# Anyone can copy the marker, so only the author's comments count. Git hosts may change line endings and drop the
+# final newline.
 todo=$(list | jq -rs --arg author "$author" --arg marker "$marker" --rawfile body "$file" '
   def plain: split("\r\n") | join("\n") | rtrimstr("\n");
   add // [] | map(select((.user // .author // {} | .login // .username) == $author))
   | map(select(.body // "" | plain | startswith($marker + "\n")))
-  | if length == 0 then "create"
-    elif (.[0].body | plain) == ($body | plain) then "keep"
-    else "update \(.[0].id)" end')
+  | if length > 0 then (if (.[0].body | plain) == ($body | plain) then "keep" else .[0].id end)
+    elif $body | plain | split("\n") | length == 2 and (.[1] | startswith("No change ")) then "skip"
+    else "create" end') || give_up
 
 case $todo in
+skip) echo 'no change, so no comment' ;;
+keep) echo 'comment is the same' ;;
 create)
-  create
+  send POST "$comments" || give_up
   echo 'comment posted'
   ;;
-keep) echo 'comment is the same' ;;
-update\ *)
-  update "${todo#update }"
+*)
+  send "$update" "$by_id/$todo" || give_up
   echo 'comment updated'
   ;;
-*) refuse 'the list of comments is none' ;;
 esac

@@ -51,7 +51,8 @@ jobs:
           HEAD_SHA: ${{ github.event.workflow_run.head_sha }}
         run: |
           if [[ ! -f reports/comment.md ]]; then echo 'there is no report'; exit 0; fi
-          number="$(gh api --method GET "repos/$GITHUB_REPOSITORY/pulls" --raw-field state=open --raw-field "head=$HEAD" |
+          number="$(curl --fail --silent --show-error --header @- <<< "Authorization: Bearer $GH_TOKEN" \
+            --get "$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/pulls" --data state=open --data-urlencode "head=$HEAD" |
             jq -r 'map(select(.head.sha == env.HEAD_SHA and .head.repo.full_name == env.HEAD_REPOSITORY) | .number) | if length == 1 then .[0] else empty end')"
           if [[ -z $number ]]; then echo 'closed since, or pushed to again: no comment'; exit 0; fi
           .tools/minutehand/examples/pull-request/comment.sh github "$number" reports/comment.md

@@ -12,6 +12,10 @@ minutehand:
     GIT_DEPTH: 0
     MINUTEHAND_REPOSITORY: https://gitlab.example/OWNER/minutehand.git
     MINUTEHAND_REF: main # write a tag
+  cache:
+    key: minutehand
+    paths: [.tools/program]
+    when: always
   before_script:
     - apt-get update -qq && apt-get install -qq --yes jq
     # --repo renders with kustomize (here the one in kubectl) and Helm.
@@ -19,7 +23,9 @@ minutehand:
     - curl -sSfL https://get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz | tar -xz -C /usr/local/bin --strip-components=1 linux-amd64/helm
     - rm -rf .tools/minutehand
     - git clone --quiet --depth 1 --branch "$MINUTEHAND_REF" "$MINUTEHAND_REPOSITORY" .tools/minutehand
-    - (cd .tools/minutehand && npm ci && npm link)
+    # This builds only if the cached program is from other sources.
+    - node .tools/minutehand/tools/build/standalone.mjs .tools/program
+    - export PATH="$PWD/.tools/program/bin:$PATH"
   script:
     # Derive the base and the time from the commit, so that reruns produce the same report.
     - git fetch --quiet origin "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME"

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
+import { actionSection } from './action.section.ts';
 import { cleanupSection } from './cleanup.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
 import { diffSection } from './diff.section.ts';
@@ -22,7 +23,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to the last three, and --namespaces
+ * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
  * to the history sections.
  */
 
@@ -53,6 +54,7 @@ const SECTIONS: readonly Section[] = [
   startUpSection,
   inClusterSection,
   diffSection,
+  actionSection(rounds),
   repositorySection('repository', KUSTOMIZE_APPS, 200, 3),
   repositorySection('repository-large', KUSTOMIZE_APPS, 2000, 1),
   repositorySection('repository-helm', HELM_RELEASES, 500, 1),

@@ -72,7 +72,6 @@ export async function openPullRequest(): Promise<PullRequest> {
   commit(1, 'change');
   runGit(folder, 0, ['init', '--quiet', checkout]);
   runGit(checkout, 0, ['remote', 'add', 'origin', origin]);
-  await mkdir(join(checkout, '.tools'));
 
   const fetchAll = (): void => {
     runGit(checkout, 0, [

@@ -1,13 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { GitlabJob } from './pipeline.ts';
 import { EXAMPLE } from './repository.ts';
 import { ACTION, ACTION_NAME, onlyJob, parseWorkflow, parseYaml, readExample } from './workflow.ts';
 
 const FILES = readdirSync(EXAMPLE).filter((name) => name.startsWith('github') && name.endsWith('.yaml'));
 
 test('the Action passes inputs to the shell only as variables', () => {
-  for (const { run } of ACTION.runs.steps) expect(run).not.toContain('${{');
+  for (const { run = '' } of ACTION.runs.steps) expect(run).not.toContain('${{');
 });
 
 describe.each(FILES)('the workflow %s', (name) => {
@@ -71,7 +70,9 @@ describe('the two fork-safe workflows', () => {
 });
 
 test('gitlab-ci.yaml runs for merge requests and keeps its reports, also when a guard trips', () => {
-  const { minutehand: job } = parseYaml(readExample('gitlab-ci.yaml')) as { readonly minutehand: GitlabJob };
+  const { minutehand: job } = parseYaml(readExample('gitlab-ci.yaml')) as {
+    readonly minutehand: Record<string, object>;
+  };
   expect(job.rules).toEqual([{ if: '$CI_PIPELINE_SOURCE == "merge_request_event"' }]);
   expect(job.variables).toMatchObject({ GIT_DEPTH: 0 });
   expect(job.artifacts).toEqual({

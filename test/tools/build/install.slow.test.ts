@@ -2,6 +2,7 @@ import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { otherVersion } from '#test/support/other-version.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const SOURCES = [
@@ -10,6 +11,7 @@ const SOURCES = [
   'tsconfig.json',
   '.gitignore',
   'src',
+  'charts',
   'tools',
   'policies',
 ];
@@ -38,7 +40,7 @@ test('installed from a Git URL, the commands run a tick and the library has type
   const cwd = await temporaryFolder({ 'package.json': '{"type":"module"}', 'program.ts': PROGRAM });
   cpSync('examples/etcd-defrag', join(cwd, 'deploy'), { recursive: true });
   const run = execa({ cwd });
-  await run`npm install --prefer-offline --no-audit --no-fund git+file://${repository}`;
+  await run`npm install --prefer-offline --no-audit --no-fund --allow-git=all git+file://${repository}`;
 
   await run`node_modules/.bin/minutehand reconcile -f deploy --now 2026-11-29T03:00:20Z`;
   expect(existsSync(join(cwd, '.minutehand/meta.json'))).toBe(true);
@@ -48,22 +50,32 @@ test('installed from a Git URL, the commands run a tick and the library has type
   await run`${resolve('node_modules/.bin/tsc')} --noEmit --strict --module nodenext program.ts`;
 });
 
-test('a global install from a Git URL works with --install-links, and otherwise asks for it', {
-  timeout: 600_000,
-}, async () => {
-  const [repository, prefix] = [await commitSources(), await temporaryFolder()];
-  const install = [
-    'install',
-    '--global',
-    `--prefix=${prefix}`,
-    '--prefer-offline',
-    '--no-audit',
-    `git+file://${repository}`,
-  ];
-  const { exitCode, stderr } = await execa('npm', install, { cwd: prefix, reject: false });
-  expect([exitCode, stderr]).toEqual([1, expect.stringContaining('add --install-links to the npm command.')]);
-  expect(stderr).not.toContain('esbuild');
+const NPM_12 = otherVersion('npm-12', 'npm');
 
-  await execa('npm', [...install, '--install-links'], { cwd: prefix });
-  expect((await execa(join(prefix, 'bin/minutehand'), ['version'])).stdout).toMatch(/^minutehand \d/);
-});
+test.skipIf(!NPM_12)(
+  'with npm 12, a global install from a Git URL works with --install-links, and otherwise asks for it',
+  {
+    timeout: 600_000,
+  },
+  async () => {
+    const [repository, prefix] = [await commitSources(), await temporaryFolder()];
+    const install = [
+      'install',
+      '--global',
+      '--allow-git=all',
+      `--prefix=${prefix}`,
+      '--prefer-offline',
+      '--no-audit',
+      `git+file://${repository}`,
+    ];
+    const { exitCode, stderr } = await execa(NPM_12, install, { cwd: prefix, reject: false });
+    expect([exitCode, stderr]).toEqual([
+      1,
+      expect.stringContaining('add --install-links to the npm command.'),
+    ]);
+    expect(stderr).not.toContain('esbuild');
+
+    await execa(NPM_12, [...install, '--install-links'], { cwd: prefix });
+    expect((await execa(join(prefix, 'bin/minutehand'), ['version'])).stdout).toMatch(/^minutehand \d/);
+  },
+);
