@@ -13,6 +13,7 @@ const CLONED = [
   'package-lock.json',
   'tsconfig.json',
   'src',
+  'charts',
   'tools',
   'policies',
   'examples',

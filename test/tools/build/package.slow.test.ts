@@ -24,6 +24,7 @@ const REPOSITORY = [
   'tsconfig.json',
   '.ci',
   'src',
+  'charts',
   'tools',
   'docs',
   'policies',
