@@ -42,7 +42,8 @@ const EXCEPTIONS = {
 const ORDER = {
   '#core/':
     'text time object slot model run kind checks change decide forecast reconcile read-plan manual capture',
-  '#analysis/': 'explain history next-run health coverage telemetry notify timeline simulation merge diff',
+  '#analysis/':
+    'history past explain next-run health coverage telemetry notify timeline simulation merge diff',
   '#render/': 'text diagnostics plan explain simulation manual',
   '#store/cluster/': 'http auth read write lease',
 };

@@ -1,7 +1,6 @@
 import type { SlotOutcome } from '#analysis/history/records.ts';
 import type { DueSlot } from '#analysis/past/due-slots.ts';
 import type { EventSummary } from '#analysis/past/events.ts';
-import { toRestorePointDocument } from '#api/backups/restore-point.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { type ForecastSlotDocument, toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
@@ -9,7 +8,6 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ObjectDocument, VerdictDocument } from '#schemas/schema-parts.ts';
-import type { PlanExplanation } from './explain-plan.ts';
 import type {
   DueExplanation,
   Explanation,
@@ -40,8 +38,6 @@ export interface ExplanationDocument extends ObjectDocument {
   readonly handedOverFrom?: string;
   /** Set if no tick seems to run for a handed-over schedule. */
   readonly unscheduled?: { readonly why: string; readonly handBack: string };
-  /** Set for a Plan. `latest` has the format of `get backups`. */
-  readonly backup?: Omit<PlanExplanation, 'latest'> & { readonly latest: readonly object[] };
   readonly timing: {
     readonly expression: string;
     readonly timeZone: string;
@@ -186,9 +182,6 @@ export function toExplanationDocument(explanation: Explanation): ExplanationDocu
     suspended,
     ...(explanation.handedOverFrom && { handedOverFrom: explanation.handedOverFrom }),
     ...(explanation.unscheduled && { unscheduled: explanation.unscheduled }),
-    ...(explanation.backup && {
-      backup: { ...explanation.backup, latest: explanation.backup.latest.map(toRestorePointDocument) },
-    }),
     timing: toTiming(explanation.timing),
     rules: { ...rules, deadlineSeconds: rules.deadlineSeconds ?? null },
     retention: explanation.retention.map(({ kind, name, keeps, keeper, surplus }) => ({

@@ -13,7 +13,7 @@ import type { DstRule } from '#core/slot/dialect.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
-import type { PlanExplanation } from './explain-plan.ts';
+import type { PlanExplanation } from './plan-explanation.ts';
 
 export type ZoneOrigin =
   | { readonly from: 'field'; readonly path: FieldPath }

@@ -1,15 +1,16 @@
 import { explain } from '#analysis/explain/explain.ts';
-import { explainPlan } from '#analysis/explain/explain-plan.ts';
 import { explainRetention } from '#analysis/explain/explain-retention.ts';
 import type { Explanation } from '#analysis/explain/explanation.ts';
 import { toExplanationDocument } from '#analysis/explain/explanation-document.ts';
 import { type ForecastOnlyDocument, toForecastOnlyDocument } from '#analysis/explain/external-document.ts';
 import { toOrderDocument } from '#analysis/explain/order-document.ts';
+import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { toHealthDocument } from '#analysis/health/status-document.ts';
 import { toHistoryDocument } from '#analysis/history/history-document.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
 import { PLAN } from '#api/backups/resources.ts';
+import { type RestorePoint, toRestorePointDocument } from '#api/backups/restore-point.ts';
 import { historyState, withStoredHistory } from '#app/history/command-history.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Loaded, StoreRef } from '#app/load/session.ts';
@@ -42,6 +43,7 @@ import type { DiagnosticDocument, ObjectDocument, VerdictDocument } from '#schem
 import type { HealthDocument, HistoryDocument } from '#schemas/status-schema.ts';
 import { narrowSessionToBackupObject } from './backup-scope.ts';
 import { preferContextNamespace } from './context-namespace.ts';
+import { explainPlan } from './explain-plan.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
 import {
   ambiguousName,
@@ -64,6 +66,8 @@ export type ExplainDocument =
       readonly health?: HealthDocument;
       readonly history?: HistoryDocument;
       readonly historyState?: HistoryState;
+      /** Set for a Plan. `latest` has the format of `get backups`. */
+      readonly backup?: PlanExplanation<object>;
       readonly orders?: readonly OrderJson[];
       readonly verification?: VerificationDocument;
       readonly warnings?: readonly string[];
@@ -125,7 +129,7 @@ function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): re
 async function readPlan(
   { store, tick, hasConfig, installation }: Evaluation,
   { kind, schedule }: Entry,
-): Promise<Explanation['backup']> {
+): Promise<PlanExplanation<RestorePoint> | undefined> {
   if (kind.resource !== PLAN) return undefined;
   const unread = (kind.healthTypes ?? []).filter((type) => !tick.observed.has(typeId(type)));
   const listed = await listTypes(store, unread, () => ({ optional: true }));
@@ -201,10 +205,11 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     events,
     history: health?.history,
   };
+  const backup = await readPlan(evaluation, entry);
   let explanation: Explanation = {
     ...explain(source, readManualRuns(entry.kind, entry.schedule, tick.observed)),
     retention: explainRetention(entry, { ...tick, changes: changeSet.retention }),
-    backup: await readPlan(evaluation, entry),
+    backup,
   };
   const isLate =
     evaluation.ref.kind === 'cluster' &&
@@ -218,6 +223,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const orders = ordersOf(entry, tick.reconciliation.works);
   const document = (): ExplainDocument => ({
     ...toExplanationDocument(explanation),
+    ...(backup && { backup: { ...backup, latest: backup.latest.map(toRestorePointDocument) } }),
     ...assessed,
     ...(health?.verification && { verification: toVerificationDocument(health.verification) }),
     ...(health?.warnings?.length ? { warnings: health.warnings } : {}),

@@ -22,7 +22,7 @@ import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { backupsText } from '#render/manual/backups-text.ts';
+import { backupsText } from '#render/explain/backups-text.ts';
 import { handoversText } from '#render/manual/handovers-text.ts';
 
 const FLAGS = {

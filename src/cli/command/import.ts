@@ -21,7 +21,7 @@ import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { plural } from '#core/text/plural.ts';
-import { sizeText } from '#render/manual/backups-text.ts';
+import { sizeText } from '#render/explain/backups-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { table } from '#render/text/table.ts';
 

@@ -1,5 +1,5 @@
-import { type Verification, verificationText } from '#core/kind/restore-evidence.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { BackupRow } from '#analysis/explain/plan-explanation.ts';
+import { verificationText } from '#core/kind/restore-evidence.ts';
 import { listed } from '#core/text/plural.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -7,26 +7,6 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
-
-export interface BackupRow {
-  readonly key: ObjectKey;
-  readonly application: { readonly kind: string; readonly name: string };
-  readonly plan: string | undefined;
-  readonly takenAt: Instant | undefined;
-  /** Empty if the Backup has no phase. */
-  readonly phase: string;
-  readonly uri: string | undefined;
-  readonly sizeBytes: number | undefined;
-  readonly imported?: boolean;
-  readonly warnings?: string | undefined;
-  readonly contents?:
-    | Partial<Record<'databases' | 'missing' | 'stale', readonly string[] | undefined>>
-    | undefined;
-  /** The state in which the artifact was last found. */
-  readonly observation?: { readonly state: string } | undefined;
-  readonly verification?: Verification | undefined;
-  readonly verifyingSince?: Instant | undefined;
-}
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 

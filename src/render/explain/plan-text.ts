@@ -1,10 +1,10 @@
-import type { PlanExplanation } from '#analysis/explain/explain-plan.ts';
+import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { backupPhaseText, sizeText, testText } from '#render/manual/backups-text.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { backupPhaseText, sizeText, testText } from './backups-text.ts';
 
 function retentionText({ strategy, retention, retentionPaused }: PlanExplanation): string {
   if (strategy?.isJobDriver === false) return "left to the strategy's driver";

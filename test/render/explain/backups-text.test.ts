@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { type BackupRow, backupsText } from '#render/manual/backups-text.ts';
+import type { BackupRow } from '#analysis/explain/plan-explanation.ts';
+import { backupsText } from '#render/explain/backups-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { at } from '#test/support/given-tick.ts';
 

@@ -1,9 +1,10 @@
+import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
 import { withObservations } from '#api/backups/observed-losses.ts';
 import { annotatedParameters, type Parameters } from '#api/backups/parameters.ts';
 import { backupsIn } from '#api/backups/plan-backups.ts';
 import { planSettings, planSettingText } from '#api/backups/plan-settings.ts';
-import { type Application, applicationOf, looseReference } from '#api/backups/reference.ts';
+import { applicationOf, looseReference } from '#api/backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
@@ -14,27 +15,6 @@ import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 
 const LATEST = 5;
-
-export interface PlanExplanation {
-  readonly application: Application;
-  /** The Plan's own parameters, such as the databases to back up. */
-  readonly parameters: Parameters;
-  readonly className: string;
-  /** Null if the class was not found, or has no entry for the application. */
-  readonly strategy: { readonly kind: string; readonly name: string; readonly isJobDriver: boolean } | null;
-  /** The start of the next Backup's URI, if the strategy has a template for it. */
-  readonly destination: string | null;
-  /** As written in the annotation or the configuration. Null if all Backups are kept. */
-  readonly retention: string | null;
-  /** Why the retention deletes nothing at present. */
-  readonly retentionPaused: string | null;
-  /** The schedule of the restore tests. */
-  readonly verify: string | null;
-  /** The number of Backups. Null if they could not be read. */
-  readonly count: number | null;
-  /** Newest first. */
-  readonly latest: readonly RestorePoint[];
-}
 
 /** Fills in the strategy's URI template, up to the first part that depends on the run. */
 function destinationOf({ spec }: KubeObject, parameters: Parameters, namespace: string): string | null {
@@ -61,7 +41,7 @@ export function explainPlan(
   referents: Referents,
   settings: Settings,
   hasDriver: boolean,
-): PlanExplanation {
+): PlanExplanation<RestorePoint> {
   const { name, namespace = '' } = plan.metadata;
   const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
   const className = textMember(plan.spec, 'backupClassName') ?? '';
