@@ -21,7 +21,6 @@ import {
   STATE_BY_REASON,
 } from './health.ts';
 import type { AppliedVerdict } from './series-view.ts';
-import { withStartProblems } from './start-problems.ts';
 import type { RunSeries } from './track.ts';
 import { withHistory } from './with-history.ts';
 
@@ -75,10 +74,7 @@ function diagnose(
   const health =
     entry &&
     (entry.decision
-      ? withStartProblems(
-          entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context),
-          input.startProblems?.get(id),
-        )
+      ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context, input.startProblems?.get(id))
       : externalHealth(entry, context));
   const facts = { ...health, cause: undefined, logs: undefined, history: stored };
   if (code === 'invalid')

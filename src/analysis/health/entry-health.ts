@@ -7,6 +7,7 @@ import { mistypedHandover } from '#core/kind/handover.ts';
 import { typeId } from '#core/model/observed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
+import type { StartProblem } from '#core/run/start-problem.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, later, latestOf } from '#core/time/instant.ts';
@@ -21,6 +22,7 @@ import {
   withProblem,
 } from './health.ts';
 import { diagnoseSeries, runFactsOf } from './judge.ts';
+import { blockedStart, withUncertainStart } from './start-problems.ts';
 import { type RunSeries, START_FIELDS } from './track.ts';
 
 const MIN_TTL_SECONDS = 300;
@@ -154,7 +156,11 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
 
 const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
 
-export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
+export function entryHealth(
+  entry: Entry,
+  context: HealthContext,
+  startProblems: readonly StartProblem[] = [],
+): Diagnosis & RunFacts {
   const { kind, schedule, runs } = entry;
   const isListed = kind.healthTypes?.every((type) => context.observed.has(typeId(type)));
   const own = diagnose(entry, context);
@@ -168,7 +174,10 @@ export function entryHealth(entry: Entry, context: HealthContext): Diagnosis & R
   const typo = mistypedHandover(kind, schedule.object, schedule.findings);
   const all = [
     ...(typo === undefined ? [] : [{ reason: 'Misconfigured', message: typo } as const]),
-    ...(isPaused(entry) ? [] : [misconfiguration(entry), ...problems, doubt]),
+    ...(isPaused(entry) ? [] : [misconfiguration(entry), blockedStart(startProblems), ...problems, doubt]),
   ];
-  return { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) };
+  return withUncertainStart(
+    { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) },
+    startProblems,
+  );
 }

@@ -13,6 +13,9 @@ import type { TickResult } from './report.ts';
 
 /** Every schedule's Job is rendered once in this many minutes. */
 const ROUND_MINUTES = 15;
+/** Few slots are due in this minute of a round. */
+const QUIET_MINUTE = 13;
+const JOBS_PER_TURN = 50;
 /** Up to this many applications are read in every tick. */
 const FEW_APPLICATIONS = 10;
 
@@ -30,8 +33,11 @@ export async function nextRunChecks(
   const entries = decidedEntries(reconciliation);
   const ownScheduler = entries.some(isOwn) ? await readOwnScheduler(session) : {};
   const applications = entries.filter(({ kind }) => rehearsingDriver(kind, drivers)).length;
+  // Few Plans share one turn, so that the other ticks do not load the template language.
+  const turns = Math.ceil(applications / JOBS_PER_TURN);
   const isTurn = (id: string): boolean =>
-    (Number.parseInt(fnv1a64(id).slice(-4), 16) + Math.floor(now / 60)) % ROUND_MINUTES === 0;
+    ((Number.parseInt(fnv1a64(id).slice(-4), 16) % turns) + Math.floor(now / 60)) % ROUND_MINUTES ===
+    QUIET_MINUTE;
   return {
     ownScheduler,
     isExcluded: (entry) =>

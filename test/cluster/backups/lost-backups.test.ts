@@ -136,6 +136,7 @@ function defineSources() {
     expect(JSON.stringify(object.spec)).not.toContain('parameter/image');
     const image = `postgres:${VERSION}`;
     await site.setParameter('image', image);
+    await site.kubectl(`set image statefulset/orders *=${image}`);
     const known = await site.list(JOB);
     await site.minutehand(`verify backup/${key.name}`);
     expect(await site.work()).toEqual([]);
