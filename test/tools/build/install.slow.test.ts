@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { otherVersion } from '#test/support/other-version.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 
 const SOURCES = [
   'package.json',
@@ -50,32 +51,23 @@ test('installed from a Git URL, the commands run a tick and the library has type
   await run`${resolve('node_modules/.bin/tsc')} --noEmit --strict --module nodenext program.ts`;
 });
 
-const NPM_12 = otherVersion('npm-12', 'npm');
-
-test.skipIf(!NPM_12)(
-  'with npm 12, a global install from a Git URL works with --install-links, and otherwise asks for it',
-  {
-    timeout: 600_000,
-  },
-  async () => {
+test.for(IS_LONG ? ['npm', 'npm-12'] : ['npm'])(
+  "with %s, the guide's global install from a Git URL works",
+  { timeout: 600_000 },
+  async (name, { skip }) => {
+    const npm = name === 'npm' ? name : (otherVersion(name, 'npm') ?? skip(`needs ${name}`));
     const [repository, prefix] = [await commitSources(), await temporaryFolder()];
-    const install = [
-      'install',
-      '--global',
-      '--allow-git=all',
-      `--prefix=${prefix}`,
-      '--prefer-offline',
-      '--no-audit',
-      `git+file://${repository}`,
-    ];
-    const { exitCode, stderr } = await execa(NPM_12, install, { cwd: prefix, reject: false });
-    expect([exitCode, stderr]).toEqual([
-      1,
-      expect.stringContaining('add --install-links to the npm command.'),
-    ]);
-    expect(stderr).not.toContain('esbuild');
-
-    await execa(NPM_12, [...install, '--install-links'], { cwd: prefix });
+    const flags = ['--global', '--allow-git=all', `--prefix=${prefix}`, '--prefer-offline', '--no-audit'];
+    const install = ['install', ...flags, `git+file://${repository}`];
+    if (Number.parseInt((await execa(npm, ['--version'])).stdout, 10) < 12) {
+      const { exitCode, stderr } = await execa(npm, install, { cwd: prefix, reject: false });
+      expect([exitCode, stderr]).toEqual([
+        1,
+        expect.stringContaining('add --install-links to the npm command.'),
+      ]);
+      expect(stderr).not.toContain('esbuild');
+    }
+    await execa(npm, [...install, '--install-links'], { cwd: prefix });
     expect((await execa(join(prefix, 'bin/minutehand'), ['version'])).stdout).toMatch(/^minutehand \d/);
   },
 );
