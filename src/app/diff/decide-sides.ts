@@ -202,9 +202,9 @@ function isUnreadable({ kinds, observed }: Tick): boolean {
 export async function decideTickForEachSide(
   base: ConfiguredSide,
   head: ConfiguredSide,
+  live: Observed | undefined,
 ): Promise<DecidedSides> {
   const { request } = head;
-  const live = request.live?.observed;
   const offline = request.state === undefined ? withoutStatuses : overManifests;
   const sides = await (live === undefined ? offline(base, head) : overLive(base, head, live));
   const unreadable = sides[2].find(isUnreadable);

@@ -166,9 +166,11 @@ async function decideTarget(
   shared: DiffRequest,
 ): Promise<DecidedTarget> {
   const { merge } = sides;
-  const inputs = configureSides(...(await readSides(sides.base, sides.head, shared)), shared);
+  const manifests = await readSides(sides.base, sides.head, shared);
+  const live = await shared.readLive();
+  const inputs = configureSides(...manifests, shared, live?.installation);
   const { request } = inputs[1];
-  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs);
+  const [decidedBase, decidedHead, ticks] = await decideTickForEachSide(...inputs, live?.observed);
   // The rules for updates do not apply to an object that is deleted first.
   const touched = addedOrChangedObjects(decidedBase, decidedHead, request).map((one) =>
     merge?.outcomes.get(idOf(one.source))?.deletion?.isCertain ? { ...one, old: undefined } : one,

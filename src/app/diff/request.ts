@@ -46,7 +46,7 @@ export interface DiffRequest {
   readonly selection: Selection;
   readonly statuses: StatusSource | undefined;
   readonly state: string | undefined;
-  readonly live: Live | undefined;
+  readonly readLive: () => Promise<Live | undefined>;
 }
 
 export async function loadDiffRequest(
@@ -80,9 +80,9 @@ export async function loadDiffRequest(
     selection: selectionOf(options, read.config),
     statuses,
     state,
-    live:
+    readLive: async () =>
       statuses?.kind === 'cluster'
-        ? await readCluster(ports, statuses, options, read)
+        ? readCluster(ports, statuses, options, read)
         : captured && { observed: await listTypes(captured.store, typesOf(read.kinds, read.drivers)) },
   };
 }

@@ -46,11 +46,10 @@ export function configureSides(
   base: SideInput,
   head: SideInput,
   request: DiffRequest,
+  live: Installation = NOT_DECLARED,
 ): readonly [ConfiguredSide, ConfiguredSide] {
   const installationOf = ({ input: { installations } }: SideInput): Installation =>
-    installations.length > 0
-      ? chooseInstallation(installations, request.options.namespace)
-      : (request.live?.installation ?? NOT_DECLARED);
+    installations.length > 0 ? chooseInstallation(installations, request.options.namespace) : live;
   // An invalid configuration is reported by itself. The defaults in its place would show changes that nobody made.
   const usable = (own: Installation, other: Installation): Installation =>
     own.state === 'unusable' && other.state === 'found' ? other : own;
