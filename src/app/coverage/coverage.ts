@@ -16,7 +16,7 @@ import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
 import { type HealthReadResult, readHealth } from '#app/query/read-health.ts';
-import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import { distinctNotices, invalidOptions, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, evaluate } from '#app/tick/evaluate.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
@@ -201,7 +201,7 @@ async function assessRepository(
       what: message,
     }),
   );
-  return toResult(
+  const result = toResult(
     { ...report, now, isLive: false },
     distinctDiagnostics([
       ...targets.flatMap(({ unresolved }) => buildErrors(unresolved)),
@@ -209,6 +209,13 @@ async function assessRepository(
       ...(options.verbose ? notes : []),
     ]),
   );
+  return {
+    ...result,
+    notices: distinctNotices([
+      ...results.map(([, one]) => one).filter(({ rows }) => rows.length > 0),
+      result,
+    ]),
+  };
 }
 
 /** Lists the claims, claim templates and databases with their backups, worst first. */

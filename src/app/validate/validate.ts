@@ -1,6 +1,7 @@
 import type { UnevaluatedRule } from '#admission/tally.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { fromCollected, kindsNeededForCoverage } from '#app/coverage/objects.ts';
+import { sourceNotices } from '#app/load/installed-settings.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import { distinctDiagnostics, loadRepository, toSource } from '#app/load/repository.ts';
@@ -9,7 +10,7 @@ import { declaredNextRuns, withStartDiagnostics } from '#app/next-run/declared-n
 import { schedulerOf } from '#app/next-run/read-scheduler.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import type { UseCaseResult } from '#app/result.ts';
+import { distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
@@ -147,7 +148,14 @@ async function validateRepository(
     diagnostics,
   });
   const status = diagnostics.some(isError) ? 'partial' : 'complete';
-  return { status, diagnostics, objects, configWarnings: settings.configWarnings, document: () => document };
+  return {
+    status,
+    diagnostics,
+    objects,
+    notices: distinctNotices(results),
+    configWarnings: settings.configWarnings,
+    document: () => document,
+  };
 }
 
 /** Checks manifests offline. The status is `partial` if there is an error. */
@@ -197,7 +205,8 @@ async function validateManifests(
     drivers,
     settings,
     now: loaded.now,
-    observed: observedOf(objects),
+    // A repository keeps the applications that Plans refer to apart from the objects to check.
+    observed: new Map([...observedOf(collected), ...observedOf(objects)]),
     objects,
     checked: objects,
     fieldValidation: options.validate,
@@ -247,5 +256,9 @@ async function validateManifests(
     diagnostics,
   });
   const status = diagnostics.some(isError) ? 'partial' : 'complete';
-  return { status, diagnostics, objects, configWarnings, document: () => document };
+  const notices =
+    loaded.hasConfig || loaded.installation.state !== 'found'
+      ? []
+      : sourceNotices(loaded.installation, 'all');
+  return { status, diagnostics, notices, objects, configWarnings, document: () => document };
 }

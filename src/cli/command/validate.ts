@@ -96,7 +96,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
     validate: flags.validate,
   });
   const { diagnostics, objects, document } = result;
-  await printProblems(io, flags, { diagnostics: result.configWarnings });
+  await printProblems(io, flags, { diagnostics: result.configWarnings, notices: result.notices ?? [] });
   const lineOf = await sourceLines(diagnostics, io);
   const text = (style = DEFAULT_TEXT): string =>
     diagnosticsText(diagnostics, {

@@ -53,6 +53,18 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
       ]);
     });
 
+    test.each(['validate', 'coverage', 'next'])(
+      '%s names the configuration, and misses no object',
+      async (command) => {
+        const [code, text] = await run(command, '', '');
+        expect([code, text]).toEqual([
+          0,
+          expect.stringContaining('using the configuration in the ConfigMap'),
+        ]);
+        expect(text).not.toContain('not found');
+      },
+    );
+
     test('validate reports a misspelled setting', async () => {
       expect(await run('validate', 'daily', 'dayly')).toEqual([3, expect.stringContaining('InvalidConfig')]);
     });
