@@ -16,7 +16,7 @@ const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 const MAX_PROCESSES = 8;
 const MAX_MESSAGE = 500;
 /** Raise this when a change to the code changes a cached result. */
-const CACHE_FORMAT = '2';
+const CACHE_FORMAT = '3';
 
 export interface WorkspaceOptions {
   readonly cwd: string;

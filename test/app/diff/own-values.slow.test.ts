@@ -41,6 +41,7 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
 
     test.each([
       ['backupPlan: manage', 'backupPlan: off', 3, 'stops: Plan shop/db'],
+      ['workloadNamespaces:', 'workloadNamespace:', 3, 'not allowed'],
       ['daily=30', 'dayly=30', 3, 'stops every tick'],
       ['Asia/Tokyo', 'UTC', 3, 'extra-run: CronJob shop/invoice'],
       ['suspend: false', 'suspend: true', 3, 'CronJob minutehand/minutehand'],

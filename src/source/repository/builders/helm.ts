@@ -11,6 +11,7 @@ import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/f
 import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
 import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { apiVersionsOf } from './api-versions.ts';
+import { canCheckValues } from './own-chart-files.ts';
 
 const MAX_CHART_FILES = 20_000;
 
@@ -129,7 +130,7 @@ export function helmTemplate(
     `--api-versions=${[...apis].join(',')}`,
     '--skip-tests',
     // A schema can refer to URLs and to files outside the chart.
-    '--skip-schema-validation',
+    ...(canCheckValues(chart, [...values, ...flags]) ? [] : ['--skip-schema-validation']),
     ...values.map(
       (text) =>
         `--values=${join(workspace.write(digest(text), new Map([['values.yaml', text]])), 'values.yaml')}`,

@@ -1,20 +1,12 @@
 /** The values of Minutehand's own chart decide what runs, so they are evaluated even if the chart is elsewhere. */
 
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { JsonObject } from '#core/object/object.ts';
 import { openCheckout } from '#source/repository/checkout.ts';
 import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
 import { at, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import type { RenderOutput, Scope } from '#source/repository/rendered-object.ts';
-
-/** The build copies the chart next to the bundle. */
-const DIRECTORY = join(
-  import.meta.dirname,
-  typeof IS_BUILT === 'undefined' ? '../../../../charts/minutehand' : 'chart',
-);
-
-declare const IS_BUILT: true | undefined;
+import { OWN_CHART } from './own-chart-files.ts';
 
 /** The chart and its version, from the recorded inputs of a HelmRelease or an Application. */
 function originOf(content: JsonObject): JsonObject {
@@ -48,8 +40,8 @@ export async function withOwnChart(
   } catch (error) {
     const isElsewhere =
       error instanceof Unresolvable && ['other-repository', 'remote-chart'].includes(error.reason);
-    if (!isElsewhere || !isOwnChart(home.content) || !existsSync(DIRECTORY)) throw error;
-    const checkout = home.workspace.once('own chart', () => openCheckout(DIRECTORY));
+    if (!isElsewhere || !isOwnChart(home.content) || !existsSync(OWN_CHART)) throw error;
+    const checkout = home.workspace.once('own chart', () => openCheckout(OWN_CHART));
     const copy: Scope = { ...home, checkout, home: home.checkout, inputs: new Set(), deployed: new Set() };
     const output = await render(copy).catch((failure: unknown) => {
       // Only the chart's own rejection of the values is news. Helm may be missing, or a values file elsewhere.
