@@ -7,6 +7,10 @@ export interface SetUp {
   readonly className?: string;
   readonly application?: object;
   readonly parameters?: Readonly<Record<string, string>>;
+  /** The specs of the Service and of a NetworkPolicy for the server. */
+  readonly service?: object;
+  readonly policy?: object;
+  readonly serverAnnotations?: object;
   /** The kinds to leave out. */
   readonly without?: readonly string[];
 }
@@ -23,11 +27,26 @@ export function databaseWithPlan(name: string, setUp: SetUp = {}) {
   ]);
   return [
     { apiVersion: 'v1', kind: 'Secret', metadata },
-    { apiVersion: 'v1', kind: 'Service', metadata, spec: { clusterIP: 'None', selector: labels } },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { selector: labels, ...(setUp.service ?? { clusterIP: 'None' }) },
+    },
+    ...(setUp.policy
+      ? [
+          {
+            apiVersion: 'networking.k8s.io/v1',
+            kind: 'NetworkPolicy',
+            metadata,
+            spec: { podSelector: { matchLabels: labels }, ...setUp.policy },
+          },
+        ]
+      : []),
     {
       apiVersion: 'apps/v1',
       kind: 'StatefulSet',
-      metadata,
+      metadata: { ...metadata, annotations: setUp.serverAnnotations },
       spec: {
         serviceName: name,
         selector: { matchLabels: labels },
@@ -59,6 +78,7 @@ backups:
     account: { type: postgres, image: "postgres:17", pods: { serviceAccountName: backup } }
     trust: { type: postgres, image: "postgres:17", pods: { caBundle: { configMap: trust } } }
     greedy: { type: postgres, image: "postgres:17", pods: { resources: { requests: { memory: 2Gi } } } }
+    roomy: { type: postgres, image: "postgres:17", pods: { workVolume: { ephemeral: { volumeClaimTemplate: { spec: { storageClassName: fast } } } } } }
     urgent: { type: postgres, image: "postgres:17", pods: { priorityClassName: urgent } }
 `;
 
@@ -103,11 +123,25 @@ export const MISSING_OBJECTS: Mistakes = [
   ['no-account', 'no ServiceAccount backup', { className: 'account' }],
   ['small-quota', 'limits.memory=1Gi, but ResourceQuota team allows 512Mi', { namespace: 'tight' }],
   ['no-ca', 'no ConfigMap trust', { className: 'trust' }],
+  ['no-storage-class', 'no StorageClass fast', { className: 'roomy' }],
   ['no-priority', 'no PriorityClass urgent', { className: 'urgent' }],
 ];
 
 export const DOUBTS: Mistakes = [
   ['no-service', 'unless the Secret has the host', { without: ['Service'] }],
+  [
+    'wrong-selector',
+    'does not select the pods',
+    { service: { clusterIP: 'None', selector: { name: 'db' } } },
+  ],
+  ['copied-service', 'Service plain does not select the pods', { parameters: { service: 'plain' } }],
+  ['mapped-port', 'parameter.port to 5433', { service: { ports: [{ port: 5433, targetPort: 5432 }] } }],
+  [
+    'only-web',
+    'NetworkPolicy only-web blocks',
+    { policy: { ingress: [{ from: [{ podSelector: { matchLabels: { app: 'web' } } }] }] } },
+  ],
+  ['misplaced-rule', 'move it to the Plan', { serverAnnotations: { 'minutehand.dev/retention': 'daily=7' } }],
   ['older-server', 'version 16', { image: 'postgres:16-alpine' }],
   ['newer-redis', 'version 8', { image: 'redis:8.2', className: 'redis-7' }],
   ['capacity-words', 'restores will fail', { parameters: { capacity: '20 gigs' } }],
@@ -115,6 +149,8 @@ export const DOUBTS: Mistakes = [
 
 export const CORRECT: readonly (readonly [name: string, setUp: SetUp])[] = [
   ['plain', {}],
+  ['own-namespace', { policy: { ingress: [{ from: [{ podSelector: {} }] }] } }],
+  ['by-role', { service: { ports: [{ port: 5432 }], selector: { app: 'by-role', role: 'primary' } } }],
   ['latest', { image: 'postgres:latest' }],
   ['own-image', { image: 'registry.example:5000/team/database:18' }],
   ['dated-tag', { image: 'registry.example/postgres:2026.1' }],

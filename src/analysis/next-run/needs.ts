@@ -29,10 +29,14 @@ export function podNeeds({ spec = {} }: KubeObject): readonly Need[] {
       return name && !valueAt(item, [...path, 'optional']) ? { kind, names: [name], fix } : [];
     }),
   );
+  const classes = items.flatMap(
+    (one) => textAt(one, 'ephemeral', 'volumeClaimTemplate', 'spec', 'storageClassName') || [],
+  );
   const account = textAt(pod, 'serviceAccountName') || 'default';
   const priority = textAt(pod, 'priorityClassName');
   return [
     ...needs,
+    ...classes.map((name) => ({ group: 'storage.k8s.io', kind: 'StorageClass', names: [name], fix })),
     ...(account === 'default' ? [] : [{ kind: 'ServiceAccount', names: [account], fix }]),
     ...(priority ? [{ group: 'scheduling.k8s.io', kind: 'PriorityClass', names: [priority], fix }] : []),
   ];

@@ -16,6 +16,8 @@ export interface Scheduler {
   readonly outage?: keyof typeof OUTAGES | { readonly lastSuccess: Instant | undefined } | undefined;
   /** A user who passes a configuration may run the ticks outside the cluster. */
   readonly hasConfig?: boolean;
+  /** Why the ticks reject their configuration. */
+  readonly configError?: string;
   /** The namespace of the installation. */
   readonly namespace?: string | undefined;
   /** The modes that the installation sets, by the id of a kind or driver. */
@@ -41,8 +43,9 @@ export function forbidsJobsIn(namespace: string | undefined, { permissions }: Sc
 
 function modeProblem(
   { kind, driver }: Scheduled,
-  { modes, formerModes }: Scheduler,
+  { configError, modes, formerModes }: Scheduler,
 ): StartProblem | undefined {
+  if (configError) return { effect: 'fails', what: configError };
   if (driver && modes && (modes[driver.id] ?? driver.unset) !== 'manage') {
     const what = `ticks do not execute its runs, because ${configKeyOf(driver.id)} is not set to manage`;
     return { effect: 'fails', what, fix: "set that, or the chart's value backups.bucket or backups.claim" };

@@ -64,7 +64,7 @@ async function chooseTrusted(
   );
   if (bound.length + usual.length > 0) return chooseInstallation(bound.length > 0 ? bound : usual, namespace);
   const chosen = chooseInstallation(all, namespace);
-  if (chosen.state !== 'found') return chosen;
+  if (chosen.state !== 'found') return { state: chosen.state, problem: chosen.problem };
   const isUnauthorized = listing.state !== 'unreadable';
   const evidence = isUnauthorized
     ? 'no ClusterRoleBinding shows'

@@ -42,7 +42,12 @@ export interface FoundInstallation {
 export type Installation =
   | FoundInstallation
   /** `none`: the cluster has none. `unknown`: it cannot be seen. `unusable`: it is invalid or ambiguous. */
-  | { readonly state: 'none' | 'unknown' | 'unusable'; readonly problem: string; readonly isOutage?: true };
+  | {
+      readonly state: 'none' | 'unknown' | 'unusable';
+      readonly problem: string;
+      readonly isOutage?: true;
+      readonly isInvalid?: true;
+    };
 
 /** A ConfigMap with the configuration of ticks. */
 export interface Candidate {
@@ -134,7 +139,11 @@ export function readCandidate(
       what: `the ConfigMap ${name} is invalid, which stops every tick: ${one.what}`,
     }),
   );
-  return { ...candidate, errors, installation: { state: 'unusable', problem: errors[0]?.what ?? '' } };
+  return {
+    ...candidate,
+    errors,
+    installation: { state: 'unusable', problem: errors[0]?.what ?? '', isInvalid: true },
+  };
 }
 
 /** Finds the installations among the objects of a cluster or of manifests. */

@@ -13,7 +13,6 @@ import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
-import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
@@ -21,6 +20,8 @@ import { loadTemplatesFor } from './read-next-runs.ts';
 
 export interface Declared {
   readonly find: Live['object'];
+  /** Lists a whole namespace, whatever the labels. */
+  readonly labelled: Live['labelled'];
   /** The name that a reference to an undeclared object was probably meant to have. */
   readonly similar: (key: ObjectKey) => string | undefined;
 }
@@ -42,6 +43,10 @@ export function indexDeclared(sources: readonly SourcedObject[]): Declared {
       const source = siblings(key).find((one) => one.key.name === key.name)?.source;
       return source && !isChart(source) ? { state: 'found', object: source } : { state: 'missing' };
     },
+    labelled: ({ type, namespace }) => ({
+      state: 'read',
+      objects: declared(type).filter(({ metadata }) => (metadata.namespace ?? '') === namespace),
+    }),
     similar: (key) => {
       // Names that differ in a number or a short suffix, such as db-ro and db-rw, usually both exist.
       const stem = (name: string): string => name.replace(/\d+|-\w{1,2}$/g, '');
@@ -70,12 +75,12 @@ export async function declaredNextRuns(
   const open = schedules.filter((one) => !one.schedule.suspended && mayRun(one, given));
   if (open.length === 0) return new Map();
   const { observed, drivers, scheduler, isRemoved } = given;
-  const { find, similar } = indexDeclared(given.objects);
+  const { find, labelled, similar } = indexDeclared(given.objects);
   const input: NextRunInput = {
     ...given,
     ...(await loadTemplatesFor(open, drivers)),
     referents: referentsOf(observed),
-    live: { ...NO_LIVE_READS, object: find },
+    live: { object: find, labelled },
     findNeeded: find,
     isAbsent: () => true,
   };

@@ -36,15 +36,14 @@ export interface NextRunReading {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-const PRIORITY_CLASS = resourceType('scheduling.k8s.io', 'v1', 'PriorityClass', 'priorityclasses', {
-  namespaced: false,
-});
+const CLUSTER_SCOPED = [
+  resourceType('scheduling.k8s.io', 'v1', 'PriorityClass', 'priorityclasses', { namespaced: false }),
+  resourceType('storage.k8s.io', 'v1', 'StorageClass', 'storageclasses', { namespaced: false }),
+];
 
 async function readObject(store: Store, reference: LiveReference): Promise<LiveObject> {
-  const isPriority = typeId(reference) === typeId(PRIORITY_CLASS);
-  const found = await (isPriority
-    ? store.get(PRIORITY_CLASS, { ...reference, namespace: '' })
-    : store.find(reference));
+  const type = CLUSTER_SCOPED.find((one) => typeId(one) === typeId(reference));
+  const found = await (type ? store.get(type, { ...reference, namespace: '' }) : store.find(reference));
   // Every cluster has the built-in kinds, even if a proxy hides their discovery.
   const isHidden = found.state === 'unserved' && builtInResource(reference.group, reference.kind);
   return found.state === 'failed' || isHidden ? NO_LIVE_READS.object(reference) : found;

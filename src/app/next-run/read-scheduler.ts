@@ -79,6 +79,8 @@ export async function readScheduler(session: Session): Promise<Scheduler> {
   const installation = await installationOf(session);
   const installed = { ...schedulerOf(installation), hasConfig };
   if (ref.kind !== 'cluster') return installed;
+  if (installation.state === 'unusable' && installation.isInvalid && !hasConfig)
+    return { configError: installation.problem };
   if (installation.state === 'found' && installation.tenant && !hasConfig) {
     const { suspended, tenant } = installation;
     return {

@@ -7,7 +7,7 @@ const SECRET_NAME =
   /pass(word|wd|phrase)?$|secret|token|credential|api[-_]?key|private[-_]?key|authorization/i;
 /** Field names that look secret but only reference or configure a secret. */
 const REFERENCE_NAME =
-  /^(secretName|secretRef|secretKeyRef|imagePullSecrets|automountServiceAccountToken|serviceAccountToken|tokenExpirationSeconds)$|\/parameter[./]secret$/;
+  /^(encryptionSecret|secretName|secretRef|secretKeyRef|imagePullSecrets|automountServiceAccountToken|serviceAccountToken|tokenExpirationSeconds)$|\/parameter[./]secret$/;
 /** Long words that mix letters and digits are probably keys or tokens. */
 const KEY_LIKE = /^(?=.*[A-Za-z])(?=.*\d)[A-Za-z0-9+/=_-]{32,}$/;
 /** A segment of a name, path or uid. A word made only of these is not a key. */

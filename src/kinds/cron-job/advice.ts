@@ -6,7 +6,7 @@ const MISSING_ZONE: Finding = {
   severity: 'note',
   path: ['spec', 'schedule'],
   what: 'the CronJob has no timeZone',
-  why: 'its schedule follows the time zone of kube-controller-manager, which can differ between clusters',
+  why: 'its schedule follows the time zone of its scheduler, which can differ between clusters',
   fix: 'set spec.timeZone, such as Etc/UTC or Europe/Berlin',
 };
 

@@ -16,7 +16,7 @@ function zoneText({ zoneName, zoneProblem, zoneOrigin }: TimingExplanation): str
     case 'referent':
       return `${name}, ${escapeText(zoneOrigin.words)}`;
     case 'default':
-      return `${name}, the default time zone`;
+      return `${name}, the default for this kind`;
   }
 }
 

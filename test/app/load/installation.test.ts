@@ -210,3 +210,8 @@ test.each([
   });
   expect(stdout + stderr).toMatch(expected);
 });
+
+test('status fails a handed-over schedule while the installed configuration is invalid', async () => {
+  const result = await run('status -n shop --fail-on unhealthy -o json', installation({ cronJob: 7 }));
+  expect(result).toMatchObject({ code: 3, stdout: expect.stringContaining('stops every tick') });
+});

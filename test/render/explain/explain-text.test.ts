@@ -123,7 +123,7 @@ describe('explain describes the rules of a schedule', () => {
     ],
     ['no history limit', policy('a', {}), 'finished runs are kept'],
     ['spec.timeZone', cronJobNamed('a', { timeZone: 'Asia/Tokyo' }), 'Asia/Tokyo, from spec.timeZone'],
-    ['the default time zone', policy('a', {}), 'UTC, the default time zone'],
+    ['the default time zone', policy('a', {}), 'UTC, the default for this kind'],
     [
       'an unknown time zone',
       policy('a', { schedule: 'CRON_TZ=Europe/Berln 0 3 * * *' }),

@@ -10,6 +10,8 @@ import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { referentsOf } from '#core/model/referents.ts';
+import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
+import { PARAMETER_KEY, PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -20,6 +22,7 @@ import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
 import type { StartableOrder } from '#drivers/job/order-evaluation.ts';
 import { containersOf } from '#drivers/job/pod-settings.ts';
 import { applicationReference, planStart } from '#drivers/job/start.ts';
+import { networkDoubts } from './network.ts';
 import { BAD_PARAMETER, scriptNeeds, scriptProblems } from './script-rules.ts';
 
 const SAMPLE_UID = '00000000-0000-4000-8000-000000000000';
@@ -66,6 +69,19 @@ function rejectionsOf({ metadata, spec }: KubeObject, live: Live): readonly Star
     : [];
 }
 
+function misplacedSettings({ kind, metadata }: KubeObject): readonly StartProblem[] {
+  return Object.keys(metadata.annotations ?? {}).flatMap((key) => {
+    const name = key.startsWith(ANNOTATION_PREFIX) ? key.slice(ANNOTATION_PREFIX.length) : '';
+    if (name === 'acknowledge' || !(PLAN_ANNOTATIONS.includes(name) || name.startsWith(PARAMETER_KEY)))
+      return [];
+    return {
+      effect: 'doubt',
+      what: `${key} has no effect on ${kind} ${metadata.name}`,
+      fix: 'move it to the Plan',
+    };
+  });
+}
+
 function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
   const reference = applicationReference(start);
   const found = input.live.object(reference);
@@ -88,9 +104,13 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     ...(isUnknown ? [] : problemsOf(work, application ? {} : absent)),
   ];
   if (job && problems.length === 0) problems.push(...rejectionsOf(job, input.live));
+  const doubts =
+    job && application
+      ? [...networkDoubts(start, application, job, input.live), ...misplacedSettings(application)]
+      : [];
   return {
     job,
-    problems,
+    problems: [...problems, ...doubts],
     needs: application && problems.length === 0 ? scriptNeeds(start, application) : [],
   };
 }

@@ -12,7 +12,7 @@ import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import type { Need, StartProblem } from '#core/run/start-problem.ts';
 import type { StartableOrder } from '#drivers/job/order-evaluation.ts';
 
-const ANNOTATION = ANNOTATION_PREFIX + PARAMETER_KEY;
+export const ANNOTATION = ANNOTATION_PREFIX + PARAMETER_KEY;
 export const BAD_PARAMETER = {
   effect: 'fails',
   code: 'InvalidField',
@@ -33,7 +33,7 @@ const SYNTAX: Readonly<Record<string, readonly [RegExp, string]>> = {
 /** A wrong value of these fails the restore, and not the backup. */
 const FOR_RESTORES = ['restoreMode', 'capacity'];
 
-function usesScripts({ strategy }: StartableOrder): boolean {
+export function usesScripts({ strategy }: StartableOrder): boolean {
   return strategy.scripts?.['connection.sh'] !== undefined;
 }
 
