@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { HealthState } from '#analysis/health/health.ts';
 import { HEALTH_STATES, isUnhealthy } from '#analysis/health/health.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+import { BACKUP, BACKUP_CLASS } from '#api/backups/resources.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -109,6 +109,14 @@ describeOnServer('status', () => {
 
   beforeAll(async () => {
     await install(await sharedServer(), await readDefinitions(BUNDLED_CRD_DIRECTORY));
+    const { applicationRef, backupClassName } = plan('main', 0, DAILY).spec;
+    const strategyRef = { apiGroup: 'example.com', kind: 'Dump', name: 'dump' };
+    await create(await sharedServer(), BACKUP_CLASS, {
+      apiVersion: 'backups.cozystack.io/v1alpha1',
+      kind: 'BackupClass',
+      metadata: { name: backupClassName },
+      spec: { strategies: [{ application: { kind: applicationRef.kind }, strategyRef }] },
+    });
     for (const state of HEALTH_STATES) await plant(state);
     await tick(FIRST - HOUR);
     await tick(FIRST + 10);
