@@ -58,7 +58,7 @@ describeOnServer('an idle tick', () => {
 
   test('lists each type once and reports missing CRDs once on a cluster without operators', async () => {
     const { kubeconfig } = await sharedServer();
-    const { code, stdout, stderr } = await runProcess(installedTick(kubeconfig, NOW));
+    const { code, stdout, stderr } = await runProcess(installedTick(kubeconfig, NOW, '--verbose'));
     expect(code).toBe(0);
     expect(stdout).toContain('No schedules were found.');
     const absent = FIRST_TYPES.filter(({ group }) => !BUILT_IN.has(group)).map(({ plural }) => plural);
