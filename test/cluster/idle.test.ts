@@ -23,7 +23,11 @@ const FURTHER_PAGES = Math.ceil(SCHEDULES / PAGE) - 1;
 const BUILT_IN = new Set(['', 'batch', 'events.k8s.io']);
 
 /** As in the CronJob, --config saves the requests for the installation. */
-const installedTick: typeof tickAt = (...args) => [...tickAt(...args), '--config', '/dev/null'];
+const installedTick: typeof tickAt = (...args) => [
+  ...tickAt(...args),
+  '--config',
+  'test/fixtures/empty-config.yaml',
+];
 
 let sent: SentRequests;
 
