@@ -180,8 +180,9 @@ function readRole(): void {
       await sent.next();
       const result = await runInProcess([...words, ...flagsOf(place, read)]);
       const { all, forbidden } = await requestsOf(sent, read);
-      expect(forbidden).toEqual([]);
-      expect(all.filter((right) => !right.startsWith('list '))).toEqual([]);
+      // explain looks for the chart's permissions in the installation, and does without them.
+      expect(forbidden.filter((right) => right !== 'get configmaps')).toEqual([]);
+      expect(all.filter((right) => !/^(get|list) /.test(right))).toEqual([]);
       expect(result.code, result.stderr).toBe(0);
       const seen = await runInProcess([
         ...words,

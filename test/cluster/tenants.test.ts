@@ -126,7 +126,7 @@ function define(): void {
     const server = await sharedServer();
     await server.controllerManager(['clusterrole-aggregation']);
     for (const namespace of ['ops', 'shop', 'blog', 'bank']) await createNamespace(server, namespace);
-    await install();
+    await install('--wait');
     await kubectl('create serviceaccount tina -n shop');
     for (const namespace of ['shop', 'blog'])
       await kubectl(`create rolebinding tina -n ${namespace} --clusterrole=admin --serviceaccount=shop:tina`);
