@@ -101,7 +101,7 @@ describe.each(['current', 'released'])('the %s strategies', (strategies) => {
     const { site, services, backups, slots, ...steps } = await upgradedSite(release, strategies, skip);
     await addPassphrase(site, services.secrets);
     const stringData = services.secrets['backup-s3'];
-    await site.kubectl('create -f -', {
+    await site.kubectl('apply -f -', {
       apiVersion: 'v1',
       kind: 'Secret',
       metadata: { name: 'backup-s3' },
