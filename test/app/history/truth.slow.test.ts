@@ -50,6 +50,20 @@ const SCHEDULES = {
   'a Plan': ({ cron }: Scenario) => plan('job', START, cron),
 };
 
+/** status reports a missing EtcdCluster, which the account of the ticks cannot read. */
+function withTarget(schedule) {
+  const { apiVersion, metadata, spec } = schedule;
+  if (spec.clusterRef === undefined) return [schedule];
+  return [
+    schedule,
+    {
+      apiVersion,
+      kind: 'EtcdCluster',
+      metadata: { namespace: metadata.namespace, name: spec.clusterRef.name },
+    },
+  ];
+}
+
 function killed(error: unknown) {
   if (error instanceof Crash) return { code: 137 };
   throw error;
@@ -62,7 +76,7 @@ test.each(Object.entries(SCHEDULES))(
     const property = fc.asyncProperty(scenario, async (given) => {
       const { ttl, isLarge, fates, steps } = given;
       const config = { cronJob: name.includes('Minutehand') ? 'manage' : 'observe' };
-      const cluster = simulatedCluster([scheduleOf(given)], {
+      const cluster = simulatedCluster(withTarget(scheduleOf(given)), {
         ttl,
         isLarge,
         config,
