@@ -2,7 +2,7 @@
 # Keeps one comment up to date with the report of `minutehand diff -o markdown`. It needs curl and jq.
 # A report without changes only updates an existing comment. A failed request is a warning.
 #
-#   comment.sh github PULL_REQUEST FILE     GH_TOKEN, GITHUB_API_URL, GITHUB_REPOSITORY
+#   comment.sh github PULL_REQUEST FILE     GH_TOKEN, GITHUB_REPOSITORY, and GITHUB_API_URL or GH_HOST
 #   comment.sh gitlab MERGE_REQUEST FILE    MINUTEHAND_TOKEN, CI_API_V4_URL, CI_PROJECT_ID
 #
 # COMMENT_ID is the --comment-id of the diff. COMMENT_AUTHOR is the login that GitHub's token posts as.
@@ -43,10 +43,16 @@ give_up() {
 
 case $host in
 github)
-  [[ -n ${GITHUB_API_URL:-} ]] || reject "GITHUB_API_URL is not set; set it to your server's API, such as https://api.github.com"
-  credentials="Authorization: Bearer ${GH_TOKEN:-${GITHUB_TOKEN:-}}"
+  # A runner sets GITHUB_API_URL. Elsewhere, the variables of the gh command select the server and its token.
+  token=${GH_TOKEN:-${GITHUB_TOKEN:-}} server=${GITHUB_API_URL:-${GH_HOST:-github.com}}
+  case $server in
+  *://*) api=$server ;;
+  github.com | *.ghe.com) api=https://api.$server ;;
+  *) api=https://$server/api/v3 token=${GH_ENTERPRISE_TOKEN:-${GITHUB_ENTERPRISE_TOKEN:-}} ;;
+  esac
+  credentials="Authorization: Bearer $token"
   warning='::warning::' access='the token has the permission pull-requests: write'
-  issues=$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/issues
+  issues=$api/repos/$GITHUB_REPOSITORY/issues
   comments=$issues/$number/comments order='' update=PATCH by_id=$issues/comments
   author=${COMMENT_AUTHOR:-github-actions[bot]}
   ;;

@@ -135,3 +135,21 @@ describe.skipIf(!canRun()).each(HOSTS)('comment.sh $name, with a mock host (need
     expect(writes()).toEqual([]);
   });
 });
+
+describe.skipIf(!canRun())('comment.sh github, with a curl that only prints its request (needs root)', () => {
+  test.each([
+    [{}, 'https://api.github.com', 'public'],
+    [{ GH_HOST: 'team.ghe.com' }, 'https://api.team.ghe.com', 'public'],
+    [{ GH_HOST: 'git.example' }, 'https://git.example/api/v3', 'enterprise'],
+    [{ GH_HOST: 'git.example', GITHUB_API_URL }, GITHUB_API_URL, 'public'],
+  ])('with %j, asks %s with the %s token', async (variables, api, token) => {
+    const { folder, say } = await open({
+      env: { GITHUB_REPOSITORY: 'team/gitops', GH_TOKEN: 'public', GH_ENTERPRISE_TOKEN: 'enterprise' },
+    });
+    const BASH_ENV = join(folder, 'curl.sh');
+    writeFileSync(BASH_ENV, 'curl() { echo "$8 $(cat "$(cut -c2- <<<"$7")")" >&2; return 1; }');
+    expect(say('github 7 comment.md', { ...variables, BASH_ENV }).stderr).toBe(
+      `${api}/repos/team/gitops/issues/7/comments?per_page=100&page=1 Authorization: Bearer ${token}\n`,
+    );
+  });
+});
