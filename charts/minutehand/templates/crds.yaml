@@ -1,5 +1,6 @@
 {{- $backups := include "minutehand.destination" . }}
 {{- $looksUp := include "minutehand.looksUpBackups" . }}
+{{- $installed := list }}
 {{- if or .Values.crds.install $looksUp }}
 {{- range .Files.Get "files/crds.yaml" | fromYamlArray }}
 {{- $wanted := and $.Values.crds.install (has .spec.group $.Values.crds.groups) }}
@@ -14,10 +15,27 @@
 {{- end }}
 {{- end }}
 {{- if $wanted }}
+{{- $installed = append $installed .metadata.name }}
 {{- /* Deleting a CRD deletes all of its objects. */}}
 {{- $_ := set .metadata "annotations" (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Delete=false,Prune=false") }}
 ---
 {{ toYaml . }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{- /* Helm deletes a CRD that leaves the release unless the live object says "keep". Replacing a CRD removes that. */}}
+{{- range lookup "v1" "ConfigMap" .Release.Namespace "minutehand-crds" | dig "data" "names" "" | splitList " " | compact }}
+{{- $leaving := and (not (has . $installed)) (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" .) }}
+{{- if and $leaving (ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" $leaving) "keep") }}
+{{- fail (printf "the CRD %s was replaced, and this upgrade would delete it with all its objects; run kubectl annotate crd %s helm.sh/resource-policy=keep" . .) }}
+{{- end }}
+{{- end }}
+{{- if and $installed (include "minutehand.onCluster" .) }}
+---
+apiVersion: v1
+kind: ConfigMap
+{{ include "minutehand.metadata" (dict "root" $ "name" "minutehand-crds" "namespace" .Release.Namespace) }}
+data:
+  names: {{ join " " $installed | quote }}
 {{- end }}

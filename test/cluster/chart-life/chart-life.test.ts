@@ -118,6 +118,18 @@ function firstRevision(): void {
     expect(await release.list(BACKUPS)).toEqual([stored]);
   });
 
+  test('after a first revision whose hook did not run, an upgrade adds the classes; after a CRD is replaced, it stops', async () => {
+    await release.deploy(CURRENT, FIRST, '--no-hooks');
+    await release.upgrade(FIRST);
+    const stored = await storeBackup();
+    await release.kubectl('replace -f policies/crd/backups.cozystack.io_backups.yaml');
+    const remedy = 'annotate crd backups.backups.cozystack.io helm.sh/resource-policy=keep';
+    await expect(release.upgrade(SECOND)).rejects.toThrow(`run kubectl ${remedy}`);
+    await release.kubectl(remedy);
+    await release.upgrade(SECOND);
+    expect(await release.list(BACKUPS)).toEqual([stored]);
+  });
+
   test("with another owner's CRDs and class, the release has no hook and changes neither", async () => {
     await release.kubectl('create -k policies/crd');
     await release.kubectl('wait crd --all --for=condition=Established');
