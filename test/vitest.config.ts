@@ -38,7 +38,18 @@ export default defineConfig({
       {
         test: { ...SHARED_WORKER, name: 'fast', include: ['test/**/*.test.ts'], exclude: [...SLOW, ...UNIT] },
       },
-      { test: { ...COMMON, name: 'slow', include: SLOW, setupFiles: ['test/support/seed-properties.ts'] } },
+      {
+        test: {
+          ...COMMON,
+          name: 'slow',
+          include: SLOW,
+          setupFiles: ['test/support/seed-properties.ts'],
+          // A sequence of Helm revisions takes minutes on a busy machine.
+          testTimeout: 600_000,
+          // Helm and the API server use less CPU time if they collect garbage less often.
+          env: { GOGC: '400' },
+        },
+      },
     ],
   },
 });
