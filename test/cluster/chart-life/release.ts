@@ -53,8 +53,11 @@ export async function newRelease(program: string) {
     if (failed) throw new Error(`${all}\nafter:\n${log.join('\n')}`);
     return all;
   }
-  const deploy = (chart: string, values: string, ...flags: string[]) =>
-    helm('upgrade', [chart, '--install', '--create-namespace', ...VALUES, ...flags], values);
+  async function deploy(chart: string, values: string, ...flags: string[]) {
+    // As in the guide, wait for new CRDs. Waiting in every revision would only take time.
+    const wait = (await request(server, 'GET', CLASSES)).status === 404 ? ['--wait'] : [];
+    return helm('upgrade', [chart, '--install', '--create-namespace', ...wait, ...VALUES, ...flags], values);
+  }
 
   async function expectLive(values: string | undefined) {
     const [found, wanted] = [await live(), values === undefined ? {} : await rendered(program, values)];

@@ -82,7 +82,7 @@ export async function install(): Promise<void> {
     notifications: { type: 'webhook', url: await startReceiver() },
   };
   await writeFile(join(folder, 'values.yaml'), stringify(values));
-  await helm('install', 'charts/minutehand', '--values', join(folder, 'values.yaml'));
+  await helm('install', 'charts/minutehand', '--wait', '--values', join(folder, 'values.yaml'));
   await kubectl('wait crd --all --for=condition=Established');
   await prepareHostTicks();
 }
