@@ -2,9 +2,10 @@
 # Keeps one comment up to date with the report of `minutehand diff -o markdown`. It needs curl and jq.
 # A report without changes only updates an existing comment. A failed request is a warning.
 #
-#   comment.sh github PULL_REQUEST FILE     GH_TOKEN, GITHUB_REPOSITORY, and GITHUB_API_URL or GH_HOST
+#   comment.sh github PULL_REQUEST FILE     GH_TOKEN, GITHUB_API_URL, GITHUB_REPOSITORY
 #   comment.sh gitlab MERGE_REQUEST FILE    MINUTEHAND_TOKEN, CI_API_V4_URL, CI_PROJECT_ID
 #
+# Without GITHUB_API_URL, the server is github.com, or GH_HOST with GH_ENTERPRISE_TOKEN for GitHub Enterprise Server.
 # COMMENT_ID is the --comment-id of the diff. COMMENT_AUTHOR is the login that GitHub's token posts as.
 set -euo pipefail
 
