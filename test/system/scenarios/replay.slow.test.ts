@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { type Replay, replayOn, replayScenario } from './support/replay.ts';
 import { loadScenario, scenarioNames } from './support/scenario.ts';
@@ -46,11 +47,8 @@ describe('a capture of manifest files gives the same plan, including file positi
     const [tick] = scenario.ticks;
     if (tick === undefined) throw new Error('a scenario has a tick');
     const now = new Date(tick.now * 1000).toISOString();
-    const replay = await replayOn(
-      ['-f', `test/fixtures/scenarios/${name}/given.yaml`, '--now', now],
-      {},
-      JSON_PLAN,
-    );
+    const directory = await temporaryFolder({ 'given.yaml': scenario.given });
+    const replay = await replayOn(['-f', `${directory}/given.yaml`, '--now', now], {}, JSON_PLAN);
     expect(replay.pairs[0]?.source).toContain('"formatVersion"');
     expectSame(replay);
   });

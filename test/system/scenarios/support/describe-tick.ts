@@ -8,7 +8,7 @@ import { keyId, keyText } from '#core/object/key.ts';
 import type { Json, JsonObject, ObjectKey } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
 
-/** One tick in the format of `want.yaml`. Fields without a value are omitted. */
+/** One tick in the format of a scenario's `want`. Fields without a value are omitted. */
 export type TickText = Readonly<Record<string, unknown>>;
 
 function conditionLines(before: Json | undefined, after: Json | undefined): string[] {

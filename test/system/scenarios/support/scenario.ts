@@ -26,9 +26,11 @@ export interface TickPlan {
 export interface Scenario {
   readonly name: string;
   readonly about: string;
+  /** The objects as YAML. */
+  readonly given: string;
   readonly objects: readonly KubeObject[];
   readonly ticks: readonly TickPlan[];
-  /** The contents of `want.yaml`, with one entry per tick. */
+  /** The expected result, with one entry per tick. */
   readonly want: readonly unknown[];
 }
 
@@ -63,29 +65,28 @@ function tickOf(raw: Raw, first: Raw): TickPlan {
   };
 }
 
-function readText(path: string): string {
-  return readFileSync(new URL(path, ROOT), 'utf8');
-}
-
 export function loadScenario(name: string): Scenario {
-  const raw = parse(readText(`${name}/scenario.yaml`)) as Raw;
+  const parts = readFileSync(new URL(`${name}.yaml`, ROOT), 'utf8').split(/^--- # (?:given|want)\n/m);
+  if (parts.length !== 3) throw new Error(`${name} needs the lines "--- # given" and "--- # want"`);
+  const [options, given, want] = parts as [string, string, string];
+  const raw = parse(options) as Raw;
   const later = (raw.then ?? []) as readonly Raw[];
-  const objects = parseAllDocuments(readText(`${name}/given.yaml`)).map((document): unknown =>
-    document.toJS(),
-  );
+  const objects = parseAllDocuments(given).map((document): unknown => document.toJS());
   return {
     name,
     about: String(raw.about),
+    given,
     objects: objects.filter(isKubeObject),
     ticks: [raw, ...later].map((tick) => tickOf(tick, raw)),
-    want: parse(readText(`${name}/want.yaml`)) as readonly unknown[],
+    want: parse(want) as readonly unknown[],
   };
 }
 
-/** `<kind>/<name>` of every scenario directory. */
+/** `<kind>/<name>` of every scenario. */
 export function scenarioNames(): readonly string[] {
   const kinds = readdirSync(ROOT, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   return kinds
     .flatMap(({ name: kind }) => readdirSync(new URL(`${kind}/`, ROOT)).map((name) => `${kind}/${name}`))
+    .map((file) => file.replace(/\.yaml$/, ''))
     .sort();
 }
