@@ -99,6 +99,16 @@ async function walk({ prepare, flags = [] }: Start, seed: number) {
   }
 }
 
+async function expectStopAfterReplacedCrd() {
+  const stored = await storeBackup();
+  await release.kubectl('replace -f policies/crd/backups.cozystack.io_backups.yaml');
+  const remedy = 'annotate crd backups.backups.cozystack.io helm.sh/resource-policy=keep';
+  await expect(release.upgrade(SECOND)).rejects.toThrow(`run kubectl ${remedy}`);
+  await release.kubectl(remedy);
+  await release.upgrade(SECOND);
+  expect(await release.list(BACKUPS)).toEqual([stored]);
+}
+
 function firstRevision(): void {
   test('rollbacks to and from the revision that created the CRDs, and an uninstall, leave what the values say', async () => {
     await release.deploy(CURRENT, FIRST, '--dry-run=client');
@@ -121,13 +131,12 @@ function firstRevision(): void {
   test('after a first revision whose hook did not run, an upgrade adds the classes; after a CRD is replaced, it stops', async () => {
     await release.deploy(CURRENT, FIRST, '--no-hooks');
     await release.upgrade(FIRST);
-    const stored = await storeBackup();
-    await release.kubectl('replace -f policies/crd/backups.cozystack.io_backups.yaml');
-    const remedy = 'annotate crd backups.backups.cozystack.io helm.sh/resource-policy=keep';
-    await expect(release.upgrade(SECOND)).rejects.toThrow(`run kubectl ${remedy}`);
-    await release.kubectl(remedy);
-    await release.upgrade(SECOND);
-    expect(await release.list(BACKUPS)).toEqual([stored]);
+    await expectStopAfterReplacedCrd();
+  });
+
+  test('the first upgrade from 0.3.0 stops after a CRD is replaced', async () => {
+    await release.deploy(released('0.3.0'), FIRST);
+    await expectStopAfterReplacedCrd();
   });
 
   test("with another owner's CRDs and class, the release has no hook and changes neither", async () => {
