@@ -28,7 +28,7 @@ async function tour(cwd: string): Promise<void> {
   const file = join(cwd, 'branch', 'cron-jobs.yaml');
   await writeFile(file, (await readFile(file, 'utf8')).replace('30 2 * * *', '0 22 * * *'));
   await show(
-    '2. A pull request moves the invoices from 02:30 to 22:00. Merging it would start a run at once.',
+    '2. A pull request moves the invoices from 02:30 to 22:00. Merging it would add an extra run tonight.',
     'diff -f branch --base manifests --fail-on recommended --now 2026-10-24T21:05:00Z',
     3,
   );

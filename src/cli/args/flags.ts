@@ -169,7 +169,7 @@ export function repeatedFlag(placeholder: string, brief: string) {
 function readParameter(text: string): readonly [name: string, value: string] {
   const [, name, value] = /^([^=\s]+)=(.*)$/s.exec(text) ?? [];
   if (name === undefined || value === undefined)
-    throw new Error('must be NAME=VALUE, such as image=postgres:18');
+    throw new Error('must be NAME=VALUE, such as database=orders');
   return [name, value];
 }
 

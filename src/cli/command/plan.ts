@@ -26,8 +26,8 @@ type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Preview a tick without writing anything',
-  description: `Makes the same decision as reconcile and prints it. On a cluster, it reads the same objects;
---full reads all runs. With --from, it plans at the time of the capture unless --now is given.
+  description: `On a cluster, or with -f and --state, prints the decision that reconcile would make. --full reads
+all runs. With --from, it plans at the time of the capture unless --now is given.
 
 With -f, add --state to include the status and runs that reconcile recorded. Otherwise a slot that has
 already run can appear to be due, and CronJobs are only forecast because kube-controller-manager runs

@@ -87,7 +87,7 @@ namespace asks first.`,
     'Restore a Backup into another application':
       'run restorejob --backup sessions-1 --target Redis/sessions-staging',
     "Restore an old Backup with the image of today's BackupClass":
-      'run restorejob --backup orders-29932800 --parameter image=postgres:18',
+      'run restorejob --backup orders-29932800 --parameter image=docker.io/library/postgres:18',
   },
   exitCodes: {
     1: 'nothing was created: the schedule or Backup is missing or unusable, the target is invalid, or the request was rejected; with --wait, also if the run was deleted before its result was read',

@@ -16,7 +16,8 @@ schedule changed after it was read. A Plan or a handed-over schedule gets the an
 minutehand.dev/suspend instead. The command warns if Flux or Argo CD will undo the change, or if
 Cozystack schedules the Plan and so ignores it.
 
-On a cluster, you need permission to patch the schedule. The roles in policies/rbac do not grant it.
+On a cluster, you need permission to patch the schedule. The roles in policies/rbac grant it
+only for Plans.
 
 With -f, a schedule that has a manifest is not changed, because the next tick would undo the change. The
 command shows where to edit the manifest. A schedule that exists only in the state directory is updated

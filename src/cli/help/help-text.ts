@@ -10,11 +10,10 @@ const INTRODUCTION =
   'Minutehand reconciles scheduled work on Kubernetes. Each pass (a tick) starts the runs whose scheduled time (slot) is due, and then exits.';
 
 const PROGRAM_EXAMPLES = {
-  'Preview a tick': 'plan -f examples/etcd-defrag',
-  'Run one tick on the current cluster': 'reconcile',
-  'Run one tick on a state directory, without a cluster':
-    'reconcile -f examples/etcd-defrag --state /tmp/state',
-  'Explain a schedule from manifests': 'explain etcddefragpolicy/quota -f examples/etcd-defrag',
+  'Show which CronJobs in the current cluster are broken, and why': 'status -A',
+  'Show when a CronJob runs next': 'next -f examples/cron-job-dump',
+  'Show how uncommitted edits change the schedules': 'diff --repo . --base git:HEAD',
+  'Preview a tick without a cluster': 'plan -f examples/etcd-defrag',
 };
 
 const HELP_WIDTH = 100;
