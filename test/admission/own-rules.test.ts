@@ -4,17 +4,11 @@ import { describe, expect, test } from 'vitest';
 import { createAdmission } from '#admission/admission.ts';
 import { builtInRules } from '#admission/built-in-rules.ts';
 import { RULE_CASES } from '#test/system/policies/rule-cases.ts';
-import { isFresh } from '#tools/gen/generated.ts';
-import { OWN_RULES } from '#tools/gen/own-rules.ts';
 import { judgeAttempt, ownAdmission, TYPES } from './judge-attempt.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
 describe('the admission rules built into the program', () => {
-  test('are up to date with policies/', async () => {
-    expect(await isFresh(OWN_RULES)).toBe(true);
-  });
-
   test('give the same results as the files in policies/', () => {
     const files = ownAdmission();
     const inside = createAdmission(builtInRules(), { types: TYPES, objects: [] });

@@ -1,10 +1,8 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { delimiter, join, resolve } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { delimiter, dirname, join, resolve } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { nodeProblem } from '#cli/node-version.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { policy } from '#test/support/given-tick.ts';
 import { preload } from '#test/support/preload.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -45,16 +43,9 @@ function oldNode(): { readonly path: string; readonly version: string } | undefi
 const old = oldNode();
 
 describe('the bundle', () => {
-  let directory = '';
-  let bundle = '';
-
-  beforeAll(async () => {
-    directory = await mkdtemp(join(tmpdir(), 'minutehand-bundle-'));
-    // The minified bundle must print the same output as the sources.
-    bundle = buildBundle(directory);
-  }, 120_000);
-
-  afterAll(() => rm(directory, { recursive: true }));
+  // The minified bundle must print the same output as the sources.
+  const bundle = sharedBundle();
+  const directory = dirname(bundle);
 
   test('the library names the required version on an old Node, without printing its source', () => {
     const script = `${old ? '' : PRETEND}; require(process.argv[1]).createMinutehand()`;

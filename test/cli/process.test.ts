@@ -3,10 +3,11 @@ import { existsSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { list, policy } from '#test/support/manifests.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const MAIN = join(import.meta.dirname, '..', '..', 'src', 'main.ts');
+const MAIN = sharedBundle();
 
 interface Ended {
   readonly code: number | null;

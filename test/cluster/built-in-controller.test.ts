@@ -233,7 +233,7 @@ describeOnServer(
     describe('after a controller outage', () => {
       beforeAll(async () => {
         back = await restartController(sides);
-      }, 240_000);
+      });
 
       test('the controller and a tick both start the Jobs that plan forecast', () => {
         const until = slotText(back.next);

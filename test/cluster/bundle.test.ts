@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { DEFRAG, expectedText, FAN_OUT, manifestsOf } from './examples/cases.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
 import { applyExample } from './examples/plant.ts';
@@ -13,12 +13,10 @@ import { createNamespace } from './world/api.ts';
 /** The prefix of each type of change in the text output. */
 const SIGNS = { creates: '+', deletes: '-', statuses: '~', events: '*' } as const;
 
-let bundle = '';
-
 /** Runs the bundle as a child process. */
 async function minutehand(verb: string, ...flags: readonly string[]): Promise<string> {
   const { kubeconfig } = await sharedServer();
-  const argv = [bundle, verb, '--kubeconfig', kubeconfig, ...flags];
+  const argv = [sharedBundle(), verb, '--kubeconfig', kubeconfig, ...flags];
   const { status, stdout, stderr } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
   if (status !== 0) throw new Error(`minutehand ${argv.slice(1).join(' ')} ended with ${status}:\n${stderr}`);
   return stdout;
@@ -54,13 +52,12 @@ async function eventsOf(namespace: string, name: string): Promise<readonly strin
 describeOnServer('the bundled CLI', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    bundle = buildBundle(server.folder);
     await installPolicies(server);
     for (const one of [DEFRAG, FAN_OUT]) {
       await createNamespace(server, one.namespace);
       await applyExample(server, manifestsOf(one));
     }
-  }, 120_000);
+  });
 
   describe('on the policies of examples/etcd-defrag', () => {
     const { namespace, now } = DEFRAG;

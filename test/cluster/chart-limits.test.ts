@@ -423,11 +423,11 @@ function uninstalling(): void {
   });
 }
 
-describe.skipIf(!HELM)("the chart's account (needs helm)", { timeout: 120_000 }, () =>
+describe.skipIf(!HELM)("the chart's account (needs helm)", () =>
   describeOnServer(
     'on an API server',
     () => {
-      beforeAll(setUp, 120_000);
+      beforeAll(setUp);
       handoverLimits();
       jobDriverLimits();
       uninstalling();

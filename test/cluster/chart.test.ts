@@ -191,6 +191,6 @@ monitoring: {dashboard: {enabled: true}, kubeStateMetrics: {enabled: true, names
   });
 }
 
-describe.skipIf(!HELM)('the chart (needs helm)', { timeout: 120_000 }, () =>
+describe.skipIf(!HELM)('the chart (needs helm)', () =>
   describeOnServer('on an API server', define, { ownerReferencesPermissionEnforcement: true }),
 );

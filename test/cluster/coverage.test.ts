@@ -152,7 +152,7 @@ describeOnServer('coverage', () => {
       [claim(backupBy('cronjob/dump')), BOUND],
       [cronJob(), { lastScheduleTime: time(SLOT), lastSuccessfulTime: time(SLOT + 240) }],
     );
-  }, 120_000);
+  });
 
   test('rates each data source by its last successful backup, and writes nothing', async () => {
     const sent = requestsSentTo(await sharedServer());

@@ -85,7 +85,7 @@ describeOnServer('diff on a cluster', () => {
     );
     expect(ticked.code, ticked.stdout + ticked.stderr).toBe(0);
     expect(ticked.stdout).toContain('3 fired');
-  }, 60_000);
+  });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
   describe('with the cluster as base', () => {

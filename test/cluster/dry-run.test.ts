@@ -149,7 +149,7 @@ describeOnServer('reconcile --dry-run=server', () => {
   beforeAll(async () => {
     await plant();
     await putUpObstacles();
-  }, 60_000);
+  });
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
   describe.each([

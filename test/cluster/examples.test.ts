@@ -113,7 +113,7 @@ function expectAsPlanned(stored: StoredObject | undefined, change: ChangeDocumen
 }
 
 describeOnServer('examples/ on a real API server', () => {
-  beforeAll(prepare, 120_000);
+  beforeAll(prepare);
 
   describe.each(EXAMPLE_CASES)('$example against $expected', (one) => {
     const { namespace, now, flags, changes, spread, hasDefaults = false } = one;

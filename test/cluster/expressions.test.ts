@@ -65,7 +65,7 @@ describeOnServer('a CEL expression in a ValidatingAdmissionPolicy', () => {
     }
     const last = CASES.at(-1)?.name ?? '';
     await until('the policies are in force', async () => ((await refusal(last)) === '' ? undefined : true));
-  }, 120_000);
+  });
 
   test.for(CASES.slice(0, -1))('evaluates to true: $expression', async ({ name, expression }, context) => {
     if (/isIP|isCIDR|\b(ip|cidr)\(/.test(expression)) needsKubernetes(context, 31);
@@ -105,7 +105,7 @@ describeOnServer('a CEL validation rule in a CRD', () => {
       });
       if (made.status !== 201) refusals.set(index, made.text);
     }
-  }, 120_000);
+  });
 
   test.each(ROWS)('accepts an object that satisfies $text', async ({ spec, index }) => {
     const server = await sharedServer();

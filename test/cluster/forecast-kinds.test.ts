@@ -73,7 +73,7 @@ describeOnServer('forecast-only kinds', () => {
     await kubectl(
       `patch cronjob trim -p ${JSON.stringify({ metadata: { ownerReferences: [{ ...type, name: 'trim', uid }] } })}`,
     );
-  }, 60_000);
+  });
 
   test('next lists them, and counts a RecurringJob and its CronJob once', async () => {
     const { code, json, stderr } = await run('read', 'next --count 1');

@@ -17,7 +17,7 @@ import {
   POLICY as SNAPSHOT_POLICY,
 } from '#kinds/snapshot-schedule/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy, nthWrite } from '#test/support/fault-proxy.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
@@ -131,7 +131,7 @@ async function setUp(server: ApiServer): Promise<{ ticker: Ticker; proxy: FaultP
   const [kubeconfig, config] = [join(server.folder, 'proxy.yaml'), join(server.folder, 'config.yaml')];
   await writeFile(kubeconfig, plainKubeconfig(proxy.url));
   await writeFile(config, 'etcdDefragPolicy: observe\nsnapshotSchedule: observe\nevents: "off"\n');
-  const bundle = buildBundle(server.folder);
+  const bundle = sharedBundle();
   await createNamespace(server, NAMESPACE);
   for (const policy of ['a', 'b']) {
     const labelled = { metadata: { labels: { tier: 'gold' } } };

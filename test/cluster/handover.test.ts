@@ -416,9 +416,9 @@ describeOnServer(
       await server.controllerManager(['cronjob-controller'], ['--kube-api-qps=200', '--kube-api-burst=200']);
       const roles = ['minutehand-reconcile', 'minutehand-handover'] as const;
       account = await makeAccount(server, { namespace: 'minutehand', name: 'minutehand-reconcile', roles });
-    }, 120_000);
+    });
 
-    test.each(OPERATORS)('with the status writes of $name', besideOperator, 60_000);
+    test.each(OPERATORS)('with the status writes of $name', besideOperator);
     test.each([1, 2, 3])(
       'if a tick is killed after %i writes before the hand-back',
       handBackAfterKill,
@@ -455,7 +455,7 @@ describeOnServer(
       ['neither', {}, {}, undefined],
       ['only a handover', HANDOVER, { suspend: true }, undefined],
     ])('suspend says whether Flux will undo it if Git has %s', suspendUnderFlux);
-    test('for 30 CronJobs with kube-controller-manager', besideBuiltInController, 240_000);
+    test('for 30 CronJobs with kube-controller-manager', besideBuiltInController);
   },
   { also: ['kube-controller-manager'], ownerReferencesPermissionEnforcement: true },
 );

@@ -61,13 +61,13 @@ describeOnServer(
       await install(server, definitions.filter(isLate));
       await createNamespace(server, NAMESPACE);
       wanted = await plant(server);
-    }, 60_000);
+    });
 
     test('exports exactly the expected series for the test objects', async () => {
       const found = await metrics.scrape((series) => [...wanted.keys()].every((name) => series.has(name)));
       const ours = [...found].filter(([name]) => isOurs(name));
       expect(Object.fromEntries(ours.sort())).toEqual(Object.fromEntries([...wanted].sort()));
-    }, 60_000);
+    });
 
     test('exports every configured metric, and every kube_ metric that the alert rules use', () => {
       const exported = new Set([...wanted.keys()].map(metricOf));

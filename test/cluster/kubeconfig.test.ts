@@ -1,8 +1,9 @@
 import { chmod } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, test } from 'vitest';
 import { credentialOf, V1 } from '#test/store/cluster/auth/kubeconfig-case.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { startForwardProxy } from '#test/support/forward-proxy.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -120,7 +121,7 @@ describeOnServer('a kubeconfig works as it does for kubectl', () => {
     await chmod(join(cwd, 'login.sh'), 0o755);
     const { stdout, stderr } = await execa(
       process.execPath,
-      [resolve('src/main.ts'), 'next', '--kubeconfig', 'config'],
+      [sharedBundle(), 'next', '--kubeconfig', 'config'],
       { cwd },
     );
     expect(stderr).toContain('enter code ABCD');

@@ -66,7 +66,7 @@ describeOnServer('a history above the size limit', () => {
     const [held, unrecorded] = PLANS as unknown as [KubeObject, KubeObject];
     const running = { ...WORLD.runOf(held, instant(SLOT - 30 * 86_400)), status: { phase: 'Running' } };
     await seed(server, BACKUP_JOB, [running, WORLD.runOf(unrecorded, SLOT)]);
-  }, 180_000);
+  });
 
   test('a tick finds an old active run and an unrecorded run without paging, with or without the get verb', async (context) => {
     needsKubernetes(context, SINCE.selectableFields);

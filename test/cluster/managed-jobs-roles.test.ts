@@ -81,7 +81,7 @@ describeOnServer(
       await installPolicies(server);
       account = await makeAccount(server, { namespace: HOME, name: NAME, roles: [NAME, ROLE] });
       sent = requestsSentTo(server);
-    }, 120_000);
+    });
 
     test("allows every request from a Job's first pod to its deletion", async () => {
       const { ended, forbidden, beyondLists } = await life();

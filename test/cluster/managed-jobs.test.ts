@@ -160,7 +160,7 @@ describeOnServer(
       await makeTwins(server);
       await pauseAndResume(server);
       await untilFinished(server, [OURS, THEIRS, KILLED]);
-    }, 180_000);
+    });
 
     test.each(NAMES)('end with the same status and number of pods for the Job "%s"', async (name) => {
       const ours = await jobIn(server, OURS, name);
@@ -256,7 +256,7 @@ describeOnServer(
       } finally {
         await server.stop();
       }
-    }, 60_000);
+    });
   },
   { since: SINCE.managedBy, also: ['kube-controller-manager'] },
 );

@@ -88,7 +88,7 @@ describeOnServer('writes that the server blocks', () => {
     obstacles = await Promise.all(CASES.map(({ putUp }) => putUp(server)));
     first = await tick(SECOND_NOW, runProcess);
     second = await tick(MINUTE_LATER, runInProcess);
-  }, 120_000);
+  });
 
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -136,7 +136,7 @@ describeOnServer('writes that the server blocks', () => {
     beforeAll(async () => {
       await Promise.all(obstacles.map((obstacle) => obstacle.remove()));
       healed = await tick(MINUTE_LATER, runProcess);
-    }, 60_000);
+    });
 
     test('the next tick succeeds', () => {
       expect([healed.code, healed.stderr]).toEqual([0, '']);

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { sendPush } from '#push/send.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
@@ -93,11 +93,6 @@ async function tenant(namespace: string, urls: Readonly<Record<string, string>>)
 
 describeOnServer('notifications', () => {
   describe.skipIf(!ALERTMANAGER)('to Alertmanager (needs prometheus-alertmanager)', () => {
-    let bundle: string;
-    beforeAll(async () => {
-      bundle = await buildBundle((await sharedServer()).folder);
-    });
-
     test('an alert fires and resolves while ticks are killed', async () => {
       const [port, forwarded, chat] = [await freePort(), await startReceiver(), await startReceiver()];
       await startAlertmanager(port, forwarded);
@@ -111,7 +106,7 @@ describeOnServer('notifications', () => {
       async function killWhileSending(): Promise<void> {
         const before = chat.received.length;
         chat.behave('hang');
-        const process = startTick({ ...ticker, bundle }, next());
+        const process = startTick({ ...ticker, bundle: sharedBundle() }, next());
         await until('a request', () => chat.received[before]);
         process.kill();
         expect((await process.ended).code).toBeUndefined();

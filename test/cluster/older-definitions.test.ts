@@ -119,7 +119,7 @@ describeOnServer('with a CRD that lacks some status fields', () => {
     await create(server, POLICY, defragPolicy(`${NAMESPACE}/defrag`, { spec: { schedule: DAILY } }));
     await create(server, SNAPSHOT_POLICY, snapshotPolicy(`${NAMESPACE}/pg`));
     await create(server, SCHEDULE, snapshotSchedule(`${NAMESPACE}/nightly`, { cron: DAILY }));
-  }, 60_000);
+  });
 
   test('a tick retries the rejected status write without those fields, and warns', async () => {
     const before = instant(SLOT - 60);

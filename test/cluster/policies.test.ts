@@ -91,7 +91,7 @@ async function removed(object: JsonObject): Promise<void> {
 }
 
 describeOnServer('policies/ on a real API server', () => {
-  beforeAll(async () => installPolicies(await sharedServer()), 120_000);
+  beforeAll(async () => installPolicies(await sharedServer()));
 
   test.each(RULE_CASES)('reject or warn about $name ($file)', async (one) => {
     const server = await sharedServer();

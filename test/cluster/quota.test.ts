@@ -33,7 +33,7 @@ describeOnServer('a full quota', () => {
     120_000,
   );
 
-  test('does not starve another tenant under --max-creates', { timeout: 60_000 }, async () => {
+  test('does not starve another tenant under --max-creates', async () => {
     const server = await sharedServer();
     for (const namespace of ['full-1', 'full-2', 'full-3'])
       await setZeroQuota(
@@ -57,7 +57,7 @@ describeOnServer('a full quota', () => {
     expect(await backupJobs(healthy)).toHaveLength(1);
   });
 
-  test('delays the BackupJob of a selected Plan until the quota is lifted', { timeout: 60_000 }, async () => {
+  test('delays the BackupJob of a selected Plan until the quota is lifted', async () => {
     const server = await sharedServer();
     const tenant = await createTenant(server, 'delayed', 'succeeded');
     const quota = await setZeroQuota(tenant, 'jobs.batch');

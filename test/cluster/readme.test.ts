@@ -83,7 +83,7 @@ describeOnServer(
       await server.controllerManager(CONTROLLERS);
       newcomer = await newcomerAt(server);
       node = await startNode(server, 'minutehand', newcomer.images);
-    }, 120_000);
+    });
     afterAll(() => node?.stop());
 
     test(

@@ -86,7 +86,7 @@ describeOnServer('a token that is revoked in the middle of a tick', () => {
       interruptedTick('revoked', async () => {}),
       interruptedTick('renewed', (file) => writeFile(file, kubeconfigText(server, server.adminToken))),
     ]);
-  }, 60_000);
+  });
 
   test('fails each remaining write with its own error, and keeps the earlier writes', async () => {
     const server = await sharedServer();

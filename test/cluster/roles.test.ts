@@ -324,7 +324,7 @@ describeOnServer(
       await installPolicies(server);
       accounts = await makeAccounts(server);
       sent = requestsSentTo(server);
-    }, 120_000);
+    });
 
     describe('minutehand-reconcile and minutehand-cron-jobs', reconcileRole);
     describe('minutehand-plan', planRole);

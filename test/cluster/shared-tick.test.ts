@@ -8,7 +8,7 @@ import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { openClusterStore } from '#store/cluster/open-cluster-store.ts';
 import { clusterLeaseFixture, TEST_LEASE } from '#test/store/cluster-watermark.ts';
 import { describeLeaseContract } from '#test/store/watermark-contract.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import { request } from './support/request.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
@@ -26,7 +26,6 @@ const SCHEDULES = 24;
 /** A timeout in milliseconds that allows for a busy machine. */
 const PATIENCE = 120_000;
 
-let bundle = '';
 /** A minute in the future: every schedule exists by then. */
 let minute: Instant;
 
@@ -66,7 +65,7 @@ async function runs(): Promise<readonly string[]> {
 
 function shards(now: Instant, count: number): Promise<readonly CliResult[]> {
   const all = Array.from({ length: count }, async (_, index) =>
-    runProcess(await argvAt(now, ...LEASED, '--shard', `${index}/${count}`), bundle),
+    runProcess(await argvAt(now, ...LEASED, '--shard', `${index}/${count}`)),
   );
   return Promise.all(all);
 }
@@ -74,7 +73,6 @@ function shards(now: Instant, count: number): Promise<readonly CliResult[]> {
 describeOnServer('several processes on one cluster', () => {
   beforeAll(async () => {
     const server = await sharedServer();
-    bundle = buildBundle(server.folder);
     await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
     await createNamespace(server, NAMESPACE);
     const spec = { historyLimit: 100, concurrencyPolicy: 'Allow' };
@@ -113,7 +111,7 @@ describeOnServer('several processes on one cluster', () => {
         const tick = await runInProcess(await argvAt(now, ...LEASED), async ({ verb }) => {
           if (verb !== 'create' || hand.length > 0) return;
           hand.push({ code: -1, stdout: '', stderr: '' });
-          hand[0] = await runProcess(await argvAt(now, ...LEASED), bundle);
+          hand[0] = await runProcess(await argvAt(now, ...LEASED));
         });
         expect(tick.code).toBe(0);
         expect(hand[0]).toMatchObject({ code: 1, stdout: '' });
@@ -123,7 +121,7 @@ describeOnServer('several processes on one cluster', () => {
           ),
         );
         expect(await runs()).toHaveLength(SCHEDULES);
-        const again = await runProcess(await argvAt(now, ...LEASED), bundle);
+        const again = await runProcess(await argvAt(now, ...LEASED));
         expect([again.code, JSON.parse(again.stdout).applied.schedules]).toEqual([0, []]);
       },
       PATIENCE,
@@ -135,7 +133,7 @@ describeOnServer('several processes on one cluster', () => {
         const before = (await runs()).length;
         const now = nextMinute();
         const argv = await argvAt(now, ...LEASED);
-        const ended = await Promise.all([1, 2, 3].map(() => runProcess(argv, bundle)));
+        const ended = await Promise.all([1, 2, 3].map(() => runProcess(argv)));
         const codes = ended.map(({ code }) => code);
         expect(codes).toContain(0);
         for (const { code, stderr } of ended)
@@ -155,11 +153,11 @@ describeOnServer('several processes on one cluster', () => {
     test(
       "after a killed tick's Lease expires, the next tick starts the remaining runs and reports the lag",
       async () => {
-        expect((await runProcess(await argvAt(nextMinute(), ...LEASED), bundle)).code).toBe(0);
+        expect((await runProcess(await argvAt(nextMinute(), ...LEASED))).code).toBe(0);
         nextMinute();
         const now = nextMinute();
         const before = (await runs()).length;
-        const child = spawn(process.execPath, [bundle, ...(await argvAt(now, ...LEASED))], {
+        const child = spawn(process.execPath, [sharedBundle(), ...(await argvAt(now, ...LEASED))], {
           stdio: 'ignore',
         });
         while ((await runs()).length === before) await sleep(5);
@@ -167,14 +165,14 @@ describeOnServer('several processes on one cluster', () => {
         child.kill('SIGKILL');
         await ended;
         expect(await holder()).toContain(` ${child.pid} `);
-        const held = await runProcess(await argvAt(now, ...LEASED), bundle);
+        const held = await runProcess(await argvAt(now, ...LEASED));
         expect(held).toMatchObject({
           code: 1,
           stderr: expect.stringContaining(`process ${child.pid} on host`),
         });
         // Backdate the Lease so that it has expired.
         await edit({ spec: { renewTime: new Date(Date.now() - 16_000).toISOString().replace('Z', '000Z') } });
-        const next = await runProcess(await argvAt(now, ...LEASED), bundle);
+        const next = await runProcess(await argvAt(now, ...LEASED));
         expect(next.code).toBe(0);
         expect(JSON.parse(next.stdout).lag).toMatchObject({ missedMinutes: 1 });
         expect(await runs()).toHaveLength(before + SCHEDULES);

@@ -124,7 +124,7 @@ describeOnServer('status', () => {
     for (const state of ['healthy', 'failing', 'stuck']) await tick(SECOND + 10, '-n', state);
     for (const state of ['healthy', 'failing'] as const) await finishRuns(state, SECOND);
     await recordBackup('healthy');
-  }, 120_000);
+  });
 
   test.each(HEALTH_STATES)('reports a %s schedule of each kind', async (health) => {
     const { code, stdout } = await run(now, ['status', '-n', health, '-o', 'json', '--fail-on', 'unhealthy']);

@@ -218,7 +218,7 @@ describeOnServer('storage and records of backups', () => {
       await createNamespace(server, namespace);
     await plantOutages();
     await plantRecords();
-  }, 120_000);
+  });
 
   test("status reports each kind's storage problem with its cause", async () => {
     expect((await status('current')).rows).toMatchObject({

@@ -152,7 +152,7 @@ function define(): void {
       await tick();
       await kubectl('delete jobs --all -n shop');
     }
-  }, 240_000);
+  });
 
   test('a CronJob that fails every other run is failing for the tenant too, in the installed time zone', async () => {
     expect(await agreed('status -n shop --fail-on unhealthy')).toMatchObject({
@@ -251,6 +251,6 @@ function define(): void {
   });
 }
 
-describe.skipIf(!HELM)('tenants.enabled (needs helm)', { timeout: 120_000 }, () =>
+describe.skipIf(!HELM)('tenants.enabled (needs helm)', () =>
   describeOnServer('on an API server', define, { also: ['kube-controller-manager'] }),
 );

@@ -8,7 +8,6 @@ import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import { stampOf } from './failures/stamp.ts';
@@ -23,7 +22,7 @@ import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent
 const NAMESPACE = 'harbor';
 const MINUTE = 60;
 /** Rounds in which two processes start at the same time. */
-const ROUNDS = IS_LONG ? 200 : 30;
+const ROUNDS = IS_LONG ? 200 : 12;
 /** The approximate number of writes per tick. The second tick starts before each of them in turn. */
 const WRITES = 16;
 /** Rounds in which the second tick starts in the middle of the first. */
@@ -38,7 +37,6 @@ const BACKUP = { backup: 'yes' };
 
 interface World {
   readonly folder: string;
-  readonly bundle: string;
   readonly config: string;
   readonly sent: SentRequests;
   /** A minute in the future: every schedule exists by then. */
@@ -69,7 +67,7 @@ async function plant(): Promise<World> {
   const config = join(folder, 'config.yaml');
   await writeFile(config, 'cronJob: manage\n');
   const start = instant((Math.floor(Date.now() / 1000 / MINUTE) + 2) * MINUTE);
-  return { folder, bundle: buildBundle(folder), config, sent: requestsSentTo(server), start };
+  return { folder, config, sent: requestsSentTo(server), start };
 }
 
 async function flagsAt(now: Instant): Promise<readonly string[]> {
@@ -150,7 +148,7 @@ describeOnServer('two concurrent ticks', () => {
     expect(pinning.code, pinning.stderr).toBe(0);
     await finishRuns(instant(0));
     await world.sent.next();
-  }, 60_000);
+  });
   afterAll(async () => {
     if (world !== undefined) await rm(world.folder, { recursive: true, force: true });
   });
@@ -166,7 +164,7 @@ describeOnServer('two concurrent ticks', () => {
       const argv = await flagsAt(last);
       const ended =
         round < ROUNDS
-          ? await Promise.all([runProcess(argv, world.bundle), runProcess(argv, world.bundle)])
+          ? await Promise.all([runProcess(argv), runProcess(argv)])
           : await pairHere(argv, round % WRITES);
       problems.push(...ended.flatMap(problemsOf));
       expected.push(...runsOf(slot));

@@ -127,7 +127,7 @@ function describeUpstream(): void {
         return passed;
       };
       [theirDays, ourDays] = await Promise.all([days(upstream), days(ours)]);
-    }, 120_000);
+    });
     afterAll(() => other?.stop());
 
     test('lead to the same writes as the bundled CRDs, with no undeclared fields', () => {

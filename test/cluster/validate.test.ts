@@ -68,7 +68,7 @@ describeOnServer('validate and kubectl apply --dry-run=server', () => {
     expect(valid.length).toBeGreaterThan(75);
     expect(invalid.length).toBeGreaterThan(150);
     expect(MISSED.length / invalid.length).toBeLessThan(0.05);
-  }, 120_000);
+  });
 
   test('agree that --validate=warn allows unknown fields but not wrong types', async () => {
     expect(

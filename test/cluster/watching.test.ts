@@ -58,7 +58,7 @@ function define(): void {
       PORTS.reduce((left, port, index) => left.replaceAll(port, String(ports[index])), text);
     const scripts = PORTS.map((port, index) => `s/${port}/${ports[index]}/`).join(';');
     await newcomer.run(`sed -i '${scripts}' examples/monitoring/try/prometheus.yaml`);
-  }, 120_000);
+  });
 
   /** Repeats the guide's query until `isSo` accepts its output. */
   async function see(what: string, isSo: (said: string) => boolean): Promise<string> {

@@ -16,7 +16,6 @@ import { create, patchStatus } from '#test/cluster/world/api.ts';
 import { addPassphrase, backupFacts } from './backups.ts';
 import { missingFacts, RELEASED, readAll, released } from './interfaces.ts';
 
-const SLOW = { timeout: 600_000 };
 const CONTENTS = [
   { rows: '1|tea\n2|milk', queue: 'a\nb' },
   { rows: '1|tea\n2|milk\n3|rice', queue: 'a\nb\nc' },
@@ -88,7 +87,7 @@ async function upgradedSite(release: string, strategies: string, skip: TestConte
 }
 
 describe.each(['current', 'released'])('the %s strategies', (strategies) => {
-  test('restore and delete the Backups of a7072dc9', SLOW, async ({ skip }) => {
+  test('restore and delete the Backups of a7072dc9', async ({ skip }) => {
     const { createBackups, expectRestores, expectDeletion } = await upgradedSite('0.2.0', strategies, skip);
     await createBackups();
     // The release keeps tables that are not in the dump, and does not need the owner's role.
@@ -96,7 +95,7 @@ describe.each(['current', 'released'])('the %s strategies', (strategies) => {
     await expectDeletion();
   });
 
-  test('import, restore, test and delete the Backups of 56adae44', SLOW, async ({ skip }) => {
+  test('import, restore, test and delete the Backups of 56adae44', async ({ skip }) => {
     const release = '0.2.0-56adae44';
     const { site, services, backups, slots, ...steps } = await upgradedSite(release, strategies, skip);
     await addPassphrase(site, services.secrets);

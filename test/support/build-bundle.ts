@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, renameSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
@@ -15,5 +15,21 @@ export function buildBundle(directory: string): string {
   const built = spawnSync('/bin/sh', ['-c', command], { cwd: ROOT, env: { ...process.env, PATH: path } });
   const said = String(built.stderr);
   if (built.status !== 0 || said !== '') throw new Error(`the build ended with ${built.status}:\n${said}`);
+  return bundle;
+}
+
+/** Returns the path of a bundle of the current sources, which is built once for a test run. */
+export function sharedBundle(): string {
+  const directory = join(process.env['MINUTEHAND_TEST_RUN'], 'bundle');
+  const bundle = join(directory, 'minutehand.mjs');
+  if (existsSync(bundle)) return bundle;
+  const own = mkdtempSync(`${directory}-`);
+  buildBundle(own);
+  try {
+    renameSync(own, directory);
+  } catch (error) {
+    // Another worker may have finished first.
+    if (!existsSync(bundle)) throw error;
+  }
   return bundle;
 }

@@ -24,7 +24,7 @@ export async function modulesLoadedBy(
 ): Promise<string> {
   const child = spawn(process.execPath, [...HOOK, 'src/main.ts', ...args], {
     cwd: ROOT,
-    env: { PATH: process.env['PATH'], ...env },
+    env: { PATH: process.env['PATH'], NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'], ...env },
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
   let urls = '';

@@ -1,14 +1,14 @@
 import { execFile } from 'node:child_process';
-import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
-const MAIN = resolve(import.meta.dirname, '../../..', 'src', 'main.ts');
+const MAIN = sharedBundle();
 
 /** A complete CronJob manifest with the schedule inserted verbatim. */
 function written(name: string, schedule: string, more = ''): string {

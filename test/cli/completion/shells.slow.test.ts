@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { command as completion } from '#cli/command/completion.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { COMMANDS } from '#test/support/commands.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
@@ -115,14 +115,14 @@ beforeAll(async () => {
   const bin = join(directory, 'bin');
   await mkdir(bin);
   await symlink(process.execPath, join(bin, 'node'));
-  await writeFile(join(bin, 'minutehand'), `#!/bin/sh\nexec node '${buildBundle(directory)}' "$@"\n`);
+  await writeFile(join(bin, 'minutehand'), `#!/bin/sh\nexec node '${sharedBundle()}' "$@"\n`);
   await chmod(join(bin, 'minutehand'), 0o755);
   await mkdir(join(directory, 'work', 'deploy'), { recursive: true });
   await mkdir(join(directory, 'work', 'store'));
   await writeFile(join(directory, 'work', 'deploy', 'nightly.json'), JSON.stringify(MANIFEST));
   await writeFile(join(directory, 'work', 'stray.txt'), '');
   path = `${bin}${delimiter}${process.env['PATH']}`;
-}, 60_000);
+});
 
 afterAll(() => rm(directory, { recursive: true, force: true, maxRetries: 3 }));
 

@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { makeTickDirectory, NOW_FLAG } from './ticking.ts';
 
-const MAIN = resolve(import.meta.dirname, '..', '..', '..', 'src', 'main.ts');
+const MAIN = sharedBundle();
 
 interface Ended {
   readonly code: number | null;

@@ -88,7 +88,7 @@ async function define() {
     });
     await kubectl('label namespace shop pod-security.kubernetes.io/enforce=restricted');
     await install(VALUES.replace('backups/production', 'backups'));
-  }, 300_000);
+  });
   afterAll(async () => {
     await services?.stop();
     await server?.stop();

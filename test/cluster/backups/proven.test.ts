@@ -12,7 +12,6 @@ import { stateOf } from '#test/system/strategies/postgres-state.ts';
 import { MISSING, PATH, startServices } from './services.ts';
 import { FURTHER_SCHEMAS, installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
-const SLOW = { timeout: 300_000 };
 const VERSION = 15;
 const SHOP = `SET ROLE app;
   CREATE TABLE item (id serial PRIMARY KEY, name text) PARTITION BY RANGE (id);
@@ -57,7 +56,6 @@ async function restore(name: string) {
 function defineRestoreTests() {
   test.each(SCHEMAS)(
     'the schema "%s" is verified, and restored exactly in place and on a new server',
-    SLOW,
     async (_name, sql) => {
       await newServer();
       await postgres.sql(sql, 'shop');
@@ -80,22 +78,18 @@ function defineRestoreTests() {
     },
   );
 
-  test(
-    'get, status and explain show the test result, and no test Job uses a database Secret',
-    SLOW,
-    async () => {
-      for (const line of [
-        'get backups',
-        'status',
-        'explain plan/orders',
-        `explain backup/${(await newest()).key.name}`,
-      ])
-        expect(await site.minutehand(line), line).toMatch(/passed .* ago, restored in \d+ s/);
-      const jobs = (await site.list(JOB)).filter(({ metadata }) => metadata.name.endsWith('-verify'));
-      expect(jobs).toHaveLength(SCHEMAS.length);
-      expect(JSON.stringify(jobs)).not.toMatch(/orders-(backup|restore)/);
-    },
-  );
+  test('get, status and explain show the test result, and no test Job uses a database Secret', async () => {
+    for (const line of [
+      'get backups',
+      'status',
+      'explain plan/orders',
+      `explain backup/${(await newest()).key.name}`,
+    ])
+      expect(await site.minutehand(line), line).toMatch(/passed .* ago, restored in \d+ s/);
+    const jobs = (await site.list(JOB)).filter(({ metadata }) => metadata.name.endsWith('-verify'));
+    expect(jobs).toHaveLength(SCHEMAS.length);
+    expect(JSON.stringify(jobs)).not.toMatch(/orders-(backup|restore)/);
+  });
 
   const breakDump = `CREATE FUNCTION ok(int) RETURNS bool AS 'SELECT true' LANGUAGE sql;
     CREATE TABLE odd (n int CHECK (ok(n))); INSERT INTO odd VALUES (1);
@@ -121,7 +115,6 @@ function defineRestoreTests() {
     },
   ])(
     '$name fails the restore test, and status reports the cause',
-    SLOW,
     async ({ sql = '', after, cause, reason }) => {
       await postgres.sql(sql, 'shop');
       expect(await site.nextSlot()).toEqual([]);
@@ -136,7 +129,7 @@ function defineRestoreTests() {
     },
   );
 
-  test("verify --wait exits with the result of the Plan's check", SLOW, async () => {
+  test("verify --wait exits with the result of the Plan's check", async () => {
     expect([...(await site.nextSlot()), ...(await runTests())]).toEqual([]);
     for (const [rows, code] of [
       [501, 3],
@@ -155,7 +148,7 @@ function defineRestoreTests() {
 }
 
 function defineMistakes() {
-  test('the backup of an emptied database gets a warning and expires no older Backup', SLOW, async () => {
+  test('the backup of an emptied database gets a warning and expires no older Backup', async () => {
     const { name } = (await newest()).key;
     await postgres.sql('TRUNCATE item', 'shop');
     await annotate('accept-size-');
@@ -170,7 +163,7 @@ function defineMistakes() {
     await site.kubectl('delete jobs --all');
   });
 
-  test('a misspelled check annotation or class parameter is reported', SLOW, async () => {
+  test('a misspelled check annotation or class parameter is reported', async () => {
     await annotate('verify_check=SELECT false');
     expect(await site.run(`verify ${(await newest()).key.name}`)).toMatchObject({
       code: 1,
@@ -190,7 +183,7 @@ function defineMistakes() {
     await rename('restoremode', 'restoreMode');
   });
 
-  test('a backup warns if the role in the restore Secret cannot restore', SLOW, async () => {
+  test('a backup warns if the role in the restore Secret cannot restore', async () => {
     await postgres.sql('CREATE ROLE reader LOGIN');
     await annotate('verify-');
     expect(await site.nextSlot({ ...services.secrets, 'orders-restore': { PGUSER: 'reader' } })).toEqual([]);
@@ -213,11 +206,11 @@ function defineRecovery() {
       .join(' ');
   };
 
-  test('the import reports Backups whose artifact is damaged or missing', SLOW, async () => {
+  test('the import reports Backups whose artifact is damaged or missing', async () => {
     expect(await importStates(`--source ${services.bucket}`)).toMatch(/^damaged (exists )+no-artifact$/);
   });
 
-  test('in a new cluster, the import names a missing or wrong Secret', SLOW, async () => {
+  test('in a new cluster, the import names a missing or wrong Secret', async () => {
     [lost, before] = [await newest(), await state()];
     await newServer();
     await install(await startApiServer(SERVER_OPTIONS), site.now);
@@ -242,7 +235,7 @@ function defineRecovery() {
     await secret({ RCLONE_EXCLUDE: '*' });
   });
 
-  test('an import dry run reports every file and stores nothing', SLOW, async () => {
+  test('an import dry run reports every file and stores nothing', async () => {
     const withoutRecord = join(services.bucket, 'shop/orders-29000000.pgdump');
     await copyFile(fileOf(lost), withoutRecord);
     await copyFile(`${fileOf(lost)}.sha256`, `${withoutRecord}.sha256`);
@@ -254,7 +247,7 @@ function defineRecovery() {
     expect(await site.list(BACKUP)).toEqual([]);
   });
 
-  test('import and restore recover the data, while a RestoreJob from Git stays Pending', SLOW, async () => {
+  test('import and restore recover the data, while a RestoreJob from Git stays Pending', async () => {
     await annotate('suspend=true');
     await site.kubectl('apply -f -', {
       apiVersion: 'backups.cozystack.io/v1alpha1',
@@ -273,13 +266,13 @@ function defineRecovery() {
     expect(await site.minutehand(`explain restorejob/${metadata.name}`)).toContain('undo_shop');
   });
 
-  test('an imported artifact without a record file can be restored', SLOW, async () => {
+  test('an imported artifact without a record file can be restored', async () => {
     await postgres.sql('DROP TABLE item', 'shop');
     await restore('orders-29000000');
     expect(await state()).toEqual(before);
   });
 
-  test('retention deletes imported Backups only after --own', SLOW, async () => {
+  test('retention deletes imported Backups only after --own', async () => {
     const stored = () => readdir(join(services.bucket, 'shop'));
     const files = await stored();
     for (const setting of ['suspend-', 'retention=latest=1']) await annotate(setting);
@@ -302,7 +295,7 @@ else
         const server = await sharedServer();
         services = await startServices(server.start);
         await install(server);
-      }, SLOW.timeout);
+      });
       afterAll(async () => {
         vi.unstubAllEnvs();
         await Promise.all([services?.stop(), postgres?.stop()]);

@@ -16,8 +16,6 @@ import { runJobs } from './kubelet.ts';
 import { MISSING, PATH, startServices } from './services.ts';
 import { EXAMPLES, installSite, SERVER_OPTIONS, type Site, SLOT } from './site.ts';
 
-const SLOW = { timeout: 300_000 };
-
 let services: Awaited<ReturnType<typeof startServices>>;
 let site: Site;
 let data: unknown;
@@ -66,7 +64,7 @@ async function expectNoOrphans(): Promise<void> {
 }
 
 function defineStrategyTests(): void {
-  test('a Plan uploads each database and records its size and checksum', SLOW, async () => {
+  test('a Plan uploads each database and records its size and checksum', async () => {
     expect(await site.nextSlot()).toEqual([]);
     expect(await site.phases(BACKUP)).toEqual(['Ready', 'Ready']);
     for (const point of await site.points()) {
@@ -78,35 +76,31 @@ function defineStrategyTests(): void {
     }
   });
 
-  test('a restore brings destroyed data back', SLOW, async () => {
+  test('a restore brings destroyed data back', async () => {
     expect(await destroyData()).not.toEqual(data);
     expect(await restoreAll()).toEqual([]);
     expect(await readData()).toEqual(data);
   });
 
-  test.each(['dump', 'upload'])(
-    'a failed %s leaves neither a Backup nor an artifact',
-    SLOW,
-    async (container) => {
-      const secrets = structuredClone(services.secrets);
-      if (container === 'upload') secrets['backup-s3'].RCLONE_S3_ENDPOINT = services.cutEndpoint;
-      else {
-        secrets['orders-backup'].PGPASSWORD = 'wrong';
-        secrets['sessions-backup'].REDISCLI_AUTH = 'wrong';
-      }
-      expect((await site.nextSlot(secrets)).map((one) => one.split(':')[0])).toEqual([container, container]);
-      expect(await site.points()).toHaveLength(2);
-      await expectNoOrphans();
-    },
-  );
+  test.each(['dump', 'upload'])('a failed %s leaves neither a Backup nor an artifact', async (container) => {
+    const secrets = structuredClone(services.secrets);
+    if (container === 'upload') secrets['backup-s3'].RCLONE_S3_ENDPOINT = services.cutEndpoint;
+    else {
+      secrets['orders-backup'].PGPASSWORD = 'wrong';
+      secrets['sessions-backup'].REDISCLI_AUTH = 'wrong';
+    }
+    expect((await site.nextSlot(secrets)).map((one) => one.split(':')[0])).toEqual([container, container]);
+    expect(await site.points()).toHaveLength(2);
+    await expectNoOrphans();
+  });
 
-  test('a damaged artifact fails the restore before it touches the database', SLOW, async () => {
+  test('a damaged artifact fails the restore before it touches the database', async () => {
     for (const point of await site.points()) await writeFile(fileOf(point), 'x', { flag: 'r+' });
     expect(await restoreAll()).toEqual(Array(2).fill(expect.stringMatching(/^download: .*does not match/s)));
     expect(await readData()).toEqual(data);
   });
 
-  test('retention deletes artifacts and records, also if an artifact is already gone', SLOW, async () => {
+  test('retention deletes artifacts and records, also if an artifact is already gone', async () => {
     const old = await site.points();
     for (const point of old.slice(1)) await rm(fileOf(point));
     // A backup that finds a loss starts a check, and retention waits for that.
@@ -136,7 +130,7 @@ function defineRecoveryDrill(): void {
     await site.phases(BACKUP_JOB),
   ];
 
-  test('export.sh exports the Backups for recovery in a new cluster', SLOW, async () => {
+  test('export.sh exports the Backups for recovery in a new cluster', async () => {
     await restoreAll();
     before = await results();
     const env = {
@@ -152,7 +146,6 @@ function defineRecoveryDrill(): void {
 
   test.each(['without', 'with'])(
     'applying the export %s status reruns no backup or restore, and the data can be restored',
-    SLOW,
     async (mode) => {
       await site.kubectl('delete --all --wait=false plans,backups,backupjobs,restorejobs,jobs,pods');
       const empty = await destroyData();
@@ -181,7 +174,7 @@ function defineRecoveryDrill(): void {
     },
   );
 
-  test('the Plans resume, and retention covers the imported Backups', SLOW, async () => {
+  test('the Plans resume, and retention covers the imported Backups', async () => {
     for (const plan of ['orders', 'sessions'])
       for (const command of ['adopt', 'resume']) await site.minutehand(`${command} plan/${plan}`);
     expect([...(await site.nextSlot()), ...(await site.sweep())]).toEqual([]);
@@ -192,7 +185,7 @@ function defineRecoveryDrill(): void {
 
 /** Follows docs/backups/storage.md. */
 function defineStorageTest(): void {
-  test('encrypted Backups on a volume are restored in another namespace', SLOW, async () => {
+  test('encrypted Backups on a volume are restored in another namespace', async () => {
     const { 'backup-s3': _, ...databases } = services.secrets;
     const secrets = { ...databases, key: { PASSPHRASE: 'open $esame' } };
     const parameters = { claim: 'backups', restoreMode: 'exact', encryptionSecret: 'key' };
@@ -254,7 +247,7 @@ else
         await services.redis('-n', '3', 'rpush', 'queue', 'a', 'b');
         await services.redis('-n', '3', 'set', 'expiring', '1', 'ex', '86400');
         data = await readData();
-      }, SLOW.timeout);
+      });
       afterAll(async () => {
         await services?.stop();
         if (site?.server !== (await sharedServer())) await site?.server.stop();

@@ -6,7 +6,7 @@ import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import type { Ticker } from '#test/cluster/support/tick-process.ts';
 import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy } from '#test/support/fault-proxy.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { type SoakContext, tickUntilDone, tickWithFaults } from './attempts.ts';
@@ -47,7 +47,7 @@ async function openTicker(server: ApiServer): Promise<{ ticker: Ticker; proxy: F
   const headers = { authorization: `Bearer ${token}` };
   const proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca }, headers });
   await writeFile(kubeconfig, plainKubeconfig(proxy.url));
-  return { ticker: { bundle: buildBundle(server.folder), kubeconfig, config }, proxy };
+  return { ticker: { bundle: sharedBundle(), kubeconfig, config }, proxy };
 }
 
 interface Soak {

@@ -1,18 +1,18 @@
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
 import type { OpenedStore } from '#app/ports.ts';
 import type { Io } from '#cli/io.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 
-const MAIN = join(import.meta.dirname, '..', '..', '..', 'src', 'main.ts');
-
 /** Runs the CLI as a child process. */
-export function runProcess(argv: readonly string[], program = MAIN): Promise<CliResult> {
-  const child = spawn(process.execPath, [program, ...argv], { env: { ...process.env, NO_COLOR: '1' } });
+export function runProcess(argv: readonly string[]): Promise<CliResult> {
+  const child = spawn(process.execPath, [sharedBundle(), ...argv], {
+    env: { ...process.env, NO_COLOR: '1' },
+  });
   const text = { stdout: '', stderr: '' };
   child.stdout.setEncoding('utf8').on('data', (piece: string) => {
     text.stdout += piece;

@@ -127,7 +127,7 @@ describe('a tick killed with SIGKILL', () => {
       expect(files.filter((file) => file.includes('.tmp') || file.includes('lock'))).toEqual([]);
     }
     // This starts 32 processes, possibly on a busy machine.
-  }, 60_000);
+  });
 });
 
 describe('without write permission', () => {

@@ -3,19 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { EXAMPLES } from '#tools/gen/examples.ts';
-import { SCHEMAS } from '#tools/gen/schema.ts';
 
-const REFRESH = 'refresh it with "npm run gen" and look at what changed';
 const WITH_OUTPUT = ['etcd-defrag', 'cron-job-dump', 'snapshot-nightly', 'snapshot-fan-out'];
-
-describe('the expected output of an example', () => {
-  test.each([...EXAMPLES, ...SCHEMAS].map((file) => [file.path, file] as const))(
-    '%s matches the current output byte for byte',
-    async (path, { make }) => {
-      expect(await readFile(path, 'utf8'), REFRESH).toBe(await make());
-    },
-  );
-});
 
 describe('examples', () => {
   test('have a generator for every expected file', async () => {

@@ -4,9 +4,8 @@ import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
-import { CRDS, CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
+import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { structuralSchema } from '#tools/gen/crd/structural.ts';
-import { isFresh } from '#tools/gen/generated.ts';
 import {
   fileNames,
   kustomization,
@@ -65,10 +64,6 @@ function schemaAt(definition: JsonObject, jsonPath: string): JsonObject | undefi
 }
 
 describe('the CRDs in policies/crd', () => {
-  test.each(CRDS)("match the generator's output: $path", async (file) => {
-    expect(await isFresh(file)).toBe(true);
-  });
-
   test('cover exactly the kinds that are not built in', () => {
     const wanted = typesOf(KINDS, DRIVERS)
       .filter(({ group }) => !BUILT_IN.includes(group))

@@ -6,7 +6,6 @@ import { largeStore } from '#test/fakes/large-store.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
 const LIMITS = { 'successful-history-limit': '1', 'failed-history-limit': '1', 'restore-history-limit': '1' };
-const SLOW = { timeout: 120_000 };
 
 async function story(fault?: BackupCluster['fault']): Promise<BackupCluster> {
   const site = new BackupCluster({
@@ -44,7 +43,6 @@ function endOf(site: BackupCluster) {
 
 test.each(Object.keys(FAULTS))(
   'the backup life cycle reaches the same final state if a tick %s any single write',
-  SLOW,
   async (kind) => {
     const clean = await story();
     expect([clean.dates(), clean.restored, clean.orphans()]).toEqual([['01-03'], ['undo-restore'], []]);
@@ -96,7 +94,7 @@ function actions(site: BackupCluster, pinned: string[]): readonly ((n: number) =
   ];
 }
 
-test('random histories lose no data, replay no restore and leave no orphan', SLOW, async () => {
+test('random histories lose no data, replay no restore and leave no orphan', async () => {
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(10), fc.nat(1000))), { maxLength: 80, size: 'max' });
   const property = fc.asyncProperty(steps, async (history) => {
     const site = await new BackupCluster({ ...LIMITS, retention: 'latest=2', verify: 'each' }).days(2);
@@ -111,22 +109,18 @@ test('random histories lose no data, replay no restore and leave no orphan', SLO
   await fc.assert(property, { numRuns: 60, seed: 1, endOnFailure: true });
 });
 
-test(
-  'a year with failures and restores ends with a bounded number of objects and no orphan',
-  SLOW,
-  async () => {
-    const site = new BackupCluster({ ...LIMITS, retention: 'daily=3,weekly=3,monthly=4' });
-    let most = 0;
-    for (let day = 1; day <= 364; day++) {
-      if (day % 30 === 0) site.restore(`drill-${day}`);
-      await site.days(1, { 0: 'backup', 10: 'delete' }[day % 20]);
-      most = Math.max(most, site.store.objects().length);
-    }
-    // The backup of Sunday, 27 December fails, so Saturday's is kept for that week.
-    expect(site.dates()).toEqual(['09-30', '10-31', '11-30', '12-20', '12-26', '12-29', '12-30', '12-31']);
-    expect(site.orphans()).toEqual([]);
-    expect(site.restored).toHaveLength(12);
-    // 4 fixed objects, 8 Backups, 3 orders with their Jobs, and up to 2 failed deletions with theirs.
-    expect(most).toBeLessThanOrEqual(22);
-  },
-);
+test('a year with failures and restores ends with a bounded number of objects and no orphan', async () => {
+  const site = new BackupCluster({ ...LIMITS, retention: 'daily=3,weekly=3,monthly=4' });
+  let most = 0;
+  for (let day = 1; day <= 364; day++) {
+    if (day % 30 === 0) site.restore(`drill-${day}`);
+    await site.days(1, { 0: 'backup', 10: 'delete' }[day % 20]);
+    most = Math.max(most, site.store.objects().length);
+  }
+  // The backup of Sunday, 27 December fails, so Saturday's is kept for that week.
+  expect(site.dates()).toEqual(['09-30', '10-31', '11-30', '12-20', '12-26', '12-29', '12-30', '12-31']);
+  expect(site.orphans()).toEqual([]);
+  expect(site.restored).toHaveLength(12);
+  // 4 fixed objects, 8 Backups, 3 orders with their Jobs, and up to 2 failed deletions with theirs.
+  expect(most).toBeLessThanOrEqual(22);
+});

@@ -51,7 +51,7 @@ beforeAll(async () => {
   await run`git commit --message=sources`;
   // The runners are offline, so this fills npm's cache for them.
   await run`${process.execPath} tools/build/standalone.mjs ${shared}/program`;
-}, 300_000);
+});
 
 afterAll(() => rmSync(shared, { recursive: true }));
 

@@ -19,7 +19,7 @@ async function serverWith(options: ServerOptions) {
   return server;
 }
 
-describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', { timeout: 180_000 }, () => {
+describe.skipIf(!findPostgres(17) || !canMount)('a restore on a small volume', () => {
   test('is rejected in every mode if the data and its WAL do not fit', async () => {
     const db = await backUp(await serverWith({ volume: '256m' }), LARGE);
     expect(db.notes).toMatch(

@@ -14,7 +14,6 @@ import { freePort } from '#test/support/free-port.ts';
 import { podOf } from './pod-of.ts';
 import { describeWith, suiteResources } from './pods.ts';
 
-const SLOW = { timeout: 180_000 };
 const HOST = '127.0.0.1';
 const PREFIX = 'production/shop/';
 /** The permissions that docs/backups/storage.md asks for. */
@@ -147,7 +146,6 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
 
     test.each(UPLOADS)(
       'an upload in $upload is restored, checked and deleted',
-      SLOW,
       async ({ lines, parts, settings }) => {
         const backup = await newBackup({ lines, settings }).store();
         expect(await etagOf(backup.path)).toMatch(parts);
@@ -161,29 +159,25 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       },
     );
 
-    test(
-      'a lost artifact is reported as missing, and stops the deletion of an encrypted one',
-      SLOW,
-      async () => {
-        const secrets = { 'backup-encryption': { PASSPHRASE: 'open sesame' } };
-        const [old, lost] = [await newBackup({ secrets }).store(), await newBackup({ secrets }).store()];
-        await mc(`rm ${lost.path}`);
-        const missing = { exitCode: 1, message: expect.stringMatching(/The artifact \S+ does not exist/) };
-        expect(await old.check(lost.line('content'), old.line('content'))).toBe('{"artifacts":"MP"}');
-        expect(await lost.run('restoreTemplate')).toMatchObject(missing);
-        expect(await old.remove(lost.line('listing'))).toMatchObject(missing);
-        expect(await old.run('restoreTemplate')).toMatchObject({ exitCode: 0, output: 'owners' });
-      },
-    );
+    test('a lost artifact is reported as missing, and stops the deletion of an encrypted one', async () => {
+      const secrets = { 'backup-encryption': { PASSPHRASE: 'open sesame' } };
+      const [old, lost] = [await newBackup({ secrets }).store(), await newBackup({ secrets }).store()];
+      await mc(`rm ${lost.path}`);
+      const missing = { exitCode: 1, message: expect.stringMatching(/The artifact \S+ does not exist/) };
+      expect(await old.check(lost.line('content'), old.line('content'))).toBe('{"artifacts":"MP"}');
+      expect(await lost.run('restoreTemplate')).toMatchObject(missing);
+      expect(await old.remove(lost.line('listing'))).toMatchObject(missing);
+      expect(await old.run('restoreTemplate')).toMatchObject({ exitCode: 0, output: 'owners' });
+    });
 
-    test('an upload outside the prefix is denied', SLOW, async () => {
+    test('an upload outside the prefix is denied', async () => {
       expect(await newBackup({ Namespace: 'other' }).run('template')).toMatchObject({
         exitCode: 1,
         message: expect.stringMatching(/denied.*credentials/),
       });
     });
 
-    test('the import reads the records and sizes', SLOW, async () => {
+    test('the import reads the records and sizes', async () => {
       const record = '{"formatVersion":1}\n';
       await writeFile(join(home, 'a.rdb.json'), record);
       await writeFile(join(home, 'a.rdb'), 'dump');

@@ -1,14 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'minutehand-bundle-'));
-const entry = buildBundle(directory);
-afterAll(() => rmSync(directory, { recursive: true }));
+const entry = sharedBundle();
 
 /** Runs a plan, checks its output and returns stderr. */
 function plan(env: Record<string, string>) {

@@ -66,7 +66,7 @@ beforeAll(async () => {
   expect({ status, stderr: status === 0 ? '' : stderr }).toEqual({ status: 0, stderr: '' });
   const said: unknown = JSON.parse(stdout);
   packed = (Array.isArray(said) ? said : Object.values(said as object))[0];
-}, 120_000);
+});
 
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
@@ -152,5 +152,5 @@ describe('the npm package', () => {
       status: 0,
       stdout: readFileSync('examples/etcd-defrag/expected/plan.txt', 'utf8'),
     });
-  }, 60_000);
+  });
 });

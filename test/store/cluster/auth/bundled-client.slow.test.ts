@@ -1,21 +1,14 @@
-import { mkdtemp, rm, stat } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, expect, test } from 'vitest';
-import { buildBundle } from '#test/support/build-bundle.ts';
+import { expect, test } from 'vitest';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { signedBy } from '#test/support/certificate.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { credentialOf, kubeconfigOf, pluginPrinting } from './kubeconfig-case.ts';
 import { INTERMEDIATE, ROOT, startTlsServer } from './tls-server.ts';
 
-let bundle = '';
-
-beforeAll(async () => {
-  const directory = await mkdtemp(join(tmpdir(), 'minutehand-client-'));
-  bundle = buildBundle(directory);
-  return () => rm(directory, { recursive: true });
-}, 120_000);
+const bundle = sharedBundle();
 
 async function connect(user: object, cluster: object, env = {}) {
   const { server, received } = await startTlsServer();

@@ -9,6 +9,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { kubeconfigOf, plugin } from '#test/store/cluster/auth/kubeconfig-case.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -79,7 +80,7 @@ async function stoppedAt(
   const directory = await temporaryFolder({
     config: plainKubeconfig(before),
   });
-  const args = ['src/main.ts', 'reconcile', '--kubeconfig', join(directory, 'config'), '--now', NOW];
+  const args = [sharedBundle(), 'reconcile', '--kubeconfig', join(directory, 'config'), '--now', NOW];
   const child = spawn(process.execPath, args, { cwd: ROOT });
   stop = () => child.kill('SIGTERM');
   const text = { stdout: '', stderr: '' };
@@ -125,7 +126,7 @@ describe('a tick that receives SIGTERM', () => {
     // The timeout is longer than the test's, so only the signal can end the plugin.
     const settings = join(directory, 'settings.yaml');
     await writeFile(settings, 'retries: {timeout: 5m}');
-    const args = ['src/main.ts', 'reconcile', '--kubeconfig', config, '--config', settings, '--now', NOW];
+    const args = [sharedBundle(), 'reconcile', '--kubeconfig', config, '--config', settings, '--now', NOW];
     const child = spawn(process.execPath, args, { cwd: ROOT });
     const text = { stdout: '', stderr: '' };
     child.stdout.on('data', (part) => {

@@ -16,7 +16,7 @@ export async function describeMysql(format: Format) {
   let server: Server;
   beforeAll(async () => {
     server = await startServer(format, await imagePath(format, await resources.directory()), resources);
-  }, 180_000);
+  });
   const engine = mysqlEngine(() => server, resources);
   describeContract(format, engine, resources.directory);
 
@@ -230,7 +230,7 @@ export async function describeMysql(format: Format) {
     await status(/SQL_Running: No/);
     expect((await recorded()).stale).toEqual([expect.stringContaining('stopped')]);
     expect((await shop.site.health()).state).toBe('failing');
-  }, 240_000);
+  });
 
   return given;
 }

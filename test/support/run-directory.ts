@@ -1,0 +1,11 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** Vitest's global set-up: a directory for what the workers and their child processes can share during one run. */
+export function setup(): () => void {
+  const directory = mkdtempSync(join(tmpdir(), 'minutehand-run-'));
+  process.env['MINUTEHAND_TEST_RUN'] = directory;
+  process.env['NODE_COMPILE_CACHE'] ??= join(directory, 'compiled');
+  return () => rmSync(directory, { recursive: true, force: true });
+}
