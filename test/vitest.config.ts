@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { ClosingLine } from './support/closing-line.ts';
+import { LongestFirst } from './support/longest-first.ts';
 
 /** Tests that need a program other than Node, or that run a large matrix. */
 const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 'test/**/*.slow.test.ts'];
@@ -12,40 +13,42 @@ const UNIT = [
   'test/drivers/job/**/!(template-limits).test.ts',
 ];
 
+const ROOT = new URL('..', import.meta.url).pathname;
+
 const COMMON = {
-  root: new URL('..', import.meta.url).pathname,
+  root: ROOT,
   pool: 'forks',
+  // Sharing a worker between files avoids loading the sources again for each file.
+  isolate: false,
+  setupFiles: [
+    'test/support/reset-zod.ts',
+    'test/support/seed-properties.ts',
+    'test/support/skip-outside-sample.ts',
+  ],
   testTimeout: 300_000,
   hookTimeout: 120_000,
   taskTitleValueFormatTruncate: 120,
 };
 
-/** Sharing a worker between files avoids loading the sources again for each file. */
-const SHARED_WORKER = {
-  ...COMMON,
-  isolate: false,
-  setupFiles: ['test/support/reset-zod.ts', 'test/support/seed-properties.ts'],
-};
-
 export default defineConfig({
   test: {
-    root: COMMON.root,
-    // Many tests wait for a timer or a server, so one extra worker keeps the cores busy.
-    maxWorkers: Math.min(availableParallelism() + 1, 8),
-    reporters: ['default', new ClosingLine()],
+    root: ROOT,
+    globalSetup: ['test/support/run-directory.ts'],
+    // Many tests wait for a timer or a server, so extra workers keep the cores busy.
+    maxWorkers: Math.min(availableParallelism() + 2, 8),
+    sequence: { sequencer: LongestFirst },
+    reporters: ['minimal', new ClosingLine()],
     projects: [
-      { test: { ...SHARED_WORKER, name: 'unit', include: UNIT, exclude: SLOW } },
-      {
-        test: { ...SHARED_WORKER, name: 'fast', include: ['test/**/*.test.ts'], exclude: [...SLOW, ...UNIT] },
-      },
+      { test: { ...COMMON, name: 'unit', include: UNIT, exclude: SLOW } },
+      { test: { ...COMMON, name: 'fast', include: ['test/**/*.test.ts'], exclude: [...SLOW, ...UNIT] } },
       {
         test: {
           ...COMMON,
           name: 'slow',
           include: SLOW,
-          setupFiles: ['test/support/seed-properties.ts'],
           // A sequence of Helm revisions takes minutes on a busy machine.
           testTimeout: 600_000,
+          hookTimeout: 600_000,
           // Helm and the API server use less CPU time if they collect garbage less often.
           env: { GOGC: '400' },
         },

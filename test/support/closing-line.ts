@@ -1,4 +1,5 @@
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import { LEFT_OUT } from './sample.ts';
 
 interface Counts {
   passed: number;
@@ -26,7 +27,12 @@ function count(modules: readonly TestModule[]): Counts {
     if (module.children.size === 0 || module.errors().length > 0) counts.failed += 1;
     // A failed hook of a describe block fails none of its tests.
     for (const suite of module.children.allSuites()) if (suite.errors().length > 0) counts.failed += 1;
-    for (const test of module.children.allTests()) {
+    const tests = [...module.children.allTests()];
+    const leftOut = tests.filter((test) => test.result().note === LEFT_OUT);
+    if (leftOut.length > 0)
+      console.log(`SKIPPED (${LEFT_OUT}) ${leftOut.length} of ${tests.length} in ${module.relativeModuleId}`);
+    counts.skipped += leftOut.length;
+    for (const test of tests.filter((one) => !leftOut.includes(one))) {
       const { state } = test.result();
       // Vitest reports an expected failure as passed. It is a known bug, so it counts as skipped here.
       const result = state === 'passed' && test.options.fails ? 'skipped' : state;
@@ -37,9 +43,17 @@ function count(modules: readonly TestModule[]): Counts {
   return counts;
 }
 
+/** Names the three slowest files that took more than a minute. */
+function reportSlowest(modules: readonly TestModule[]): void {
+  const times = modules.map((one) => [one.diagnostic().duration / 1000, one.relativeModuleId] as const);
+  for (const [seconds, name] of times.sort(([one], [other]) => other - one).slice(0, 3))
+    if (seconds > 60) console.log(`${Math.round(seconds)} s: ${name}`);
+}
+
 /** Prints a final summary line for people and scripts, such as `412 passed, 0 failed`. */
 export class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
+    reportSlowest(modules);
     const { passed, failed, skipped } = count(modules);
     const tail = skipped > 0 ? `, ${skipped} skipped` : '';
     process.on('exit', () => {
