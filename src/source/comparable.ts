@@ -23,13 +23,17 @@ export function parseIfYaml(text: string): Json {
   return parseEmbeddedYaml(values.length === 1 ? (values[0] ?? null) : values);
 }
 
+/** A cron expression in these kinds starts no run: it is an example in a schema, or an Argo CD sync window. */
+export const KINDS_WITHOUT_RUNS = ['CustomResourceDefinition', 'AppProject'];
+
 /** Describes a custom resource that has a cron expression in its spec and is of a kind that is not forecast. */
 export function describeUnsupportedSchedule(
   { group, kind }: Pick<ObjectKey, 'group' | 'kind'>,
   spec: Json | undefined,
   types: readonly ResourceType[],
 ): Pick<UnresolvedInput, 'reason' | 'message' | 'content'> | undefined {
-  if (!group.includes('.') || group.endsWith('.k8s.io')) return undefined;
+  if (!group.includes('.') || group.endsWith('.k8s.io') || KINDS_WITHOUT_RUNS.includes(kind))
+    return undefined;
   const timing = leavesOf({ spec: spec ?? null }).filter(isTimingLeaf);
   if (!timing.some(({ value }) => looksLikeCron(value))) return undefined;
   // A known kind is evaluated, and a misspelled one is reported as invalid.

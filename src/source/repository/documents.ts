@@ -1,7 +1,7 @@
 import { parse } from 'yaml';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { parseIfYaml } from '#source/comparable.ts';
+import { KINDS_WITHOUT_RUNS, parseIfYaml } from '#source/comparable.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { listItems } from '#source/objects/list-items.ts';
 import { kindsMentionedIn, mayBeRelevant } from '#source/objects/unrelated.ts';
@@ -139,7 +139,7 @@ export function shouldCollect(kind: string, text: string, { collect = [], once }
 export function canAffectSchedules(kind: string, text: string, workspace: Workspace): boolean {
   // Hooks and tests are not runs of a schedule.
   if (kind === 'Job' || kind === 'Pod') return /\b(?:managedBy|ownerReferences)\b/.test(text);
-  if (kind === '' || kind === 'CustomResourceDefinition') return false;
+  if (kind === '' || KINDS_WITHOUT_RUNS.includes(kind)) return false;
   return (
     GITOPS_KINDS.includes(kind) ||
     LOOKUP_KINDS.includes(kind) ||

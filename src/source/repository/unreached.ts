@@ -1,6 +1,7 @@
 /** A file that no build read, but that may affect schedules. A diff lists it as unresolved. */
 import { posix } from 'node:path';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
+import { KINDS_WITHOUT_RUNS } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
 import { ancestors, filesBelow, joinPaths } from './checkout.ts';
@@ -38,7 +39,7 @@ function looksLikeSchedule(
   if (/\.json$|(?:^|\/)\./.test(file) && stated.length === 0) return false;
   return (
     stated.some((kind) => workspace.scheduleTypes.some((type) => type.kind === kind)) ||
-    (mentionsCron(text) && !stated.includes('CustomResourceDefinition'))
+    (mentionsCron(text) && !stated.some((kind) => KINDS_WITHOUT_RUNS.includes(kind)))
   );
 }
 
