@@ -6,10 +6,13 @@ import { normalizeUrl } from './remote.ts';
 export interface Identity {
   readonly urls: readonly string[];
   readonly revisions: readonly string[];
+  /** The source `flux-system` is a platform's repository, which deploys this one under another name. */
+  readonly isTenant?: boolean;
 }
 
 export const DEFAULT_REVISIONS = ['', 'HEAD', 'main', 'master'];
 const SOURCE_REF = /\bsourceRef:(?:\W+(?:apiVersion|kind|namespace|name): *["']?[\w./-]+){2,4}/g;
+const BOOTSTRAP_NAME = /\bname: *["']?flux-system\b/;
 const URL_FIELD = /\burl"?: *(?:&\S+ +)?["']?(\w[^\s"',}]+)/g;
 const REPO_URL_FIELD = /\brepoURL"?: *(?:&\S+ +)?["']?(\w[^\s"',}]+)/g;
 
@@ -33,13 +36,25 @@ export async function identityOfClone(directory: string): Promise<Identity> {
   return { urls: remotes.map((line) => line.replace(/^\S+ /, '')), revisions: branches.flat() };
 }
 
-/** Whether at least half of the GitRepository references name `flux-system`, which is always this repository. */
+/** Whether at least half of the GitRepository references name `flux-system`, which is then this repository. */
 function usesBootstrapSource(texts: readonly string[]): boolean {
   const references = texts
     .flatMap((text) => text.match(SOURCE_REF) ?? [])
     .filter((one) => one.includes('GitRepository'));
-  const own = references.filter((one) => /\bname: *["']?flux-system\b/.test(one));
+  const own = references.filter((one) => BOOTSTRAP_NAME.test(one));
   return own.length > 0 && 2 * own.length >= references.length;
+}
+
+/** Whether some Kustomization has a path that exists here, but none that reads from `flux-system` does. */
+function isTenant(texts: readonly string[], checkout: Checkout): boolean {
+  const sources = texts
+    .filter((text) => text.includes('sourceRef:'))
+    .flatMap((text) => text.split(/^---/m))
+    .flatMap((text) => {
+      const path = joinPaths('.', /^ {2}path: *["']?([\w./-]+)/m.exec(text)?.[1] ?? '.');
+      return (path !== '.' && checkout.isDirectory(path) && text.match(SOURCE_REF)) || [];
+    });
+  return sources.length > 0 && !sources.some((one) => BOOTSTRAP_NAME.test(one));
 }
 
 /**
@@ -87,6 +102,7 @@ export function inferRepositoryIdentity(
   return {
     urls: [...own, ...mirrors],
     revisions: [...DEFAULT_REVISIONS, ...revisions.map(branchName)],
+    isTenant: isTenant(all, checkout),
   };
 }
 

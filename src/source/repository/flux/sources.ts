@@ -123,10 +123,9 @@ export async function sourcePath(
     const other = await gitSource(url, ref.commit || ref.name || ref.semver || ref.tag || ref.branch, scope);
     return [other.checkout.resolve('.', path), other];
   }
-  if (
-    !isBootstrapSource(reference, object) ||
-    (!scope.checkout.has(path) && (kind !== 'GitRepository' || name !== 'flux-system'))
-  )
+  const mustExist =
+    kind === 'GitRepository' && name === 'flux-system' && (source !== undefined || !scope.identity.isTenant);
+  if (!isBootstrapSource(reference, object) || !(mustExist || scope.checkout.has(path)))
     throw new Unresolvable(
       'other-repository',
       `${referenceText(reference)} is not known to be this repository`,
