@@ -199,6 +199,23 @@ function forecastKinds({ kinds, forecastRecords }: Registry) {
     .check(z.describe('Additional forecast-only kinds, and overrides of the built-in ones'));
 }
 
+function charts() {
+  const described = (description: string) => z.string().check(z.minLength(1), z.describe(description));
+  const release = z.strictObject({
+    path: described('Directory of the chart, relative to the root of the repository'),
+    values: texts('Values files, relative to the root of the repository. Later files take precedence.'),
+    releaseName: z.optional(described("Name of the release (default: the chart's name)")),
+    namespace: z.optional(described('Namespace of the release (default: default)')),
+  });
+  return z
+    .array(release)
+    .check(
+      z.describe(
+        'Releases of local charts, each with path, values, releaseName and namespace (default: discovered)',
+      ),
+    );
+}
+
 function telemetryFields() {
   const format = z
     .enum(LOG_FORMATS)
@@ -314,6 +331,7 @@ export function configSchema(registry: Registry) {
     repository: z.optional(
       z.strictObject({
         entries: texts('Entry points for --repo, relative to its root (default: discovered)'),
+        charts: z.optional(charts()),
         urls: texts('Additional URLs by which Flux and Argo CD objects refer to this repository'),
         revisions: texts('Additional branches and tags that stand for the files being read'),
         apiVersions: texts(

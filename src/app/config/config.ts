@@ -9,6 +9,7 @@ import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts'
 import { configKeyOf } from '#core/text/field-of.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseData } from '#source/parse-data.ts';
+import type { ChartRelease } from '#source/repository/charts/chart-entries.ts';
 import { type ConfigFinding, configFindings } from './config-findings.ts';
 import { configSchema } from './config-schema.ts';
 import type { NotificationSettings, RejectedWriteMode } from './notifications.ts';
@@ -51,7 +52,10 @@ export interface Config {
   readonly requestTimeoutMs?: number | undefined;
   readonly repository?:
     | Optional<
-        Record<'entries' | 'urls' | 'revisions' | 'apiVersions', readonly string[]> & { kubeVersion: string }
+        Record<'entries' | 'urls' | 'revisions' | 'apiVersions', readonly string[]> & {
+          kubeVersion: string;
+          charts: readonly ChartRelease[];
+        }
       >
     | undefined;
   readonly telemetry?: (TelemetryOptions & Optional<{ tenantHistory: boolean }>) | undefined;

@@ -112,13 +112,20 @@ export async function renderRepositories(
   base?: RepositorySource,
 ): Promise<readonly Repository[]> {
   const { readRepositories } = await import('#source/repository/repository.ts');
-  const { entries = [], urls = [], revisions = [], apiVersions, kubeVersion } = config?.repository ?? {};
+  const {
+    entries = [],
+    charts,
+    urls = [],
+    revisions = [],
+    apiVersions,
+    kubeVersion,
+  } = config?.repository ?? {};
   const progress = ports.renderProgress?.();
   const result = await readRepositories(base === undefined ? [head] : [base, head], {
     cwd: ports.cwd,
     types: knownTypes(enabled),
     scheduleTypes: scheduleKinds(enabled).map(({ resource }) => resource),
-    entries: head.entries?.length ? head.entries : entries,
+    ...(head.entries?.length ? { entries: head.entries } : { entries, charts }),
     urls,
     revisions,
     apiVersions,
@@ -168,8 +175,10 @@ function unresolvedNotes(
   const open = unresolved.filter((one) => !isRepositoryError(one));
   if (verbose || open.length === 0) return open.map(toDiagnostic);
   const likely = open.filter(
-    ({ reason, content }) =>
-      reason === 'unknown-variable' || leavesOf(content).some(({ value }) => looksLikeCron(value)),
+    ({ reason, message, content }) =>
+      reason === 'unknown-variable' ||
+      message.includes('--renderer') ||
+      leavesOf(content).some(({ value }) => looksLikeCron(value)),
   );
   const counts = [...Map.groupBy(open, ({ reason }) => reason)].map(
     ([reason, { length }]) => `${length} ${reason}`,

@@ -52,6 +52,16 @@ export function filesBelow(checkout: Checkout, path: string): readonly string[] 
   return checkout.children(path).flatMap((child) => filesBelow(checkout, child));
 }
 
+/** Test data is only read if something names it. `test` alone is often an environment. */
+export function isTestData(file: string): boolean {
+  return /(?:^|\/)(?:test[-_]?data|tests|fixtures|__\w+__)\//.test(file);
+}
+
+/** The outermost chart that contains the file. */
+export function chartOf(file: string, checkout: Checkout): string | undefined {
+  return ancestors(file).findLast((directory) => checkout.has(joinPaths(directory, 'Chart.yaml')));
+}
+
 /** Undefined for a submodule or a nested clone, which is another repository. */
 function ownEntries(tree: Tree, path: string): readonly TreeEntry[] | undefined {
   try {

@@ -16,7 +16,7 @@ export interface Delivery {
 
 const ENVIRONMENT_DIRECTORY =
   /(?<=(?:^|\/)(?:clusters|envs|environments|overlays|stages|sites|regions)\/)[^/.]+/g;
-const ENVIRONMENT_WORD =
+export const ENVIRONMENT_WORD =
   /(?<![a-z])(?:(?:pre|non)?prod(?:uction)?|prd|stag(?:e|ing)|stg|dev|test(?:ing)?|qa|uat|sandbox)(?![a-z])/g;
 
 export function targetName({ path, destination }: Pick<Delivery, 'path' | 'destination'>): string {

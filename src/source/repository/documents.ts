@@ -64,10 +64,14 @@ export const LOOKUP_KINDS = [
 const LARGE_CRD = 30_000;
 const MAX_SHOWN = 1_000_000;
 const CRON =
-  /(?<![\w*,/-])[\d*H][\d*,/()-]* +[\d*H][\d*,/()-]* +[\d*?HL][\w*,/-]* +[\w*,/?-]+ +[\w*?]|@(?:yearly|monthly|weekly|daily|midnight|hourly|every)\b/g;
+  /(?<![\w*,/-])[\d*H][\d*,/()-]* +[\d*H][\d*,/()-]* +[\d*?HL][\w*,/-]* +[\w*,/?-]+ +[\w*?][\w*,/#-]*|@(?:yearly|monthly|weekly|daily|midnight|hourly|every)\b/g;
+
+export function cronExpressionsIn(text: string): readonly string[] {
+  return text.match(CRON)?.filter((match) => /[*@]/.test(match)) ?? [];
+}
 
 export function mentionsCron(text: string): boolean {
-  return text.match(CRON)?.some((match) => /[*@]/.test(match)) === true;
+  return cronExpressionsIn(text).length > 0;
 }
 
 /** Parses one document. Like kustomize and Helm, it lets the last of two equal keys win. */

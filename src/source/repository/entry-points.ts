@@ -5,16 +5,18 @@ import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { readPlainFiles } from './argo-cd/application.ts';
 import { ARGOCD_APPS_CHART, declaredApplications } from './argo-cd/apps-chart.ts';
-import { isValuesVariant, readInputFile, renderChart } from './builders/helm.ts';
 import {
   findKustomizationFile,
   isKustomizationFile,
   readKustomizationFile,
 } from './builders/kustomization-file.ts';
 import { kustomize } from './builders/kustomize.ts';
-import { ancestors, type Checkout, filesBelow, isWithin, joinPaths } from './checkout.ts';
+import { clusterChartEntry, discoverCharts } from './charts/chart-entries.ts';
+import { environmentsOf } from './charts/values-files.ts';
+import { ancestors, type Checkout, chartOf, isTestData, isWithin, joinPaths } from './checkout.ts';
 import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
-import { catchUnresolvable, RepositoryError } from './errors.ts';
+import type { EntryPoint, RenderedEntryPoint } from './entry-point.ts';
+import { catchUnresolvable } from './errors.ts';
 import { at, memoized, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
 import { pathInBootstrapArtifact } from './flux/sources.ts';
@@ -22,30 +24,8 @@ import type { RenderOutput, RenderStep, Scope } from './rendered-object.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import { renderRecursively, type WalkContext, type WalkResult } from './walk.ts';
 
-export interface EntryPoint {
-  readonly name: string;
-  /** An entry point is dropped if another one renders this file. */
-  readonly file: string;
-  readonly render: RenderStep;
-  /** The chart that `file` holds values for. */
-  readonly chart?: string;
-  /** Entry points of one group form one target, unless they define the same schedule. */
-  readonly group?: string;
-  /** It describes a whole cluster, so it uses no object of another entry point. */
-  readonly isCluster?: boolean;
-  /** Its installer may pass values that are not in the repository, so a failed build is not an error. */
-  readonly mayLackValues?: boolean;
-}
-
-export type RenderedEntryPoint = EntryPoint & WalkResult;
-
 export const FLUX = /^\W*apiVersion\W+kustomize\.toolkit\.fluxcd\.io\//m;
 const ARGO = /^(?:\{.*| *")?kind\W+Application(?:Set)?\b/m;
-
-/** Test data is only read if something names it. `test` alone is often an environment. */
-export function isTestData(file: string): boolean {
-  return /(?:^|\/)(?:test[-_]?data|tests|fixtures|__\w+__)\//.test(file);
-}
 
 export function manifestFiles({
   checkout,
@@ -58,10 +38,6 @@ export function manifestFiles({
       !isTestData(file) &&
       !isExcluded(file),
   );
-}
-
-export function chartOf(file: string, checkout: Checkout): string | undefined {
-  return ancestors(file).findLast((directory) => checkout.has(joinPaths(directory, 'Chart.yaml')));
 }
 
 /**
@@ -83,7 +59,7 @@ function withoutSubstitutedLater(
   return { ...output, documents: output.documents.filter(isKept) };
 }
 
-function clusterEntry(directory: string, checkout: Checkout, file = directory): EntryPoint {
+export function clusterEntry(directory: string, checkout: Checkout, file = directory): EntryPoint {
   return {
     name: directory,
     file: findKustomizationFile(directory, checkout) ?? file,
@@ -93,7 +69,7 @@ function clusterEntry(directory: string, checkout: Checkout, file = directory): 
   };
 }
 
-function filesEntry(name: string, files: readonly string[], group: string): EntryPoint {
+export function filesEntry(name: string, files: readonly string[], group: string): EntryPoint {
   return { name, file: files[0] ?? name, group, render: async (scope) => readPlainFiles(files, scope) };
 }
 
@@ -117,28 +93,13 @@ function overlayEntry(file: string, { workspace }: WalkContext): EntryPoint {
   };
 }
 
-function chartEntry(chart: string, valuesFile?: string): EntryPoint {
-  return {
-    name: valuesFile ?? chart,
-    chart,
-    file: valuesFile ?? joinPaths(chart, 'Chart.yaml'),
-    isCluster: true,
-    render: (scope) => {
-      const values = valuesFile === undefined ? [] : [readInputFile('.', valuesFile, scope)];
-      return renderChart(
-        { chart, name: chart === '.' ? 'release-name' : posix.basename(chart), namespace: '', values },
-        scope,
-      );
-    },
-  };
-}
-
-/** An app-of-apps chart is rendered once per environment's values file. */
-function chartEntries(chart: string, checkout: Checkout): readonly EntryPoint[] {
-  const variants = filesBelow(checkout, chart).filter((file) => isValuesVariant(posix.relative(chart, file)));
-  const entries =
-    variants.length === 0 ? [chartEntry(chart)] : variants.map((file) => chartEntry(chart, file));
-  return entries.map((entry) => ({ ...entry, mayLackValues: true }));
+/** An app-of-apps chart is rendered once per environment. */
+function chartEntries(chart: string, context: WalkContext): readonly EntryPoint[] {
+  const environments = environmentsOf(chart, context);
+  return (environments.length > 0 ? environments : [[]]).map((values) => ({
+    ...clusterChartEntry(chart, values, context),
+    mayLackValues: true,
+  }));
 }
 
 /** The directories that a Flux Operator instance syncs, or that a bootstrapped Kustomization deploys itself from. */
@@ -237,10 +198,11 @@ function applicationsInValues(file: string, checkout: Checkout): readonly Render
 function entriesFor(file: string, overlays: Overlays, context: WalkContext): readonly EntryPoint[] {
   const { checkout } = context;
   const [chart, directory] = [chartOf(file, checkout), posix.dirname(file)];
-  if (chart !== undefined && file.includes('templates/')) return chartEntries(chart, checkout);
+  if (chart !== undefined && file.includes('templates/')) return chartEntries(chart, context);
   const documents = applicationsInValues(file, checkout);
   if (documents.length > 0) {
-    if (chart !== undefined) return [{ ...chartEntry(chart, file), isCluster: false, mayLackValues: true }];
+    if (chart !== undefined)
+      return [{ ...clusterChartEntry(chart, [file], context), isCluster: false, mayLackValues: true }];
     const render: RenderStep = async ({ inputs }) => {
       inputs.add(file);
       return { documents, gaps: [] };
@@ -256,7 +218,10 @@ function entriesFor(file: string, overlays: Overlays, context: WalkContext): rea
   return [{ ...filesEntry(directory, siblings, directory), file }];
 }
 
-async function walkAll(entries: readonly EntryPoint[], context: WalkContext): Promise<RenderedEntryPoint[]> {
+export async function walkAll(
+  entries: readonly EntryPoint[],
+  context: WalkContext,
+): Promise<RenderedEntryPoint[]> {
   return Promise.all(
     entries.map(async (entry) => ({ ...entry, ...(await renderRecursively(entry.render, context)) })),
   );
@@ -351,15 +316,43 @@ function looseEntries(
   );
 }
 
-/** Finds the entry points of a repository and walks them. */
-export async function discoverEntryPoints(context: WalkContext): Promise<readonly RenderedEntryPoint[]> {
+/** Adds the charts that no other entry point renders, such as an overlay or a chart that depends on them. */
+async function addCharts(
+  known: readonly RenderedEntryPoint[],
+  context: WalkContext,
+): Promise<RenderedEntryPoint[]> {
+  const isIncluded = ({ chart = '.' }: EntryPoint, roots: readonly RenderedEntryPoint[]): boolean =>
+    roots.some(({ used }) => used.has(joinPaths(chart, 'Chart.yaml')));
+  const charts = await walkAll(
+    discoverCharts(context).filter((entry) => !isIncluded(entry, known)),
+    context,
+  );
+  const isDependency = (root: RenderedEntryPoint): boolean =>
+    isIncluded(
+      root,
+      charts.filter(({ chart }) => chart !== root.chart && chart !== '.'),
+    );
+  return [...known, ...charts.filter((root) => !isDependency(root))];
+}
+
+/**
+ * Finds the entry points of a repository and walks them.
+ * @param configured the charts of the configuration, which are part of the result
+ */
+export async function discoverEntryPoints(
+  configured: readonly RenderedEntryPoint[],
+  context: WalkContext,
+): Promise<readonly RenderedEntryPoint[]> {
   const { checkout } = context;
   const files = manifestFiles(context);
   const clusters = [...new Set(files.flatMap((file) => syncPaths(file, checkout)))];
-  let roots = await walkAll(
-    clusters.map((directory) => clusterEntry(directory, checkout)),
-    context,
-  );
+  let roots = [
+    ...configured,
+    ...(await walkAll(
+      clusters.map((directory) => clusterEntry(directory, checkout)),
+      context,
+    )),
+  ];
   const isUnreached = (file: string): boolean => !roots.some((root) => rendersOrDeploysFile(root, file));
   const candidates = files.filter(isUnreached).filter((file) => {
     const text = checkout.text(file);
@@ -378,23 +371,18 @@ export async function discoverEntryPoints(context: WalkContext): Promise<readonl
   );
   const isPluginInput = (file: string): boolean =>
     plugins.some(({ content }) => at(content, file) !== undefined);
+  const isGitOps = roots.some(({ deployed }) => deployed.size > 0);
   const rest = [
     ...overlays.topLevel
       .filter((file) => isUnreached(file) || isPluginInput(file))
       .map((file) => overlayEntry(file, context)),
-    ...(roots.some(({ deployed }) => deployed.size > 0)
-      ? []
-      : looseEntries(files.filter(isUnreached), overlays, context)),
+    ...(isGitOps ? [] : looseEntries(files.filter(isUnreached), overlays, context)),
   ];
-  const mayLackValues = roots.length > 0;
+  const mayLackValues = roots.length > configured.length;
   const byDirectory = destinations(roots, checkout);
-  return [
-    ...roots,
-    ...(await walkAll(
-      rest.map((entry) => ({ ...withDestination(entry, byDirectory), mayLackValues })),
-      context,
-    )),
-  ];
+  const entries = rest.map((entry) => ({ ...withDestination(entry, byDirectory), mayLackValues }));
+  roots = [...roots, ...(await walkAll(entries, context))];
+  return isGitOps ? roots : addCharts(roots, context);
 }
 
 /** Drops the entry points that exist only because the change removes the owner that deployed their files. */
@@ -408,33 +396,4 @@ export function withoutOrphans(
     ({ file }) =>
       before?.has(file) || !staying.some(({ used, deployed }) => deployed.size > 0 && used.has(file)),
   );
-}
-
-/** Walks the entry points that the user named. One side of a diff may lack some. */
-export function namedRoots(
-  paths: readonly string[],
-  context: WalkContext,
-): Promise<readonly RenderedEntryPoint[]> {
-  const { checkout } = context;
-  const entries = paths
-    .map((path) => joinPaths('.', path))
-    .filter(checkout.has)
-    .map((path) => {
-      if (checkout.has(joinPaths(path, 'Chart.yaml'))) return chartEntry(path);
-      if (checkout.isDirectory(path)) return clusterEntry(path, checkout);
-      if (isKustomizationFile(path)) return clusterEntry(posix.dirname(path), checkout);
-      const chart = chartOf(path, checkout);
-      return chart === undefined ? filesEntry(path, [path], path) : chartEntry(chart, path);
-    });
-  return walkAll(entries, context);
-}
-
-export function assertEntryPointsExist(paths: readonly string[], checkouts: readonly Checkout[]): void {
-  const missing = paths.find((path) => !checkouts.some(({ has }) => has(joinPaths('.', path))));
-  if (missing !== undefined)
-    throw new RepositoryError({
-      code: 'FileUnreadable',
-      what: `the entry point ${missing} does not exist`,
-      fix: 'give a path that starts at the root of the repository',
-    });
 }

@@ -4,20 +4,27 @@ import { excludeMatcher } from '#source/files/exclude.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import type { Fault } from '#source/text/problem.ts';
+import type { ChartRelease } from './charts/chart-entries.ts';
+import { findEditsWithoutEffect, withoutWrongGuesses } from './charts/guesses.ts';
 import { joinPaths } from './checkout.ts';
 import { splitObjects } from './documents.ts';
+import type { RenderedEntryPoint } from './entry-point.ts';
 import {
-  assertEntryPointsExist,
   discoverEntryPoints,
   manifestFiles,
   mayDeployUnrenderedFiles,
-  namedRoots,
-  type RenderedEntryPoint,
+  walkAll,
   withoutOrphans,
 } from './entry-points.ts';
 import { catchUnresolvable, RepositoryError } from './errors.ts';
 import { type Identity, identityOfClone, inferRepositoryIdentity } from './identity.ts';
 import { type InterimBuilds, renderInterimBuilds } from './interim.ts';
+import {
+  assertEntryPointsExist,
+  assertEntryPointsHaveEffect,
+  configuredCharts,
+  namedEntries,
+} from './named-entries.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
 import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
 import { findUnlistedFiles } from './unlisted.ts';
@@ -28,6 +35,8 @@ import { openWorkspace, type Tool, type Workspace, type WorkspaceOptions } from 
 export interface RepositoryRequest extends WorkspaceOptions, Identity {
   /** Entry points to use instead of discovering them. */
   readonly entries: readonly string[];
+  /** Charts to render in addition to the entry points. */
+  readonly charts?: readonly ChartRelease[] | undefined;
   readonly exclude?: readonly string[] | undefined;
   /** A shell command that prints the manifests. It must come from the user, never from a file. */
   readonly renderer?: string | undefined;
@@ -46,13 +55,11 @@ export interface Repository {
   readonly isRendered: (path: string) => boolean;
 }
 
-type RenderedSide = RenderedVersion & Omit<Repository, 'targets'>;
-
 async function runRenderer(
   command: string,
   { directory }: OpenedSide,
   context: WalkContext,
-): Promise<RenderedSide> {
+): Promise<RenderedVersion> {
   const { workspace } = context;
   const shell: Tool = {
     name: 'the renderer',
@@ -79,14 +86,7 @@ async function runRenderer(
   );
   const render = async () => ({ documents, gaps: [] });
   const root = { name: '.', file: '-', render, ...(await renderRecursively(render, context)) };
-  return {
-    roots: [root],
-    context,
-    shown: (file) => file,
-    unreached: [],
-    isOpenEnded: false,
-    isRendered: () => true,
-  };
+  return { roots: [root], context, shown: (file) => file };
 }
 
 async function readSide(
@@ -95,9 +95,9 @@ async function readSide(
   request: RepositoryRequest,
   workspace: Workspace,
   before: readonly RenderedEntryPoint[] = [],
-): Promise<RenderedSide> {
+): Promise<RenderedVersion> {
   const { checkout } = side;
-  const { entries, renderer } = request;
+  const { entries, charts = [], renderer } = request;
   const base = { checkout, workspace, isExcluded: excludeMatcher(request.exclude) };
   if (renderer !== undefined)
     return runRenderer(renderer, side, { ...base, identity: known, follows: false });
@@ -106,15 +106,37 @@ async function readSide(
     identity: inferRepositoryIdentity(known, manifestFiles(base), checkout),
     follows: true,
   };
+  const configured = await walkAll(configuredCharts(charts, context), context);
   const roots =
     entries.length > 0
-      ? await namedRoots(entries, context)
-      : withoutOrphans(await discoverEntryPoints(context), before);
+      ? [...configured, ...(await walkAll(namedEntries(entries, context), context))]
+      : withoutOrphans(await discoverEntryPoints(configured, context), before);
+  return { roots, context, shown: side.shown };
+}
+
+async function readSides(
+  sides: readonly OpenedSide[],
+  identity: Identity,
+  request: RepositoryRequest,
+  workspace: Workspace,
+): Promise<readonly RenderedVersion[]> {
+  const versions: RenderedVersion[] = [];
+  for (const side of sides)
+    versions.push(await readSide(side, identity, request, workspace, versions[0]?.roots));
+  if (request.entries.length > 0) assertEntryPointsHaveEffect(versions.flatMap(({ roots }) => roots));
+  return withoutWrongGuesses(versions);
+}
+
+/** @param doubtful files that a build read, and that are unresolved nevertheless */
+function describeUnread(
+  { roots, context, shown }: RenderedVersion,
+  { entries, renderer }: RepositoryRequest,
+  doubtful: readonly UnrenderedFile[] = [],
+): Pick<Repository, 'unreached' | 'isOpenEnded' | 'isRendered'> {
+  if (renderer !== undefined) return { unreached: [], isOpenEnded: false, isRendered: () => true };
+  const unread = findUnrenderedFiles(roots, context, shown, entries.length > 0);
   return {
-    roots,
-    context,
-    shown: side.shown,
-    unreached: findUnrenderedFiles(roots, context, side.shown, entries.length > 0),
+    unreached: [...unread.filter(({ id }) => !doubtful.some((one) => one.id === id)), ...doubtful],
     isOpenEnded: mayDeployUnrenderedFiles(roots),
     isRendered: (path) => roots.some(({ used }) => used.has(path) || used.has(joinPaths(path, 'Chart.yaml'))),
   };
@@ -133,7 +155,7 @@ export async function readRepositories(
     for (const side of sides) opened.push(await openSide(side, workspace));
     for (const dir of Object.values(request.checkouts ?? {})) requireDirectory(dir, cwd);
     const checkouts = opened.map(({ checkout }) => checkout);
-    assertEntryPointsExist(request.entries, checkouts);
+    assertEntryPointsExist(request.entries, request.charts ?? [], checkouts);
     workspace.sides.push(...checkouts);
     const clone = await identityOfClone(head);
     const identity = {
@@ -146,20 +168,17 @@ export async function readRepositories(
         ),
       ],
     };
-    const rendered: RenderedSide[] = [];
-    for (const side of opened)
-      rendered.push(await readSide(side, identity, request, workspace, rendered[0]?.roots));
+    const rendered = await readSides(opened, identity, request, workspace);
     const targets = groupIntoTargets(rendered);
     const [before, after] = rendered;
     const interim = before && after && (await renderInterimBuilds(before, after));
     const unlisted = before && after && findUnlistedFiles(before, after);
-    return rendered.map(({ unreached, isOpenEnded, isRendered }, index) => ({
+    const doubtful = before && after && findEditsWithoutEffect(before, after);
+    return rendered.map((version, index) => ({
       targets: targets[index] ?? [],
       interim,
       unlisted,
-      unreached,
-      isOpenEnded,
-      isRendered,
+      ...describeUnread(version, request, doubtful?.[index]),
     }));
   } catch (error) {
     if (error instanceof RepositoryError) return { fault: error.fault };

@@ -7,7 +7,7 @@ import { readObject } from '#source/objects/read-object.ts';
 import { registeredClusters } from './argo-cd/destination.ts';
 import { isOwnChart } from './builders/own-chart.ts';
 import { type Delivery, nameClusters, targetName } from './clusters.ts';
-import type { RenderedEntryPoint } from './entry-points.ts';
+import { isFailed, type RenderedEntryPoint } from './entry-point.ts';
 import { at, mapAt, omit } from './fields.ts';
 import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
 import { createSourceLocator, type SourceLocator } from './source-locator.ts';
@@ -220,16 +220,16 @@ function locate(
 
 function toUnresolved(
   item: UnresolvedRender,
-  { file: root, mayLackValues }: RenderedEntryPoint,
+  { file: root, mayLackValues, isGuess }: RenderedEntryPoint,
   context: Context,
 ): UnresolvedInput & HasOwnerChain {
   const { id, owner, message } = item;
   const lacksValues = item.reason === 'build-failed' && mayLackValues;
   // Changes to files that another entry point renders are evaluated there.
   const isRenderedElsewhere = (file: string): boolean =>
-    context.roots.some((one) => one.file !== root && one.used.has(file));
+    context.roots.some((one) => one.file !== root && !isFailed(one) && one.used.has(file));
   const content =
-    lacksValues && isObject(item.content)
+    lacksValues && !isGuess && isObject(item.content)
       ? omit(item.content, ...Object.keys(item.content).filter(isRenderedElsewhere))
       : item.content;
   const { file, line } =

@@ -4,17 +4,11 @@ import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { KINDS_WITHOUT_RUNS } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
-import { ancestors, filesBelow, joinPaths } from './checkout.ts';
+import { ancestors, type Checkout, chartOf, filesBelow, isTestData, joinPaths } from './checkout.ts';
 import { canAffectSchedules, fingerprints, isFileChanged, mentionsCron } from './documents.ts';
-import {
-  chartOf,
-  FLUX,
-  isTestData,
-  manifestFiles,
-  mayDeployUnrenderedFiles,
-  type RenderedEntryPoint,
-  rendersOrDeploysFile,
-} from './entry-points.ts';
+import type { RenderedEntryPoint } from './entry-point.ts';
+import { FLUX, manifestFiles, mayDeployUnrenderedFiles, rendersOrDeploysFile } from './entry-points.ts';
+import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import type { WalkContext } from './walk.ts';
 
@@ -31,6 +25,7 @@ function looksLikeSchedule(
   { checkout, workspace }: WalkContext,
 ): boolean {
   if (!CONFIGURATION.test(file)) return false;
+  if (mayBeDeployed && HELMFILE.test(file)) return true;
   const text = checkout.text(file);
   // A dependency can hold schedules that no file here mentions.
   if (mayBeDeployed && posix.basename(file) === 'Chart.yaml' && /^dependencies:/m.test(text)) return true;
@@ -81,6 +76,16 @@ function isCommentedOut(file: string, used: ReadonlySet<string>, { checkout }: W
   return lines.length > 0 && lines.every((line) => /^\s*#[\s#]*-\s/.test(line));
 }
 
+function adviceFor(path: string, checkout: Checkout): string {
+  const isManifest = checkout.text(path).includes('apiVersion') || isKustomizationFile(path);
+  if (isManifest)
+    return rendererAdvice(path, checkout) ?? 'list it in a kustomization or Application, or pass --entry';
+  return (
+    rendererAdvice(path, checkout) ??
+    'if it is a chart or a values file, list it in the repository.charts setting'
+  );
+}
+
 /**
  * The unread files that look like schedules. If some Flux or Argo CD object was not followed, every changed file that
  * could feed a build is included too.
@@ -122,7 +127,7 @@ export function findUnrenderedFiles(
     ...(!isScoped && isCommentedOut(path, used, context) && { use: 'unused' }),
     ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
     reason: 'not-rendered',
-    message: `${path} may hold a schedule, but nothing was found that deploys it; list it in a kustomization or Application, or pass --entry`,
+    message: `${path} may hold a schedule, but nothing was found that deploys it; ${adviceFor(path, checkout)}`,
     file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
     line: 1,
     content: fingerprints(filesBelow(checkout, path), checkout, workspace),

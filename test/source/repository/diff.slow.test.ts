@@ -156,10 +156,10 @@ it('diff renders overlays that an unavailable argocd-apps release may deploy', a
 });
 
 it.each([
-  ['backup: true', ['changed not-rendered']],
+  ['backup: true', ['changed remote-chart']],
   ['backup: false\n  resources: {limits: {memory: 1Gi}}', []],
 ])(
-  'diff compares the values of a wrapper chart that no entry point reaches: %j',
+  'diff compares the values of a wrapper chart whose dependency is unavailable: %j',
   async (values, expected) => {
     const chart = (text: string): Files => wrapperChart('db', `image: db\n  ${text}`);
     expect((await diff(chart('backup: false'), chart(values))).found).toEqual(expected);

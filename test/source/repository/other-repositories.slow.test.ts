@@ -97,3 +97,18 @@ it.each([
     stderr: expect.stringContaining(message),
   });
 });
+
+it.each([
+  ['archive-team', 0, 'other-repository'],
+  ['flux-system', 3, 'build-failed'],
+])(
+  'if the source %s has the existing paths, a missing path of flux-system gives exit %i',
+  async (name, code, reason) => {
+    const files = {
+      'jobs/digest.yaml': cronJob('digest', '0 3 * * *'),
+      'deploy/jobs.yaml': flux('jobs', { sourceRef: { kind: 'GitRepository', name } }),
+      'deploy/queue.yaml': flux('queue', { path: './shared/queue' }),
+    };
+    expect(await next(files)).toMatchObject({ code, found: ['default/digest 03:00', reason] });
+  },
+);

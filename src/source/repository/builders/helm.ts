@@ -11,6 +11,7 @@ import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/f
 import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
 import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { apiVersionsOf } from './api-versions.ts';
+import { lacksObjectFields, withMissingTemplates } from './missing-templates.ts';
 import { canCheckValues } from './own-chart-files.ts';
 
 const MAX_CHART_FILES = 20_000;
@@ -24,6 +25,8 @@ export interface Release {
   readonly values: readonly string[];
   /** `values` take the place of a local chart's values.yaml. */
   readonly withoutDefaults?: boolean;
+  /** The named templates of unavailable dependencies get stand-ins. */
+  readonly mayLackTemplates?: boolean;
   /** Flags such as `--set=a=b`. */
   readonly flags?: readonly string[];
 }
@@ -196,7 +199,11 @@ async function render<T>(
   const copy: ChartCopy = { files: new Map(), gaps: [] };
   if (typeof chart === 'string') await copyChart(chart, '.', copy, reader);
   if (release.withoutDefaults) copy.files.delete('values.yaml');
-  const source = typeof chart === 'string' ? copy.files : await fetchChartArchive(chart, workspace);
+  const files =
+    release.mayLackTemplates && copy.gaps.length > 0
+      ? withMissingTemplates(copy.files, release.name)
+      : copy.files;
+  const source = typeof chart === 'string' ? files : await fetchChartArchive(chart, workspace);
   const cluster = {
     apiVersions: [...apiVersionsOf(reader.home ?? reader.checkout), ...(workspace.apiVersions ?? [])],
     kubeVersion: workspace.kubeVersion ?? '',
@@ -204,10 +211,18 @@ async function render<T>(
   const flagged = { ...release, flags: [...capabilityFlags(cluster), ...(release.flags ?? [])] };
   const key = `helm ${use} ${digest(chartId(source, workspace), JSON.stringify(flagged))}`;
   const output = await catchUnresolvable(
-    () => workspace.cachedRun(HELM, key, async () => select(await helmTemplate(source, flagged, workspace))),
+    () =>
+      workspace.cachedRun(HELM, key, async () => {
+        const stream = await helmTemplate(source, flagged, workspace);
+        if (files !== copy.files && lacksObjectFields(stream))
+          throw buildFailed('an object of the chart is incomplete');
+        return select(stream);
+      }),
     (error) => {
       const [gap] = copy.gaps;
-      throw gap === undefined ? error : new Unresolvable(gap.reason, gap.message);
+      throw gap === undefined
+        ? error
+        : new Unresolvable(gap.reason, `${gap.message}; without it, ${error.message}`);
     },
   );
   return [output, withValues(copy.gaps, release, reader)];

@@ -1,0 +1,95 @@
+/** A chart with the values files of one environment is an entry point, like an overlay. */
+import { posix } from 'node:path';
+import { readInputFile, renderChart } from '#source/repository/builders/helm.ts';
+import { joinPaths } from '#source/repository/checkout.ts';
+import type { RenderedDocument, RenderResult } from '#source/repository/documents.ts';
+import type { EntryPoint } from '#source/repository/entry-point.ts';
+import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
+import type { RenderStep, Scope } from '#source/repository/rendered-object.ts';
+import type { WalkContext } from '#source/repository/walk.ts';
+import { pipelineValues } from './pipeline-values.ts';
+import { chartsIn, environmentsOf, ignoredByHelm } from './values-files.ts';
+
+/** One installation of a chart of the repository. */
+export interface ChartRelease {
+  readonly path: string;
+  /** Paths from the root of the repository. Later files take precedence. */
+  readonly values?: readonly string[] | undefined;
+  /** Default: the name of the chart. */
+  readonly releaseName?: string | undefined;
+  readonly namespace?: string | undefined;
+}
+
+const PRODUCTION = /(?<![a-z]|pre.|non.)(?:prod(?:uction)?|prd|live)(?![a-z])/;
+const SHORT_RELEASE_NAME = 'app';
+
+/** Whether the release name is repeated in the name of a CronJob, or makes it too long. */
+function isMisnamed({ kind, text }: RenderedDocument, release: string): boolean {
+  const [, name = ''] = (kind === 'CronJob' && /^metadata:.*?^ +name: *["']?([\w.-]+)/ms.exec(text)) || [];
+  return name.includes(`${release}-${release}`) || (name.includes(release) && name.length > 52);
+}
+
+export function chartEntry(release: ChartRelease, context: WalkContext): EntryPoint {
+  const { releaseName, namespace = '' } = release;
+  const [chart = '.', ...files] = [release.path, ...(release.values ?? [])].map((one) => joinPaths('.', one));
+  const manifest = joinPaths(chart, 'Chart.yaml');
+  const renderAs = async (name: string, scope: Scope): Promise<RenderResult> => {
+    const texts = files.map((file) => readInputFile('.', file, scope));
+    const values = [...texts, JSON.stringify(pipelineValues(chart, files, scope))];
+    return renderChart({ chart, name, namespace, values, mayLackTemplates: true }, scope);
+  };
+  const guessName = async (scope: Scope): Promise<string> => {
+    const [, name = SHORT_RELEASE_NAME] =
+      /^name: *["']?([a-z\d-]+)["']?\s*$/m.exec(scope.checkout.text(manifest)) ?? [];
+    // The final rendering reports a failure.
+    const { documents } = await renderAs(name, scope).catch(() => ({ documents: [] }));
+    return documents.some((one) => isMisnamed(one, name)) ? SHORT_RELEASE_NAME : name;
+  };
+  const render: RenderStep = async (scope) => {
+    try {
+      // The base of a diff decides the name for both sides.
+      const name =
+        releaseName ?? (await scope.workspace.once(`release ${chart} ${files}`, () => guessName(scope)));
+      return { ...(await renderAs(name, scope)), namespace };
+    } finally {
+      for (const file of ignoredByHelm(chart, context)) if (!files.includes(file)) scope.inputs.delete(file);
+    }
+  };
+  return { name: files.at(-1) ?? chart, chart, file: files.at(-1) ?? manifest, render };
+}
+
+/** A chart that stands for a whole cluster. Its release is named after its directory, if Helm allows that. */
+export function clusterChartEntry(path: string, values: readonly string[], context: WalkContext): EntryPoint {
+  const releaseName = path === '.' ? 'release-name' : /^[a-z\d][a-z\d.-]*$/.exec(posix.basename(path))?.[0];
+  return { ...chartEntry({ path, values, releaseName }, context), isCluster: true };
+}
+
+/** A repository that is only read for its overlays or manifests must not need Helm. */
+function withOptionalHelm(render: RenderStep): RenderStep {
+  return (scope) =>
+    render(scope).catch((error: unknown) => {
+      if (!(error instanceof RepositoryError)) throw error;
+      throw new Unresolvable('not-rendered', [error.fault.what, error.fault.fix].join('; '));
+    });
+}
+
+/** The charts that a pipeline may install. The defaults are an environment too, unless production has a file. */
+export function discoverCharts(context: WalkContext): readonly EntryPoint[] {
+  return chartsIn(context.checkout)
+    .filter((path) => !context.isExcluded(joinPaths(path, 'Chart.yaml')))
+    .flatMap((path) => {
+      const environments = environmentsOf(path, context);
+      const hasProduction = context.workspace.sides
+        .flatMap((checkout) => environmentsOf(path, { ...context, checkout }).flat())
+        .some((file) => PRODUCTION.test(posix.relative(path, file)));
+      return [...(hasProduction ? [] : [[]]), ...environments].map((values) =>
+        chartEntry({ path, values }, context),
+      );
+    })
+    .map((entry) => ({
+      ...entry,
+      render: withOptionalHelm(entry.render),
+      mayLackValues: true,
+      isGuess: true,
+    }));
+}
