@@ -316,13 +316,19 @@ function looseEntries(
   );
 }
 
-/** Adds the charts that no other entry point renders, such as an overlay or a chart that depends on them. */
+/** Adds the charts that are not part of an overlay, of a HelmRelease or of another chart. */
 async function addCharts(
   known: readonly RenderedEntryPoint[],
   context: WalkContext,
 ): Promise<RenderedEntryPoint[]> {
   const isIncluded = ({ chart = '.' }: EntryPoint, roots: readonly RenderedEntryPoint[]): boolean =>
-    roots.some(({ used }) => used.has(joinPaths(chart, 'Chart.yaml')));
+    roots.some(
+      ({ used, unresolvedRenders }) =>
+        used.has(joinPaths(chart, 'Chart.yaml')) ||
+        unresolvedRenders.some(({ content }) =>
+          [chart, `./${chart}`].includes(textAt(content, 'chart', 'chart')),
+        ),
+    );
   const charts = await walkAll(
     discoverCharts(context).filter((entry) => !isIncluded(entry, known)),
     context,

@@ -533,7 +533,7 @@ const KUSTOMIZE: readonly Case[] = [
     },
     ['default/job 09:00'],
   ],
-  ['reports a chart that nothing installs', CHART, ['not-rendered']],
+  ['renders a chart that nothing installs', CHART, ['default/chart 01:00']],
 ];
 
 for (const [tool, cases] of Object.entries({ Flux: FLUX, 'Argo CD': ARGO, kustomize: KUSTOMIZE }))
