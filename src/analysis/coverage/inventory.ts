@@ -59,12 +59,15 @@ function mountsIn({ pod, state }: Pod): readonly (Mount & { readonly claim: stri
   const mounted = itemsAt(pod.spec, 'containers').flatMap((one) => itemsAt(one, 'volumeMounts'));
   return itemsAt(pod.spec, 'volumes').flatMap((one) => {
     const volume = textMember(one, 'name') ?? '';
-    const claim = textMember(memberAt(one, 'persistentVolumeClaim'), 'claimName');
+    const source = memberAt(one, 'persistentVolumeClaim');
+    const claim = textMember(source, 'claimName');
     const mount = mounted.find((other) => textMember(other, 'name') === volume);
     const path = mount === undefined ? undefined : (textMember(mount, 'mountPath') ?? '');
+    const subPath = textMember(mount, 'subPath') ?? '';
+    const isReadOnly = [source, mount].some((part) => memberAt(part, 'readOnly') === true);
     return claim === undefined
       ? []
-      : { pod, state, volume, path, claim: `${pod.metadata.namespace}/${claim}` };
+      : { pod, state, volume, path, subPath, isReadOnly, claim: `${pod.metadata.namespace}/${claim}` };
   });
 }
 

@@ -141,7 +141,7 @@ function misspellings(keys: readonly string[]): Finding[] {
 /** A setting as it is written in the Plan's annotation, or else in the configuration. */
 export function planSettingText(
   plan: KubeObject | undefined,
-  settings: Settings,
+  settings: Pick<Settings, 'kindDefaults'>,
   name: Name,
 ): string | undefined {
   return (
@@ -150,7 +150,10 @@ export function planSettingText(
 }
 
 /** Reads a Plan's annotations over the configured defaults. Any finding turns off retention and history limits. */
-export function planSettings(plan: KubeObject | undefined, settings: Settings): PlanSettings {
+export function planSettings(
+  plan: KubeObject | undefined,
+  settings: Pick<Settings, 'kindDefaults' | 'deadlines'>,
+): PlanSettings {
   const annotations = plan?.metadata.annotations ?? {};
   const findings = misspellings(Object.keys(annotations));
   const values: Record<string, unknown> = { deadline: settings.deadlines?.[PLAN_KIND_ID] };

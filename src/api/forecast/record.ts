@@ -118,7 +118,19 @@ function fieldSchemas() {
     storageClass: described(path, 'Path of the StorageClass of its claims'),
     claimSpec: described(path, 'Path of the spec of its claims'),
   });
+  const retention = z.partial(
+    z.strictObject({
+      latest: path,
+      hourly: path,
+      daily: path,
+      weekly: path,
+      monthly: path,
+      yearly: path,
+      age: path,
+    }),
+  );
   const backups = z.strictObject({
+    retention: described(retention, 'Paths of the numbers of backups to keep, and of their maximum age'),
     database: described(database, 'The kind of database that it backs up (default: it backs up claims)'),
     references: z.array(reference).check(
       z.describe('Its source, and everything else that a backup needs'),

@@ -1,4 +1,5 @@
 /** Turns the declaration of a backup kind, built in or configured, into its rules. */
+
 import { readPath } from '#api/forecast/paths.ts';
 import type { BackupSettings } from '#api/forecast/record.ts';
 import {
@@ -13,13 +14,17 @@ import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { orDefault, readKeepRule } from './keep-rule.ts';
 import { SECRET_GENERATORS, type Target } from './providers.ts';
 import { type ReferenceRule, resolveReferences } from './resolve.ts';
 
 export interface BackupDeclaration
-  extends Pick<BackupSettings, 'database'>,
+  extends Pick<BackupSettings, 'database' | 'retention'>,
     Partial<
-      Pick<BackupRules, 'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storage' | 'records'>
+      Pick<
+        BackupRules,
+        'types' | 'isClusterWide' | 'trigger' | 'scratchOwners' | 'storage' | 'records' | 'keeps'
+      >
     > {
   readonly references: ReferenceRule[];
   /** Adds the sources that paths cannot express, such as selections, and the caveats of the named ones. */
@@ -104,6 +109,8 @@ function kindsOf({ kind, text }: Target): readonly string[] {
 
 export function backupRulesOf(home: Home, declaration: BackupDeclaration): BackupRules {
   const { types = [], isClusterWide, trigger, scratchOwners, storage, records, sources } = declaration;
+  const { retention = {}, keeps = (object) => orDefault(readKeepRule(object, retention), undefined) } =
+    declaration;
   const database = declaration.database && databaseKindOf(home, declaration.database);
   const rules = [...declaration.references, SECRET_STORE].map((rule): ReferenceRule => {
     if (rule.kind !== undefined) return { group: rule.kind === CLAIM.kind ? '' : home.group, ...rule };
@@ -118,6 +125,7 @@ export function backupRulesOf(home: Home, declaration: BackupDeclaration): Backu
     scratchOwners,
     storage,
     records,
+    keeps,
     sourceFields: rules.flatMap(({ role, path = '', in: holders }) =>
       role === 'source' && holders === undefined ? (/^spec\.([^.[]+)/.exec(path)?.[1] ?? []) : [],
     ),

@@ -3,6 +3,7 @@ import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
 import { listTypes } from '#app/tick/staged-read.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
+import { PERSISTENT_VOLUME, STORAGE_CLASS } from '#core/kind/claim-storage.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
@@ -18,7 +19,7 @@ import type { Store } from '#store/port.ts';
 /** All types that coverage reads from manifests. */
 function coverageTypes(kinds: readonly BaseKind[]): readonly ResourceType[] {
   const own = kinds.flatMap(({ resource, backups }) => (backups ? [resource, ...backups.types] : []));
-  return [...dataTypesOf(kinds), ...WORKLOAD_TYPES, CRON_JOB, ...own];
+  return [...dataTypesOf(kinds), ...WORKLOAD_TYPES, CRON_JOB, PERSISTENT_VOLUME, STORAGE_CLASS, ...own];
 }
 
 /** The kinds that rendering a repository must keep (its `collect` option) for coverage to be assessed. */

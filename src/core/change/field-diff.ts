@@ -8,6 +8,8 @@ import { type Mask, maskSecrets, newMask } from './mask.ts';
 export interface FieldDiff {
   /** A JSON pointer into the new value, or into the old value for a removed field. */
   readonly path: string;
+  /** The pointer with `[NAME]` in place of the index of each list item that has a name. */
+  readonly namedPath?: string;
   readonly before?: Json;
   readonly after?: Json;
 }

@@ -2,6 +2,7 @@ import type { Referents } from '#core/model/referents.ts';
 import { type JsonLeaf, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import type { GfsRule } from '#core/run/gfs.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 export const CLAIM = resourceType('', 'v1', 'PersistentVolumeClaim', 'persistentvolumeclaims');
@@ -34,6 +35,9 @@ export interface Mount {
   readonly volume: string;
   /** Undefined if no container mounts the volume. */
   readonly path: string | undefined;
+  /** Empty if the whole volume is mounted. */
+  readonly subPath: string;
+  readonly isReadOnly: boolean;
   /** `job` is the template of a Job or CronJob, and `scaledDown` that of a workload without replicas. */
   readonly state: 'running' | 'notRunning' | 'job' | 'scaledDown';
 }
@@ -156,6 +160,17 @@ export interface RecordRules {
   readonly read: (record: KubeObject, schedule: KubeObject, inventory: Inventory) => BackupRecord | undefined;
 }
 
+/** A backup is kept if any limit keeps it. */
+export interface KeepRule extends GfsRule {
+  /** Keeps every backup up to this age. */
+  readonly keepSeconds?: number;
+}
+
+/** The configured settings of each kind, by its id. */
+export type KindDefaults = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+export const KEEP_ALL: KeepRule = { keepSeconds: Number.POSITIVE_INFINITY };
+
 /** The capability of a kind whose schedules back up data. Its functions must tolerate an invalid schedule. */
 export interface BackupRules {
   /** The further types that are read, also from a cluster. */
@@ -175,6 +190,8 @@ export interface BackupRules {
   readonly trigger?: string | undefined;
   /** The kinds in the operator's group that own its cache and temporary claims. `suffix` limits the claims by name. */
   readonly scratchOwners?: readonly { readonly kind: string; readonly suffix?: string }[] | undefined;
+  /** Reads the retention rule in a schedule or an object that it references. Undefined if it has no valid one. */
+  readonly keeps?: ((object: KubeObject, defaults: KindDefaults) => KeepRule | undefined) | undefined;
   readonly references: (schedule: KubeObject, inventory: Inventory) => readonly BackupReference[];
   readonly sources: (
     schedule: KubeObject,

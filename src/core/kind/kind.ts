@@ -21,7 +21,7 @@ import type { DstRule } from '#core/slot/dialect.ts';
 import type { Pin } from '#core/slot/due-window.ts';
 import type { Timing, TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { BackupRules } from './backup-rules.ts';
+import type { BackupRules, KindDefaults } from './backup-rules.ts';
 import type { KindRules } from './kind-rules.ts';
 import type { RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
 
@@ -39,7 +39,7 @@ export interface Settings {
   /** Deadlines in seconds by kind id, for kinds without a deadline field. */
   readonly deadlines?: Readonly<Record<string, number>>;
   /** The configured values of `ScheduleKind.settings`, by kind ID and name. */
-  readonly kindDefaults?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  readonly kindDefaults?: KindDefaults;
   readonly maxCreates?: number;
   /** See `Schedule.lanes`. */
   readonly maxCreatesPerLane?: number;

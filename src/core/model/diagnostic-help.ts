@@ -111,7 +111,8 @@ export const DIAGNOSTIC_HELP = {
   UnlistedFile:
     'A new file has a schedule, a claim or a Secret, but the kustomization in its directory does not list it.',
   MissingReference: 'After the change, a workload names a claim or a Secret that nothing declares.',
-  ObjectDeleted: 'The change deletes a claim or a database, or deletes a schedule and creates it again.',
+  ObjectDeleted:
+    'The change deletes a claim, a database or backups, or deletes a schedule and creates it again.',
   Unprotected: 'The change leaves data without an adequate backup.',
   InvalidTrailer:
     'An acknowledgement in a commit message is malformed, or the clone is too shallow to find it.',

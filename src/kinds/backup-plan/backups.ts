@@ -1,12 +1,13 @@
 import { resolveBackupClass } from '#api/backups/backup-class.ts';
 import { annotatedParameters, type Parameters } from '#api/backups/parameters.ts';
+import { planSettings } from '#api/backups/plan-settings.ts';
 import {
   APPLICATION_GROUP,
   type Application,
   applicationOf,
   looseReference,
 } from '#api/backups/reference.ts';
-import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
 import { databasesBeyondSecret, POSTGRES_DATABASE } from '#api/backups/target/cloudnative-pg.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
 import {
@@ -14,6 +15,7 @@ import {
   type BackupRules,
   CLAIM,
   type Inventory,
+  KEEP_ALL,
   keyIn,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
@@ -55,6 +57,10 @@ const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
       absence: 'always',
     },
   ],
+  keeps: (object, kindDefaults) => {
+    const own = object.kind === PLAN.kind && planSettings(object, { kindDefaults });
+    return own && own.findings.length === 0 ? (own.retention ?? KEEP_ALL) : undefined;
+  },
   types: [BACKUP_CLASS],
   sources: (plan, inventory) => {
     const {

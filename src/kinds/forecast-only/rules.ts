@@ -72,7 +72,7 @@ export const warnAboutVeleroVersion: Rule = (schedule) => {
   return { ...warnAboutDifference(schedule), triggers };
 };
 
-const VELERO_DEFAULT_TTL = 30 * 86_400;
+export const VELERO_DEFAULT_TTL = 30 * 86_400;
 
 export const withVeleroTtl: Rule = (schedule) => ({
   ...schedule,

@@ -1,6 +1,7 @@
 import { fieldsAt, matchesAnyTest, readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { backupRulesOf } from '#api/references/declaration.ts';
+import { orDefault } from '#api/references/keep-rule.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import {
   type BackupCaveat,
@@ -10,6 +11,7 @@ import {
   CLAIM,
   type Inventory,
   isUncertain,
+  KEEP_ALL,
   keyIn,
 } from '#core/kind/backup-rules.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
@@ -19,6 +21,7 @@ import { snapshotTargetsOf } from './fan-out.ts';
 import { readRun } from './observe.ts';
 import { findRepository, type Policy, type PolicyRepository, whyPolicyUnusable } from './policy.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY, SNAPSHOT } from './resources.ts';
+import { gfsRule, RetentionBlock } from './schema.ts';
 import { type TargetPolicy, targetPoliciesOf } from './targets.ts';
 
 const REPOSITORIES = [REPOSITORY.kind, CLUSTER_REPOSITORY.kind];
@@ -205,6 +208,10 @@ export const SNAPSHOT_RULES: BackupRules = backupRulesOf(POLICY, {
       path: 'spec.backend.filesystem.volume.pvc.name',
     },
   ],
+  keeps: ({ kind, spec }) => {
+    const block = kind === POLICY.kind && RetentionBlock.safeParse(memberAt(spec, 'retention') ?? {}).data;
+    return block ? orDefault(gfsRule(block), KEEP_ALL) : undefined;
+  },
   types: [POLICY, REPOSITORY, CLUSTER_REPOSITORY],
   records: { type: SNAPSHOT, read: readSnapshot },
   storage: {

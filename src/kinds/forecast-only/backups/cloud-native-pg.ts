@@ -1,8 +1,15 @@
 import { readPath, timeAt } from '#api/forecast/paths.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
+import { orDefault, parseCalendarAge, readKeepRule } from '#api/references/keep-rule.ts';
 import type { OutageRule } from '#api/references/outage.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
-import { type BackupCaveat, type BackupRecord, isUncertain } from '#core/kind/backup-rules.ts';
+import {
+  type BackupCaveat,
+  type BackupRecord,
+  isUncertain,
+  KEEP_ALL,
+  type KeepRule,
+} from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -70,7 +77,16 @@ function readBackup(backup: KubeObject, { metadata }: KubeObject): BackupRecord 
   return { at, includes: (cluster) => cluster.metadata.name === readPath(backup, 'spec.cluster.name') };
 }
 
+/** The policy of a Cluster applies only to its own object store, and not to that of the plugin. */
+function keeps(object: KubeObject): KeepRule | undefined {
+  const isStore = object.kind === 'ObjectStore';
+  if (!isStore && !readPath(object, 'spec.backup.barmanObjectStore')) return undefined;
+  const age = isStore ? 'spec.retentionPolicy' : 'spec.backup.retentionPolicy';
+  return orDefault(readKeepRule(object, { age }, parseCalendarAge), KEEP_ALL);
+}
+
 export const CLOUD_NATIVE_PG_BACKUP: BackupDeclaration = {
+  keeps,
   database: {
     kind: 'Cluster',
     plural: 'clusters',

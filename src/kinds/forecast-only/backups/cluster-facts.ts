@@ -1,42 +1,11 @@
-import { fieldsAt, readPath } from '#api/forecast/paths.ts';
+import { fieldsAt } from '#api/forecast/paths.ts';
 import { type Chart, type Inventory, isChart, isUncertain } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
-
-export const STORAGE_CLASS = resourceType('storage.k8s.io', 'v1', 'StorageClass', 'storageclasses', {
-  namespaced: false,
-});
-export const PERSISTENT_VOLUME = resourceType('', 'v1', 'PersistentVolume', 'persistentvolumes', {
-  namespaced: false,
-});
 
 export function valuesAt(object: KubeObject, path: string): readonly Json[] {
   return fieldsAt(object, `${path}[]`).map(({ value }) => value);
-}
-
-export interface Storage {
-  readonly className: string | undefined;
-  readonly storageClass: KubeObject | undefined;
-  readonly volume: KubeObject | undefined;
-  /** The CSI driver or provisioner. Empty for a volume without one, and undefined if it is not known. */
-  readonly driver: string | undefined;
-}
-
-export function storageOf(claim: KubeObject, { find, list }: Inventory): Storage {
-  const defaults = list(STORAGE_CLASS).filter(
-    ({ metadata }) => metadata.annotations?.['storageclass.kubernetes.io/is-default-class'] === 'true',
-  );
-  const className =
-    textMember(claim.spec, 'storageClassName') ??
-    (defaults.length === 1 ? defaults[0]?.metadata.name : undefined);
-  const storageClass = find(STORAGE_CLASS, '', className ?? '');
-  const volume = find(PERSISTENT_VOLUME, '', textMember(claim.spec, 'volumeName') ?? '');
-  const driver = volume
-    ? (readPath(volume, 'spec.csi.driver') ?? '')
-    : storageClass && readPath(storageClass, 'provisioner');
-  return { className, storageClass, volume, driver: driver?.toString() };
 }
 
 export interface OperatorSetting {

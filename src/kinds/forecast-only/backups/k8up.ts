@@ -1,6 +1,7 @@
 import { readPath, timeAt } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
+import { periodPaths, readKeepRule } from '#api/references/keep-rule.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
 import {
@@ -9,6 +10,8 @@ import {
   CLAIM,
   type Inventory,
   isUncertain,
+  KEEP_ALL,
+  type KeepRule,
 } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -78,7 +81,17 @@ function backendReferences(at: string): readonly ReferenceRule[] {
   ];
 }
 
+/** A prune keeps 14 daily backups unless `keepDaily` is positive. */
+function keeps(schedule: KubeObject): KeepRule | undefined {
+  if (!readPath(schedule, 'spec.prune.schedule')) return schedule.kind === 'Schedule' ? KEEP_ALL : undefined;
+  const at = (name: string): string =>
+    `spec.prune.retention.keep${name.charAt(0).toUpperCase()}${name.slice(1)}`;
+  const rule = readKeepRule(schedule, { ...periodPaths(at), latest: at('last') });
+  return rule && { ...rule, keepDaily: rule.keepDaily || 14 };
+}
+
 export const K8UP_BACKUP: BackupDeclaration = {
+  keeps,
   references: [
     { role: 'operator', program: 'k8up' },
     { role: 'location', what: 'backend', fields: ['spec.backup.backend', 'spec.backend'] },

@@ -1,20 +1,15 @@
 import { readPath, timeAt } from '#api/forecast/paths.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
+import { orDefault, readKeepRule } from '#api/references/keep-rule.ts';
 import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import { PERSISTENT_VOLUME, STORAGE_CLASS, type Storage, storageOf } from '#core/kind/claim-storage.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isVolumeInJob, VOLUME } from '#kinds/forecast-only/longhorn.ts';
-import {
-  chartValue,
-  classText,
-  PERSISTENT_VOLUME,
-  STORAGE_CLASS,
-  type Storage,
-  storageOf,
-} from './cluster-facts.ts';
+import { chartValue, classText } from './cluster-facts.ts';
 
 type Labels = Readonly<Record<string, string>>;
 type Selection = Omit<BackupSource, 'key'> | undefined;
@@ -141,6 +136,12 @@ function targetsOfJob(
 }
 
 export const LONGHORN_BACKUP: BackupDeclaration = {
+  keeps: (job) => {
+    if (!/backup|^snapshot(?!-cleanup)/.test(String(readPath(job, 'spec.task')))) return undefined;
+    const isByAge = readPath(job, 'spec.retentionPolicy') === 'age-based';
+    const rule = readKeepRule(job, isByAge ? { age: 'spec.retainAge' } : { latest: 'spec.retain' });
+    return orDefault(rule, { keepLatest: 1 });
+  },
   references: [
     { role: 'operator', program: 'longhorn' },
     {

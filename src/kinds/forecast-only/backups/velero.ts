@@ -2,6 +2,7 @@ import { shortened } from '#api/forecast/open-runs.ts';
 import { readPath, timeAt } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
+import { orDefault, readKeepRule } from '#api/references/keep-rule.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
 import {
@@ -11,10 +12,12 @@ import {
   type Inventory,
   isUncertain,
 } from '#core/kind/backup-rules.ts';
+import { PERSISTENT_VOLUME, STORAGE_CLASS } from '#core/kind/claim-storage.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { findOperator, PERSISTENT_VOLUME, STORAGE_CLASS, valuesAt } from './cluster-facts.ts';
+import { VELERO_DEFAULT_TTL } from '#kinds/forecast-only/rules.ts';
+import { findOperator, valuesAt } from './cluster-facts.ts';
 import {
   methodsOf,
   OPT_IN,
@@ -170,6 +173,10 @@ const STORAGE_LOCATION: ReferenceRule = {
 };
 
 export const VELERO_BACKUP: BackupDeclaration = {
+  keeps: (object) =>
+    object.kind === 'Schedule'
+      ? orDefault(readKeepRule(object, { age: 'spec.template.ttl' }), { keepSeconds: VELERO_DEFAULT_TTL })
+      : undefined,
   references: [
     { role: 'operator', program: 'velero', except: NODE_AGENT },
     {

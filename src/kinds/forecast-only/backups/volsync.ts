@@ -1,7 +1,8 @@
 import { readPath } from '#api/forecast/paths.ts';
 import type { BackupDeclaration } from '#api/references/declaration.ts';
+import { orDefault, parseCalendarAge, periodPaths, readKeepRule } from '#api/references/keep-rule.ts';
 import type { ReferenceRule } from '#api/references/resolve.ts';
-import { type BackupCaveat, CLAIM } from '#core/kind/backup-rules.ts';
+import { type BackupCaveat, CLAIM, type KeepRule } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 
@@ -42,7 +43,26 @@ function moverReferences(mover: string): readonly ReferenceRule[] {
   ];
 }
 
+/** Kopia's global policy, which supplies each limit that a source omits. */
+const KOPIA_DEFAULTS = {
+  keepLatest: 10,
+  keepHourly: 48,
+  keepDaily: 7,
+  keepWeekly: 4,
+  keepMonthly: 24,
+  keepAnnual: 3,
+};
+
+function keeps(source: KubeObject): KeepRule | undefined {
+  const mover = VERSIONED_MOVERS.find((name) => readPath(source, `spec.${name}`));
+  const at = (field: string): string => `spec.${mover}.retain.${field}`;
+  const paths = { ...periodPaths(at), latest: at(mover === 'kopia' ? 'latest' : 'last'), age: at('within') };
+  const rule = mover === undefined ? undefined : readKeepRule(source, paths, parseCalendarAge);
+  return mover === 'kopia' ? rule && { ...KOPIA_DEFAULTS, ...rule } : orDefault(rule, { keepLatest: 1 });
+}
+
 export const VOLSYNC_BACKUP: BackupDeclaration = {
+  keeps,
   references: [
     { role: 'source', path: 'spec.sourcePVC' },
     { role: 'operator', program: 'volsync' },
