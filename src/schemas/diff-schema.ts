@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
+import { DELETION_EFFECTS } from '#analysis/diff/deleted-objects.ts';
 import { GUARD_NAMES, type ObjectChange, type StatusBasis, type Totals } from '#analysis/diff/diff.ts';
 
 import type { FiresNowCause } from '#analysis/diff/fires-now.ts';
@@ -133,6 +134,8 @@ function diffSchema() {
   const undeployed = z.optional(z.strictObject({ reason: z.enum(UNDEPLOYED_REASONS), message: z.string() }));
   const schedule = z.strictObject({
     ...common,
+    renamedFrom: z.optional(objectKey()),
+    renamedTo: z.optional(objectKey()),
     undeployed,
     condition: z.optional(z.string()),
     unknown: z.optional(z.enum(['unreadable', 'unselected'])),
@@ -192,7 +195,7 @@ function diffSchema() {
           object: objectKey(),
           target: z.optional(z.string()),
           place: z.optional(place()),
-          effect: z.enum(['loses-data', 'deletes-data', 'resets-schedule']),
+          effect: z.enum(DELETION_EFFECTS),
           certain: z.boolean(),
           message: z.string(),
           fix: z.optional(z.string()),

@@ -1,35 +1,37 @@
-import {
-  type BackupCaveat,
-  CLAIM,
-  isUncertain,
-  keyIn,
-  missingObjectCaveat,
-} from '#core/kind/backup-rules.ts';
-import { referentsOf } from '#core/model/referents.ts';
+import { triggersOf } from '#core/forecast/entries.ts';
+import { CLAIM, isUncertain } from '#core/kind/backup-rules.ts';
+import { retainerOf } from '#core/kind/claim-storage.ts';
+import type { Settings } from '#core/kind/kind.ts';
+import { typeId } from '#core/model/observed.ts';
 import { toUnresolved } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { itemsAt, memberAt } from '#core/object/value-at.ts';
-import { backupSettings, CRON_JOB } from './annotations.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { backupSettings } from './annotations.ts';
 import {
+  type BackupSchedule,
   type Coverage,
   type CoverageReason,
   type CoverageRow,
+  type DeclaredRetention,
   isCertainBackup,
+  type MountingJob,
   worstCoverageFirst,
 } from './coverage.ts';
+import { mountIds, mountingJobs, namedJobLinker } from './cron-jobs.ts';
 import { type DataStore, fromTemplate, isScratchClaim } from './data.ts';
 import { type Assessment, assessDataStore } from './judge.ts';
-import { unknownBackupFinder, whyUnread } from './links.ts';
+import { unknownBackupFinder } from './links.ts';
 import { type GapMeter, longestGapFinder } from './longest-gap.ts';
 import { placeOf, type ReferenceInput, type ResolvedBackups, resolveBackups } from './resolve-backups.ts';
 import { type BackupLink, backupLinkEvaluator, type EvaluatedSchedules } from './schedules.ts';
-import { evidentlyCreates, mayCreate, type UnrenderedInput } from './unrendered.ts';
+import type { UnrenderedInput } from './unrendered.ts';
 
 export interface CoverageInput extends ReferenceInput, EvaluatedSchedules {
   /** Selects the claims and databases to report. Default: all. */
   readonly isSelected?: (object: KubeObject) => boolean;
+  /** If set, the retention rules are read too. */
+  readonly settings?: Settings;
 }
 
 function storageRows(hidden: UnrenderedInput): readonly CoverageRow[] {
@@ -83,43 +85,35 @@ function worstOf(assessments: readonly Assessment[]): Assessment | undefined {
 
 function rowReader(
   input: CoverageInput,
-  { links, hidden, known, inventory }: ResolvedBackups,
+  resolved: ResolvedBackups,
   gapOf: GapMeter,
 ): (data: DataStore) => readonly CoverageRow[] {
   const { kinds, observed, isLive, now } = input;
+  const { links, hidden, inventory } = resolved;
   const bySource = Map.groupBy(links, ({ key }) => keyId(key));
   const linksTo = (object: KubeObject): readonly BackupLink[] => bySource.get(keyId(keyOf(object))) ?? [];
   const blindSpotOf = unknownBackupFinder(kinds, observed, hidden, links);
   const readBackup = backupLinkEvaluator(input, gapOf);
-  const scheduleIds = new Set(input.schedules.map(({ key }) => keyId(key)));
+  const linkJob = namedJobLinker(input, resolved);
   const chartMounts = Map.groupBy(
     hidden.flatMap(({ name, claims }) => claims.map(([label, key]) => ({ id: `${name} ${label}`, key }))),
     ({ key }) => keyId(key),
   );
-  // A dump CronJob cannot run if a claim that it mounts is missing.
-  const mountReservation = ({ metadata, spec }: KubeObject): BackupCaveat => {
-    const absent = itemsAt(spec, 'jobTemplate', 'spec', 'template', 'spec', 'volumes')
-      .flatMap((volume) => textMember(memberAt(volume, 'persistentVolumeClaim'), 'claimName') ?? [])
-      .map((name) => keyIn(CLAIM, metadata.namespace, name))
-      .find((key) => !known.has(keyId(key)) && !hidden.some((one) => evidentlyCreates(one, key)));
-    return absent ? missingObjectCaveat(`its claim ${absent.name}`, input) : {};
-  };
-  const dumpOf = (schedule: ObjectKey, key: ObjectKey): BackupLink => {
-    const found = referentsOf(observed).find(CRON_JOB, schedule.namespace, schedule.name);
-    if (found.state === 'found') return { key, schedule, ...mountReservation(found.object) };
-    if (scheduleIds.has(keyId(schedule))) return { key, schedule };
-    const absent = isLive ? 'it does not exist' : 'it is not in the manifests';
-    const creator = hidden.find((one) => mayCreate(one, schedule));
-    const doubt =
-      whyUnread(observed, CRON_JOB, schedule.namespace) ??
-      (creator && `${absent}, unless ${creator.name} creates it`);
-    return doubt ? { key, schedule, doubt } : { key, schedule, obstacle: absent };
+  const chartsOn = (claim: KubeObject): readonly string[] =>
+    (chartMounts.get(keyId(keyOf(claim))) ?? []).map(({ id }) => id);
+  const jobsOn = (claims: readonly KubeObject[]): readonly MountingJob[] => {
+    const running = claims.flatMap((claim) =>
+      mountingJobs(inventory.mountsOf(claim), chartsOn(claim)).filter(
+        ({ schedule }) => !readBackup({ key: keyOf(claim), schedule }, claim).obstacle,
+      ),
+    );
+    return [...new Map(running.map((one) => [keyId(one.schedule), one])).values()];
   };
   const assess = (data: DataStore, subject: KubeObject, claims: readonly KubeObject[]): Assessment => {
     const { key, owner } = data;
     const settings = backupSettings(subject, owner);
     const whole = key.kind === CLAIM.kind ? [] : [...(bySource.get(keyId(key)) ?? [])];
-    if (settings.cronJob) whole.push(dumpOf(settings.cronJob, key));
+    if (settings.cronJob) whole.push(linkJob(settings.cronJob, data));
     const all = [
       ...whole.map((link) => readBackup(link, owner ?? subject)),
       ...claims.flatMap((claim) =>
@@ -133,6 +127,7 @@ function rowReader(
     );
     const evidence = {
       backups,
+      jobs: jobsOn(claims),
       settings,
       unknownData: whyUnknown(data, subject),
       unknownBackups: blindSpotOf(keyOf(subject)),
@@ -146,18 +141,33 @@ function rowReader(
         ? [assess(data, owner, claims)]
         : claims.map((claim) => assess(data, claim, [claim])),
     );
-    const mounts = claims.flatMap((claim) => [
-      ...inventory
-        .mountsOf(claim)
-        .filter(({ state }) => state !== 'job')
-        .flatMap(({ pod, volume, path = volume }) =>
-          [volume, path].map((one) => `${pod.metadata.name} ${one}`),
-        ),
-      ...(chartMounts.get(keyId(keyOf(claim))) ?? []).map(({ id }) => id),
-    ]);
-    return worst
-      ? [{ ...identity, claims: claims.map(({ metadata }) => metadata.name), mounts, ...worst }]
-      : [];
+    const mounts = claims.flatMap((claim) => [...mountIds(inventory.mountsOf(claim)), ...chartsOn(claim)]);
+    const [retainer, ...others] = claims.map((claim) => retainerOf(claim, inventory));
+    const retainedBy = retainer && others.every(Boolean) ? keyOf(retainer) : undefined;
+    const names = claims.map(({ metadata }) => metadata.name);
+    return worst ? [{ ...identity, claims: names, mounts, retainedBy, ...worst }] : [];
+  };
+}
+
+/** Returns a function that reads the retention rules in a schedule and in the objects that it references. */
+function retentionReader(
+  { kinds, observed, entries, settings, isSelected }: CoverageInput,
+  gapOf: GapMeter,
+): (schedule: BackupSchedule) => readonly DeclaredRetention[] {
+  const all = [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
+  const sources = new Map(settings && all.map((source) => [keyId(keyOf(source.object)), source]));
+  return (schedule) => {
+    const { keeps, trigger } =
+      kinds.find(({ resource }) => typeId(resource) === typeId(schedule.key))?.backups ?? {};
+    if (!keeps || !settings || isSelected?.(schedule.object) === false) return [];
+    const triggers = triggersOf(entries.get(keyId(schedule.key))).filter(
+      ({ name }) => name === (trigger ?? name),
+    );
+    const referenced = schedule.references.flatMap(({ key }) => (key && sources.get(keyId(key))) ?? []);
+    return [...new Set([schedule, ...referenced])].flatMap(({ object, placeOf }) => {
+      const rule = keeps(object, settings.kindDefaults ?? {});
+      return rule ? { key: keyOf(object), place: placeOf?.([]), rule, gapSeconds: gapOf(triggers) } : [];
+    });
   };
 }
 
@@ -176,12 +186,14 @@ export function assessCoverage(
     ...selected.flatMap(rowReader(input, backups, gapOf)),
     ...hidden.flatMap(storageRows).filter(({ key }) => isSelected(fromTemplate(key))),
   ];
+  const retentionOf = retentionReader(input, gapOf);
   return {
-    schedules: schedules.map((one) =>
-      isSelected(one.object) && !entries.get(keyId(one.key))?.schedule.suspended
-        ? one
-        : { ...one, breakage: undefined },
-    ),
+    schedules: schedules.map((one) => ({
+      ...one,
+      keeps: retentionOf(one),
+      breakage:
+        isSelected(one.object) && !entries.get(keyId(one.key))?.schedule.suspended ? one.breakage : undefined,
+    })),
     rows: worstCoverageFirst(rows.sort((a, b) => compareKeys(a.key, b.key))),
     missingSources: missingSources.filter(({ source }) => isSelected(fromTemplate(source))),
     unresolved: hidden.filter(({ deploys }) => deploys).map((one) => toUnresolved(one.input)),

@@ -1,4 +1,6 @@
 import { keyId, keyText } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { listed } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type BackupSchedule, type Coverage, type CoverageRow, isCertainBackup } from './coverage.ts';
 import { describeBackups } from './judge.ts';
@@ -11,16 +13,26 @@ import { describeBackups } from './judge.ts';
  * - `invalid`: one of its annotations becomes invalid.
  * - `longer`: its gap grows, but exceeds no limit.
  * - `new`: new data without a backup.
+ * - `left-behind`: a workload moves to it, and a CronJob stays on the old claim.
  */
-export const COVERAGE_CHANGES = ['lost', 'source', 'broken', 'gap', 'invalid', 'longer', 'new'] as const;
+export const COVERAGE_CHANGES = [
+  'lost',
+  'source',
+  'broken',
+  'gap',
+  'invalid',
+  'longer',
+  'new',
+  'left-behind',
+] as const;
 
 export interface CoverageChange extends CoverageRow {
   readonly change: (typeof COVERAGE_CHANGES)[number];
 }
 
-/** Whether the change trips the `unprotected` guard. Other changes are only reported. */
+/** Whether the change trips the `unprotected` guard. A job that is left behind has its own guard. */
 export function isLoss({ change }: CoverageChange): boolean {
-  return change !== 'new' && change !== 'longer';
+  return change !== 'new' && change !== 'longer' && change !== 'left-behind';
 }
 
 /** Scores a row's protection: 3 for a certain backup, 2 for a probable one, 1 for an unlikely one, 0 for none. */
@@ -117,8 +129,32 @@ function asBroken({ key, placeOf, breakage: why }: BackupSchedule): CoverageChan
   };
 }
 
-/** Returns a function that reports a claim which takes the place of a better protected one in a workload. */
-function replacementFinder({ rows }: Coverage): (row: CoverageRow) => CoverageChange | undefined {
+/** Reports the CronJobs that stay on a claim which their workloads have left, unless the new claim gets a new backup. */
+function leftBehind(row: CoverageRow, former: CoverageRow, { rows }: Coverage): CoverageChange | undefined {
+  const old = rows.find((one) => idsOf(one)[0] === idsOf(former)[0]);
+  const usersOf = ({ backups, jobs = [] }: CoverageRow): readonly string[] =>
+    [...backups, ...jobs].flatMap(({ schedule, obstacle }) => (obstacle ? [] : keyId(schedule)));
+  if (old === undefined || usersOf(row).some((id) => !usersOf(former).includes(id))) return undefined;
+  const isOn = ({ jobs = [] }: CoverageRow, job: ObjectKey): boolean =>
+    jobs.some(({ schedule }) => keyId(schedule) === keyId(job));
+  const isUsed = ({ mounts = [] }: CoverageRow, ids: readonly string[]): boolean =>
+    ids.some((id) => mounts.includes(id));
+  const names = (former.jobs ?? [])
+    .filter(
+      ({ schedule, serves }) =>
+        isOn(old, schedule) && !isOn(row, schedule) && isUsed(row, serves) && !isUsed(old, serves),
+    )
+    .map(({ schedule }) => keyText(schedule));
+  if (names.length === 0) return undefined;
+  const message = `${listed(names)} still ${names.length > 1 ? 'mount' : 'mounts'} ${former.key.name}. Change the claimName there too, or suspend the CronJob.`;
+  return { ...row, change: 'left-behind', message };
+}
+
+/** Returns a function that reports a claim which takes the place of a better served one in a workload. */
+function replacementFinder(
+  { rows }: Coverage,
+  head: Coverage,
+): (row: CoverageRow) => CoverageChange | undefined {
   const idsOfMounts = ({ key, mounts = [] }: CoverageRow): string[] =>
     mounts.map((id) => `${key.namespace} ${id}`);
   const byMount = Map.groupBy(
@@ -129,17 +165,15 @@ function replacementFinder({ rows }: Coverage): (row: CoverageRow) => CoverageCh
     const formers = idsOfMounts(row)
       .flatMap((id) => byMount.get(id) ?? [])
       .map((one) => one.row);
-    if (strength(row) > 1 || formers.some((one) => idsOf(one).some((id) => idsOf(row).includes(id))))
-      return undefined;
-    const former = formers.find((one) => one.state !== 'exempt' && strength(one) > 1);
-    const why = describeBackups(row.backups) || 'no backup selects it';
-    return (
-      former && {
-        ...row,
-        change: 'lost',
-        message: `it is mounted in place of ${former.key.name}, which had one; ${why}`,
-      }
-    );
+    if (formers.some((one) => idsOf(one).some((id) => idsOf(row).includes(id)))) return undefined;
+    const former = strength(row) <= 1 && formers.find((one) => one.state !== 'exempt' && strength(one) > 1);
+    if (!former) return formers.map((one) => leftBehind(row, one, head)).find(Boolean);
+    const why = describeBackups([...row.backups, ...(row.jobs ?? [])]) || 'no backup selects it';
+    return {
+      ...row,
+      change: 'lost',
+      message: `it is mounted in place of ${former.key.name}, which had one; ${why}`,
+    };
   };
 }
 
@@ -161,7 +195,7 @@ export function coverageChanges(base: Coverage, head: Coverage): readonly Covera
   const reported = new Set(sources.map(({ key }) => keyId(key)));
   const remaining = new Set([...head.rows, ...sources].flatMap(idsOf));
   const deleted = base.rows.filter((row) => !idsOf(row).some((id) => remaining.has(id)));
-  const asReplacement = replacementFinder(base);
+  const asReplacement = replacementFinder(base, head);
   const others = head.rows.flatMap((row) => {
     if (row.state === 'exempt' || reported.has(keyId(row.key))) return [];
     const before = formerOf(row);
@@ -190,6 +224,7 @@ const CHANGE_TEXTS: Readonly<Record<CoverageChange['change'], string>> = {
   invalid: 'its backup can no longer be checked',
   longer: 'its longest backup gap grows',
   new: 'it is not protected',
+  'left-behind': 'a workload moves to it without its CronJob',
 };
 
 export function coverageSentence({ change, message }: CoverageChange): string {

@@ -17,6 +17,7 @@ function timeText(at: Instant | undefined): string | null {
 
 export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageRowDocument {
   const { key, volume, claims, state, reason, message, lastSuccess } = row;
+  const possible = reason === 'BackupUncertain' && row.backups.length === 0 ? row.jobs : undefined;
   return {
     ...toKeyDocument(key),
     ...(volume !== undefined && { volume }),
@@ -25,7 +26,7 @@ export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageR
     coverage: state,
     reason,
     message: maskText(message, newMask()),
-    backups: row.backups.map(({ schedule, obstacle, doubt, gapSeconds, lastSuccess: at }) => {
+    backups: (possible ?? row.backups).map(({ schedule, obstacle, doubt, gapSeconds, lastSuccess: at }) => {
       const text = obstacle ?? doubt;
       return {
         ...toKeyDocument(schedule),

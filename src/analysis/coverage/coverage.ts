@@ -1,4 +1,4 @@
-import type { BackupCaveat, BackupReference } from '#core/kind/backup-rules.ts';
+import type { BackupCaveat, BackupReference, KeepRule } from '#core/kind/backup-rules.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
 import type { ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -32,6 +32,11 @@ export interface CoveringSchedule extends BackupCaveat {
   readonly lastSuccess?: Instant | undefined;
 }
 
+export interface MountingJob extends CoveringSchedule {
+  /** The `mounts` of the row whose files the job works on. */
+  readonly serves: readonly string[];
+}
+
 export interface CoverageRow extends CoverageReason {
   readonly key: ObjectKey;
   /** The name of a StatefulSet's claim template, or the path of a chart's storage values. */
@@ -44,8 +49,12 @@ export interface CoverageRow extends CoverageReason {
   readonly mentionedBy?: readonly string[] | undefined;
   /** Identifies each volume of a workload or chart that mounts the data. */
   readonly mounts?: readonly string[] | undefined;
+  /** The PersistentVolume or StorageClass that keeps the data if its claims are deleted. */
+  readonly retainedBy?: ObjectKey | undefined;
   readonly state: CoverageState;
   readonly backups: readonly CoveringSchedule[];
+  /** The running CronJobs that mount the data. Each may be a backup. */
+  readonly jobs?: readonly MountingJob[] | undefined;
   /** The longest time between two slots of the backups that can run. */
   readonly gapSeconds?: number | undefined;
   readonly maxGapSeconds?: number | undefined;
@@ -70,12 +79,22 @@ export interface JudgedReference extends BackupReference {
   readonly suggestion?: string | undefined;
 }
 
+/** A retention rule, with the object that holds it. */
+export interface DeclaredRetention {
+  readonly key: ObjectKey;
+  readonly place: Place | undefined;
+  readonly rule: KeepRule;
+  /** The time between two backups of its schedule. */
+  readonly gapSeconds: number | undefined;
+}
+
 /** A backup schedule with everything that it needs. */
 export interface BackupSchedule extends SourcedObject {
   readonly key: ObjectKey;
   readonly references: readonly JudgedReference[];
   /** Why its backups will fail after a change. */
   readonly breakage?: string | undefined;
+  readonly keeps?: readonly DeclaredRetention[] | undefined;
 }
 
 export interface Coverage {

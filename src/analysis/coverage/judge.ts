@@ -1,5 +1,6 @@
 import { labelled } from '#core/change/mask.ts';
 import { keyText } from '#core/object/key.ts';
+import { listed } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import type { BackupSettings } from './annotations.ts';
@@ -9,12 +10,14 @@ import {
   type CoverageRow,
   type CoveringSchedule,
   isCertainBackup,
+  type MountingJob,
 } from './coverage.ts';
 import type { GapMeter } from './longest-gap.ts';
 import type { TimedBackup } from './schedules.ts';
 
 export interface CoverageEvidence {
   readonly backups: readonly TimedBackup[];
+  readonly jobs: readonly MountingJob[];
   readonly settings: BackupSettings;
   /** Set if the object itself is not known. */
   readonly unknownData: CoverageReason | undefined;
@@ -30,10 +33,22 @@ export function describeBackups(backups: readonly CoveringSchedule[]): string {
     .join('; ');
 }
 
+/** Advises the annotation for the job that looks most like a backup, and only names the others. */
+function describeJobs(jobs: readonly MountingJob[]): string {
+  const likeliest = jobs.filter(({ schedule }) => /backup|dump/.test(schedule.name));
+  const [first, ...others] = new Set([...likeliest, ...jobs]);
+  const names = others.map(({ schedule }) => schedule.name);
+  return (
+    describeBackups(first ? [first] : []) + (names.length > 0 ? ` (also mounted by ${listed(names)})` : '')
+  );
+}
+
 /** Explains the coverage of data that has no certain backup. */
-function judgeUnbacked({ backups, unknownBackups }: CoverageEvidence): CoverageReason {
+function judgeUnbacked({ backups, jobs, unknownBackups }: CoverageEvidence): CoverageReason {
   if (backups.some(({ obstacle }) => obstacle === undefined))
     return { reason: 'BackupUncertain', message: describeBackups(backups) };
+  if (backups.length === 0 && jobs.length > 0)
+    return { reason: 'BackupUncertain', message: describeJobs(jobs) };
   if (unknownBackups !== undefined)
     return {
       ...unknownBackups,
@@ -75,6 +90,7 @@ export function assessDataStore(evidence: CoverageEvidence, gapOf: GapMeter, now
     ...judgement,
     state: COVERAGE_BY_REASON[judgement.reason],
     backups: backups.map(({ triggers: _triggers, ...backup }) => backup),
+    jobs: evidence.jobs,
     gapSeconds,
     maxGapSeconds,
     lastSuccess,

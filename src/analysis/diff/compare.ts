@@ -25,6 +25,7 @@ import {
 } from './lookup.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 import { type PeakChange, peakChanges } from './peaks.ts';
+import { withRenames } from './renames.ts';
 import { type StartTotals, totalStarts } from './starts.ts';
 import { countTotals } from './totals.ts';
 
@@ -194,7 +195,12 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
       .filter((one) => !(hidesVersionBumps && isVersionBump(one)))
       .map((one) => (target === undefined ? one : { ...one, target }));
   const ids = [...new Set([...context.before.sides.keys(), ...context.after.sides.keys()])].sort(compareText);
-  const seen = listed(ids.flatMap((id) => compareSchedule(id, context) ?? []));
+  const seen = listed(
+    withRenames(
+      ids.flatMap((id) => compareSchedule(id, context) ?? []),
+      context,
+    ),
+  );
   const starts = (own: Lookup, other: Lookup): StartTotals =>
     totalStarts(sidesOf(own, other), context.firingsOf, window);
   const [before, after] = [starts(context.before, context.after), starts(context.after, context.before)];

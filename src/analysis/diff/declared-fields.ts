@@ -1,8 +1,10 @@
 import { type FieldDiff, fieldDiffs, pointerKeys } from '#core/change/field-diff.ts';
 import type { Mask } from '#core/change/mask.ts';
 import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { pointerOf } from '#core/object/pointer.ts';
+import { valueAt } from '#core/object/value-at.ts';
 
 /** Annotations and labels that tools write and users do not declare. */
 const KEPT_BY_TOOLS = [
@@ -72,6 +74,19 @@ function isReal(diff: FieldDiff, { defaults, sameMeaning }: FieldDiffRules): boo
   return before === undefined || after === undefined || !sameMeaning(pointerKeys(path), before, after);
 }
 
+/** A removed list item is only in `before`. All other parts of the path are in the new object. */
+function withNames(diff: FieldDiff, fresh: Json): FieldDiff {
+  const keys = pointerKeys(diff.path);
+  const named = keys.map((key, index) => {
+    if (!Array.isArray(valueAt(fresh, keys.slice(0, index)))) return key;
+    const item =
+      index === keys.length - 1 ? (diff.after ?? diff.before) : valueAt(fresh, keys.slice(0, index + 1));
+    const name = textMember(item, 'name');
+    return name ? `[${name}]` : key;
+  });
+  return { ...diff, namedPath: pointerOf(named) };
+}
+
 /** Returns the semantically different declared fields, masked and sorted by path. */
 export function declaredDiffs(
   before: KubeObject | undefined,
@@ -86,5 +101,7 @@ export function declaredDiffs(
   const added = isStored ? ADDED_LABELS.filter((name) => after.metadata.labels?.[name] === undefined) : [];
   const [old, fresh] = [declaredPart(before, added), declaredPart(after, [])];
   if (sameValue(old, fresh)) return [];
-  return fieldDiffs(old, fresh, rules.mask).filter((diff) => isReal(diff, rules));
+  return fieldDiffs(old, fresh, rules.mask)
+    .filter((diff) => isReal(diff, rules))
+    .map((diff) => withNames(diff, fresh));
 }

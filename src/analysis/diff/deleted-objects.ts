@@ -3,35 +3,67 @@ import { fieldOf } from '#analysis/merge/inventory.ts';
 import { isHeld, type ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { contentsKey } from '#analysis/merge/unrendered.ts';
 import type { Manifest } from '#core/model/manifest.ts';
-import { keyId, keyText } from '#core/object/key.ts';
-import type { ObjectKey, Place } from '#core/object/object.ts';
+import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import type { JsonObject, KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 
-/** A claim or database that the merge deletes, or a schedule that loses its state. */
+/**
+ * - `loses-data`: the head still declares the data.
+ * - `deletes-data`: the data leaves Git too.
+ * - `resets-schedule`: a schedule is deleted and created again.
+ * - `releases-volume`: the claim is deleted, and its volume is retained.
+ * - `shortens-retention`: the object's retention rule keeps fewer backups.
+ */
+export const DELETION_EFFECTS = [
+  'loses-data',
+  'deletes-data',
+  'resets-schedule',
+  'releases-volume',
+  'shortens-retention',
+] as const;
+
+/** Something that the merge deletes: a claim, a database, backups or the state of a schedule. */
 export interface DeletedObject {
   readonly key: ObjectKey;
   readonly target?: string | undefined;
   readonly place?: Place | undefined;
-  /**
-   * - `loses-data`: the head still declares the data.
-   * - `deletes-data`: the data leaves Git too.
-   * - `resets-schedule`: a schedule is deleted and created again.
-   */
-  readonly effect: 'loses-data' | 'deletes-data' | 'resets-schedule';
+  readonly effect: (typeof DELETION_EFFECTS)[number];
+  /** The head still declares the data. */
+  readonly isDeclared?: boolean;
   /** False in a race, and for the storage of a chart that is not rendered. */
   readonly isCertain: boolean;
   readonly message: string;
   readonly fix?: string | undefined;
 }
 
+/** A mark that keeps an object, whichever tool applies it. */
+const KEEP_MARK = /resource-policy\W+keep|\/prune\W+disabled|Prune=false/;
+
 /** The claims of a StatefulSet outlive it, unless it says otherwise or its Namespace goes too. */
 function takesData({ before, deletion }: ObjectOutcome): boolean {
+  if (deletion === undefined || before === undefined) return false;
+  if (deletion.container?.key.kind === 'Namespace') return true;
+  if (deletion.by === undefined && !before.parent && KEEP_MARK.test(before.text)) return false;
   return (
-    deletion !== undefined &&
-    (before?.key.kind !== 'StatefulSet' ||
-      deletion.container?.key.kind === 'Namespace' ||
-      fieldOf(before, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete')
+    before.key.kind !== 'StatefulSet' ||
+    fieldOf(before, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete'
   );
+}
+
+/** An object that awaits pruning counts as deleted, because no later commit shows its deletion. */
+function withPendingPrune(outcome: ObjectOutcome): ObjectOutcome {
+  if (outcome.undeployed?.reason !== 'awaits-prune' || outcome.deletion) return outcome;
+  const why = 'it leaves Git, and the next sync with pruning removes it';
+  return { ...outcome, deletion: { isCertain: true, why, by: outcome.before?.parent } };
+}
+
+/** The outcome of an object that only the base has, if nothing says how the manifests are deployed. */
+export function removalOf(object: KubeObject): ObjectOutcome {
+  const [key, value] = [keyOf(object), object as unknown as JsonObject];
+  const unowned = { cluster: '', parent: undefined, lacksNamespace: false, unset: [], output: {} };
+  const before = { ...unowned, key, apiVersion: object.apiVersion, value, text: JSON.stringify(value) };
+  const deletion = { isCertain: true, why: 'it is removed', by: undefined };
+  return { key, cluster: '', before, after: undefined, results: ['deleted'], deletion };
 }
 
 function deletionSentence(
@@ -52,10 +84,9 @@ function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {
   return caveat === undefined ? keyText(schedule) : `${keyText(schedule)} (${caveat})`;
 }
 
-function safeOrder({ deletion }: ObjectOutcome): string {
-  return deletion?.protections?.length
-    ? `first merge a separate change to ${deletion.protections.join(' and to ')}, and merge this one after that is applied`
-    : 'revert that part of the change, or plan a restore';
+function safeOrder({ deletion, after }: ObjectOutcome): string {
+  if (!deletion?.protections?.length) return 'revert that part of the change, or plan a restore';
+  return `${after ? '' : 'revert its removal, or '}first merge a separate change to ${deletion.protections.join(' and to ')}, and merge this one after that is applied`;
 }
 
 /** The head's new object of the same kind and name in another namespace. */
@@ -71,29 +102,50 @@ export interface DeletionSources {
   readonly rows: readonly CoverageRow[];
   readonly isSchedule: (key: ObjectKey) => boolean;
   readonly placeOf: (object: Manifest) => Place | undefined;
-  readonly target: string | undefined;
 }
 
-function deletedData(row: CoverageRow, { outcomes, placeOf, target }: DeletionSources): DeletedObject | [] {
-  const { key, backups } = row;
+/** @param after the object that the head declares in its place */
+function consequenceOf(
+  { backups, retainedBy }: CoverageRow,
+  outcome: ObjectOutcome,
+  sentence: string,
+  after: Manifest | undefined,
+): Pick<DeletedObject, 'effect' | 'message' | 'fix'> {
+  if (retainedBy) {
+    const message = `${sentence}; ${keyText(retainedBy)} retains the data`;
+    const fix = "clear the claimRef of the released volume, and name it in the new claim's volumeName";
+    return { effect: 'releases-volume', message, fix: after && fix };
+  }
+  const backup =
+    backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
+  const fix =
+    after && !outcome.after
+      ? `copy or restore it into the namespace ${after.key.namespace}, where it starts empty`
+      : safeOrder(outcome);
+  return { effect: after ? 'loses-data' : 'deletes-data', message: `${sentence}; ${backup}`, fix };
+}
+
+function deletedData(row: CoverageRow, { outcomes, placeOf }: DeletionSources): DeletedObject | [] {
+  const { key } = row;
   const isChart = row.mentionedBy !== undefined;
-  const outcome = outcomes.get(keyId(isChart ? contentsKey(key) : key));
+  const found = outcomes.get(keyId(isChart ? contentsKey(key) : key));
+  const outcome = found && withPendingPrune(found);
   if (row.state === 'exempt' || outcome === undefined || !takesData(outcome)) return [];
   const isCertain = !isChart && outcome.deletion?.isCertain === true;
   const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
-  const backup =
-    backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
-  const common = { key, target, place: row.place, isCertain, message: `${sentence}; ${backup}` };
-  const after = outcome.after ?? namesakeOf(outcome, outcomes);
-  if (after === undefined) return { ...common, effect: 'deletes-data' };
-  const fix = outcome.after
-    ? safeOrder(outcome)
-    : `copy or restore it into the namespace ${after.key.namespace}, where it starts empty`;
-  return { ...common, place: placeOf((isChart && after.parent) || after), effect: 'loses-data', fix };
+  const after = outcome.after ?? (outcome === found ? namesakeOf(outcome, outcomes) : undefined);
+  const place = after ? placeOf((isChart && after.parent) || after) : row.place;
+  return {
+    key,
+    place,
+    isCertain,
+    isDeclared: after !== undefined,
+    ...consequenceOf(row, outcome, sentence, after),
+  };
 }
 
 export function deletedObjects(sources: DeletionSources): readonly DeletedObject[] {
-  const { outcomes, rows, isSchedule, placeOf, target } = sources;
+  const { outcomes, rows, isSchedule, placeOf } = sources;
   // A StatefulSet or a chart has one row for each of its volumes.
   const found = rows.flatMap((row) => deletedData(row, sources));
   const data = new Map(found.map((one) => [keyId(one.key), one])).values();
@@ -103,7 +155,6 @@ export function deletedObjects(sources: DeletionSources): readonly DeletedObject
     const message = `${deletionSentence(one, 'it', deletion.isCertain)}; its status and the runs that it owns are lost`;
     return {
       key,
-      target,
       place: placeOf(after),
       effect: 'resets-schedule',
       isCertain: deletion.isCertain,

@@ -6,10 +6,10 @@ import {
   type Severity,
 } from '#core/model/diagnostic.ts';
 import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
-import { keyId } from '#core/object/key.ts';
+import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { type Acknowledgement, trailersFor } from './acknowledgement.ts';
+import { type Acknowledgement, isGuardName, trailersFor } from './acknowledgement.ts';
 import type { Diff, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
 import type { FiresNow } from './fires-now.ts';
 import { firingSentence } from './firing-sentence.ts';
@@ -72,7 +72,7 @@ function effectsOf(one: ScheduleDiff, trips: TripTest): readonly GuardFinding[] 
       guard: 'never-fires',
       what: 'after this change it has no future slots',
     });
-  if (stopsFiring(one) && !neverFires)
+  if (stopsFiring(one) && !neverFires && (!one.renamedTo || trips('stops', one.key)))
     found.push({
       code: 'StopsFiring',
       guard: 'stops',
@@ -111,17 +111,20 @@ export function diffDiagnostics(
     .flatMap((one) => toDiagnostics(one, [prunedBy(one.prunes)]));
   const data = (comparison.coverage ?? []).map((one): Diagnostic => {
     const subject = { key: one.key, change: 'changed', ...(one.place && { place: one.place }) } as const;
-    const found = { code: 'Unprotected', guard: 'unprotected', what: coverageSentence(one) } as const;
+    const guard = one.change === 'left-behind' ? one.change : 'unprotected';
+    const found = { code: 'Unprotected', guard, what: coverageSentence(one) } as const;
     const diagnostic = toDiagnostic(subject, found, severityOf(subject, found));
     const fix = `add a backup, or the annotation ${BACKUP_ANNOTATION}: exempt`;
-    return isLoss(one)
+    return isLoss(one) || guard === 'left-behind'
       ? diagnostic
       : { ...diagnostic, severity: 'warning', ...(one.change === 'new' && { fix }) };
   });
   const deleted = (comparison.deletions ?? []).map(({ key, place, effect, message, fix }): Diagnostic => {
     const subject = { key, change: 'changed', ...(place && { place }) } as const;
-    const found = { code: 'ObjectDeleted', guard: 'loses-data', what: message } as const;
-    const severity = effect === 'loses-data' ? severityOf(subject, found) : 'note';
+    const guard = isGuardName(effect) ? effect : 'loses-data';
+    const found = { code: 'ObjectDeleted', guard, what: message } as const;
+    const isHarmless = effect === 'resets-schedule' || (effect === 'releases-volume' && !trips(guard, key));
+    const severity = isHarmless ? 'note' : severityOf(subject, found);
     return { ...toDiagnostic(subject, found, severity), ...(fix && { fix }) };
   });
   const broken = [...comparison.schedules, ...comparison.referents, comparison]
@@ -163,7 +166,10 @@ export function diffDiagnostics(
 /** An informational note for a schedule whose firings change but continue. */
 function noticeOf(one: ScheduleDiff): readonly Diagnostic[] {
   if (one.neverFires || stopsFiring(one)) return [];
-  const what = one.undeployed?.message ?? (one.change === 'removed' ? undefined : firingSentence(one));
+  const renamed =
+    one.renamedFrom && `merging this renames ${keyText(one.renamedFrom)}, and keeps its firings`;
+  const what =
+    one.undeployed?.message ?? renamed ?? (one.change === 'removed' ? undefined : firingSentence(one));
   if (what === undefined) return [];
   return [{ code: 'FiringsChanged', severity: 'note', object: one.key, ...whereOf(one), what }];
 }

@@ -67,7 +67,7 @@ function editsOf({
     ...(place === undefined ? {} : { place }),
     broken: broken.map(toDiagnosticDocument),
     mended: mended.map(toDiagnosticDocument),
-    fields,
+    fields: fields.map(({ namedPath: _namedPath, ...field }) => field),
   };
 }
 
@@ -98,6 +98,8 @@ function toSchedule(one: ScheduleDiff): ScheduleDiffDocument {
   return {
     ...named(type, key),
     change,
+    ...(one.renamedFrom && { renamedFrom: toKeyDocument(one.renamedFrom) }),
+    ...(one.renamedTo && { renamedTo: toKeyDocument(one.renamedTo) }),
     ...(unknown === undefined ? {} : { unknown }),
     ...(one.undeployed === undefined ? {} : { undeployed: one.undeployed }),
     ...(one.condition === undefined ? {} : { condition: one.condition }),
@@ -166,7 +168,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     }),
     ...(blocked.length > 0 && { blocked: blocked.map(toKeyDocument) }),
     ...(deletions.length > 0 && {
-      deletions: deletions.map(({ key, isCertain, ...one }) => ({
+      deletions: deletions.map(({ key, isCertain, isDeclared: _isDeclared, ...one }) => ({
         object: toKeyDocument(key),
         certain: isCertain,
         ...defined(one),

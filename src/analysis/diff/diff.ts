@@ -40,6 +40,9 @@ export interface ScheduleDiff {
   readonly type: ResourceType;
   readonly key: ObjectKey;
   readonly change: ObjectChange;
+  /** A rename is a removed schedule and an added one. The added one has the changed `fields`. */
+  readonly renamedTo?: ObjectKey;
+  readonly renamedFrom?: ObjectKey;
   /** The cluster or overlay, in a repository that has several. */
   readonly target?: string;
   /** Set if Flux or Argo CD does not apply the change on merge. */
@@ -174,12 +177,15 @@ export const GUARD_NAMES = [
   'extra-run',
   'likely-mistake',
   'loses-data',
+  'deletes-data',
+  'shortens-retention',
+  'left-behind',
 ] as const;
 
 export type GuardName = (typeof GUARD_NAMES)[number];
 
 export type Guard =
-  /** With `sparesNew`, which the preset sets, an object that the change adds does not match. */
+  /** With `sparesNew`, which the preset sets, a new input, a new name and a retained volume do not match. */
   | { readonly name: Exclude<GuardName, 'peak'>; readonly sparesNew?: true }
   /** More starts than this in one minute. */
   | { readonly name: 'peak'; readonly above: number };
@@ -190,11 +196,14 @@ export interface GuardPreset {
 }
 
 export const RECOMMENDED_GUARDS: readonly Exclude<GuardName, 'peak'>[] = [
+  'deletes-data',
   'extra-run',
   'invalid',
+  'left-behind',
   'likely-mistake',
   'loses-data',
   'never-fires',
+  'shortens-retention',
   'stops',
   'unprotected',
   'unresolved-schedule',

@@ -72,22 +72,31 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
   stops: ({ schedules }) => schedules.filter(stopsFiring),
   unresolved: (diff) => unresolvedMatches(diff, () => true),
   'unresolved-schedule': (diff) => unresolvedMatches(diff, ({ touchesSchedule }) => touchesSchedule),
-  'loses-data': ({ deletions = [] }) => deletions.filter(({ effect }) => effect === 'loses-data'),
+  'loses-data': ({ deletions = [] }) => deletions.filter(({ isDeclared }) => isDeclared),
+  'deletes-data': ({ deletions = [] }) => deletions.filter(({ effect }) => effect === 'deletes-data'),
+  'shortens-retention': ({ deletions = [] }) =>
+    deletions.filter(({ effect }) => effect === 'shortens-retention'),
+  'left-behind': ({ coverage = [] }) => coverage.filter(({ change }) => change === 'left-behind'),
   unprotected: ({ coverage = [] }) => coverage.filter(isLoss).map(({ key }) => ({ key })),
 };
 
-/** Leaves out the unresolved objects that are new, and the new files that are reported as unlisted. */
-function withoutNewInputs(diff: Diff): Diff {
+/** The guards that match less in the preset than when they are named. */
+const LENIENT: readonly GuardName[] = ['loses-data', 'stops', 'unresolved-schedule'];
+
+/** Leaves out new unresolved objects, new files that are reported as unlisted, renames and retained volumes. */
+function withoutHarmless(diff: Diff): Diff {
   const added = new Set(diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])));
   const unlisted = new Set(diff.broken.map(({ code, place }) => code === 'UnlistedFile' && place?.file));
   const unresolved = diff.unresolved.filter(({ object, file }) =>
     object ? !added.has(keyId(object)) : !unlisted.has(file),
   );
-  return { ...diff, unresolved };
+  const schedules = diff.schedules.filter(({ renamedTo }) => renamedTo === undefined);
+  const deletions = (diff.deletions ?? []).filter(({ effect }) => effect !== 'releases-volume');
+  return { ...diff, unresolved, schedules, deletions };
 }
 
 function matchesOf(guard: Guard, diff: Diff): readonly Match[] {
-  if (guard.name !== 'peak') return MATCHES[guard.name](guard.sparesNew ? withoutNewInputs(diff) : diff);
+  if (guard.name !== 'peak') return MATCHES[guard.name](guard.sparesNew ? withoutHarmless(diff) : diff);
   const [peak] = diff.peaks;
   return (peak?.after?.starts ?? 0) > Math.max(guard.above, peak?.before?.starts ?? 0) ? [{}] : [];
 }
@@ -108,11 +117,11 @@ export function expandGuards(chosen: readonly (Guard | GuardPreset)[]): readonly
   const guards = chosen.flatMap((one): readonly Guard[] =>
     one.name === 'recommended' ? RECOMMENDED_GUARDS.map((name) => ({ name })) : [one],
   );
-  const isNamed = chosen.some(({ name }) => name === 'unresolved-schedule');
+  const named = new Set(chosen.map(({ name }) => name));
   return [
     ...new Map(guards.map((guard) => [guard.name === 'peak' ? guard.above : guard.name, guard])).values(),
   ].map((guard) =>
-    guard.name === 'unresolved-schedule' && !isNamed ? { ...guard, sparesNew: true } : guard,
+    LENIENT.includes(guard.name) && !named.has(guard.name) ? { ...guard, sparesNew: true } : guard,
   );
 }
 

@@ -1,10 +1,12 @@
 import { assessCoverage, type CoverageInput } from '#analysis/coverage/assess.ts';
 import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes.ts';
-
 import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
-import { type DeletedObject, deletedObjects } from '#analysis/diff/deleted-objects.ts';
+import { type DeletedObject, deletedObjects, removalOf } from '#analysis/diff/deleted-objects.ts';
+import type { ScheduleDiff } from '#analysis/diff/diff.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import { shortenedRetention } from '#analysis/diff/shortened-retention.ts';
+import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import {
   fromCollected,
   listCoverageObjects,
@@ -26,11 +28,12 @@ import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
+import type { ConfiguredSide } from './side-settings.ts';
 
 interface Sides extends Pick<TargetSides, 'target' | 'targets' | 'merge'> {
   readonly base: ComparedSide;
   readonly head: ComparedSide;
-  readonly inputs: readonly [SideInput, SideInput];
+  readonly inputs: readonly [ConfiguredSide, ConfiguredSide];
 }
 
 type RowReader = (
@@ -105,22 +108,48 @@ async function clusterRows(
   return [base, rowsOf(sides.head, [...head.values()], { base, dependencies })];
 }
 
-/** Finds the data that a change deletes or leaves without an adequate backup. Clusters are read only for the guard `unprotected`. */
+/** What the merge does to the objects of a target. Without a repository, data that leaves the files is deleted. */
+function outcomesOf(
+  { merge, targets, inputs: [base, head], ...sides }: Sides,
+  all: readonly Sides[],
+  after: Coverage,
+): ReadonlyMap<string, ObjectOutcome> {
+  if (merge === undefined) {
+    const kept = new Set([...head.input.objects.map(idOf), ...after.rows.map(({ key }) => keyId(key))]);
+    const gone = base.input.objects.filter((one) => sides.head.complete && !kept.has(idOf(one)));
+    return new Map(gone.map((one) => [idOf(one), removalOf(one.object)]));
+  }
+  if (targets?.[1].manifests.length !== 0) return merge.outcomes;
+  // A directory stops being a target if it moves or becomes the base of overlays. Its data is then new in other targets.
+  const nameOf = ({ key }: ObjectOutcome): string => `${key.kind} ${key.name}`;
+  const others = all.flatMap((one) => [...(one.merge?.outcomes.values() ?? [])]);
+  const added = new Set(others.filter(({ before }) => !before).map(nameOf));
+  return new Map([...merge.outcomes].filter(([, one]) => one.deletion?.by || !added.has(nameOf(one))));
+}
+
+/** Finds the data and backups that a change deletes, and the data that it leaves without an adequate backup. */
 export async function findCoverageChanges(
   all: readonly Sides[],
+  schedules: readonly ScheduleDiff[],
   request: DiffRequest,
 ): Promise<{ readonly coverage: readonly CoverageChange[]; readonly deletions: readonly DeletedObject[] }> {
   const { read, now, selection, guards } = request;
   const kinds = scheduleKinds(read);
   const gapOf = longestGapFinder(now);
-  const rowsOf: RowReader = ({ reconciliation: { entries, changeSet }, startProblems }, objects, more) =>
+  const settings = new Map(
+    all.flatMap(({ base, head, inputs }) =>
+      [base, head].map((side, index) => [side, inputs[index]?.request.read.settings]),
+    ),
+  );
+  const rowsOf: RowReader = (side, objects, more) =>
     assessCoverage(
       {
         kinds,
         observed: observeManifests(objects, kinds),
-        entries,
-        schedules: changeSet.schedules,
-        startProblems,
+        entries: side.reconciliation.entries,
+        schedules: side.reconciliation.changeSet.schedules,
+        startProblems: side.startProblems,
+        settings: settings.get(side) ?? read.settings,
         unresolved: [],
         isLive: false,
         now,
@@ -133,7 +162,8 @@ export async function findCoverageChanges(
     const [{ source }] = sides.inputs;
     if (source.kind !== 'cluster')
       return sides.targets ? repositoryRows(sides, sides.targets, rowsOf) : fileRows(sides, request, rowsOf);
-    return guards.some(({ name }) => name === 'unprotected')
+    // Reading the data of a cluster needs more permissions, so only these guards do it.
+    return guards.some(({ name }) => ['unprotected', 'shortens-retention', 'left-behind'].includes(name))
       ? clusterRows(sides, source, request, rowsOf)
       : [NO_DATA, NO_DATA];
   };
@@ -142,16 +172,16 @@ export async function findCoverageChanges(
   for (const sides of all) {
     const [base, head] = await rowsOfSides(sides);
     const { merge, target } = sides;
-    if (merge !== undefined)
-      deletions.push(
-        ...deletedObjects({
-          outcomes: merge.outcomes,
-          rows: base.rows,
-          isSchedule: (key) => sides.head.reconciliation.entries.has(keyId(key)),
-          placeOf: (object) => merge.head.locate(object as RenderedObject, []),
-          target,
-        }),
-      );
+    const deleted = deletedObjects({
+      outcomes: outcomesOf(sides, all, head),
+      rows: base.rows,
+      isSchedule: (key) => sides.head.reconciliation.entries.has(keyId(key)),
+      placeOf: (object) => merge?.head.locate(object as RenderedObject, []),
+    });
+    const changed = schedules.filter((one) => one.target === target);
+    deletions.push(
+      ...[...deleted, ...shortenedRetention(base, head, changed)].map((one) => ({ ...one, target })),
+    );
     for (const one of coverageChanges(base, head))
       if (one.change !== 'new' || sides.base.complete) changes.push({ ...one, target: sides.target });
   }

@@ -93,7 +93,7 @@ export async function diff(
   });
   const found = {
     ...compared,
-    ...(await findCoverageChanges(targets, request)),
+    ...(await findCoverageChanges(targets, compared.schedules, request)),
     objects: targets.flatMap(({ merge, target }) => objectResults(merge?.outcomes.values() ?? [], target)),
     blocked: targets.flatMap(({ merge }) => merge?.blocked ?? []),
   };

@@ -39,6 +39,14 @@ export function isScheduleDiff(one: ObjectDiff): one is ScheduleDiff {
   return 'merge' in one;
 }
 
+export function changeWord(one: ObjectDiff): string {
+  return isScheduleDiff(one) && one.renamedFrom ? 'renamed' : one.change;
+}
+
+export function linesOf(one: ObjectDiff): readonly EffectLine[] {
+  return isScheduleDiff(one) ? effectLines(one) : referentEffectLines(one);
+}
+
 function rankOf(one: ObjectDiff, lines: readonly EffectLine[]): number {
   const guards = new Set(lines.map(({ guard }) => guard));
   const danger = DANGERS.findIndex((name) => guards.has(name));
@@ -52,7 +60,7 @@ function rankOf(one: ObjectDiff, lines: readonly EffectLine[]): number {
 export function rankedChanges({ schedules, referents }: Diff): readonly RankedChange[] {
   return [...schedules, ...referents]
     .map((one) => {
-      const lines = isScheduleDiff(one) ? effectLines(one) : referentEffectLines(one);
+      const lines = linesOf(one);
       return { one, lines, rank: rankOf(one, lines) };
     })
     .sort((a, b) => a.rank - b.rank);

@@ -24,6 +24,8 @@ const FEW_ROWS = 6;
 const MAX_EXPRESSIONS = 3;
 const MAX_FIELDS = 2;
 const MAX_TEXT = 160;
+/** A problem ends with its remedy, so only a very long one is cut. */
+const MAX_QUOTE = 1000;
 const MAX_VALUE = 40;
 const WEEK = 7 * 86_400;
 
@@ -40,7 +42,17 @@ const DANGERS: Readonly<Partial<Record<GuardName, string>>> = {
 };
 
 /** Effects that the table quotes, because no other cell shows them. */
-const QUOTED = ['on merge', 'broken', 'warning', 'unknown', 'starts', 'held', 'released', 'not now'];
+const QUOTED = [
+  'renamed',
+  'on merge',
+  'broken',
+  'warning',
+  'unknown',
+  'starts',
+  'held',
+  'released',
+  'not now',
+];
 
 /** Fields that the columns Before and After show. */
 const TIMING_FIELD = /^\/spec\/(?:.*\/)?(?:schedule|cron|timezone|jitter|suspend|paused)$/i;
@@ -86,9 +98,9 @@ function delayedRunEffects(one: ObjectDiff): readonly string[] {
 }
 
 function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
-  const texts = fields.map(({ path, before, after }) => {
-    const name = shortPathText(path);
-    const [old, fresh] = [valueText(before), valueText(after)];
+  const texts = fields.map((field) => {
+    const name = shortPathText(field);
+    const [old, fresh] = [valueText(field.before), valueText(field.after)];
     const isShort = fields.length <= MAX_FIELDS && old.length + fresh.length <= MAX_VALUE;
     return codeSpan(truncateCodeUnits(isShort ? `${name}: ${old} → ${fresh}` : name, MAX_TEXT));
   });
@@ -96,7 +108,9 @@ function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
 }
 
 function quote({ label, text }: EffectLine): string {
-  return messageMarkdown(truncateCodeUnits(label === 'warning' ? `warning ${text}` : text, MAX_TEXT));
+  return messageMarkdown(
+    truncateCodeUnits(label === 'warning' || label === 'renamed' ? `${label} ${text}` : text, MAX_QUOTE),
+  );
 }
 
 /** Returns the cells After and Effect. */

@@ -16,6 +16,7 @@ import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import { valueText } from '#render/plan/diff-text.ts';
 import {
   type ChangeGroup,
+  changeWord,
   groupChanges,
   groupName,
   type ObjectDiff,
@@ -24,6 +25,7 @@ import {
   rankedChanges,
 } from './change-groups.ts';
 import { changeTable } from './change-table.ts';
+import { condensed } from './condense.ts';
 import { coverageHeadline, coverageLines } from './coverage-lines.ts';
 import {
   type EffectLine,
@@ -34,7 +36,6 @@ import {
   shownFields,
 } from './effect-lines.ts';
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
-import { withShortTargets } from './short-targets.ts';
 import {
   basisText,
   dueRunCounts,
@@ -44,7 +45,7 @@ import {
   totalsLines,
   unchangedHeadline,
 } from './totals-lines.ts';
-import { unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
+import { isRoutine, unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
 
 export interface CommentOptions extends FitOptions {
   /** Distinguishes multiple comments on one pull request. */
@@ -71,8 +72,9 @@ function bullet(line: EffectLine): string {
 }
 
 /** Formats a field change as unified diff lines. */
-function diffLines({ path, before, after }: FieldDiff): readonly string[] {
-  const name = pathText(path);
+function diffLines(field: FieldDiff): readonly string[] {
+  const { before, after } = field;
+  const name = pathText(field);
   return [
     ...(before === undefined ? [] : [`- ${name}: ${valueText(before)}`]),
     ...(after === undefined ? [] : [`+ ${name}: ${valueText(after)}`]),
@@ -100,7 +102,7 @@ function sectionOf(group: ChangeGroup<string>): MarkdownSection {
   const isOne = members.length === 1;
   return {
     rank: first.rank,
-    title: `${first.one.change} ${groupName(group)}${isOne ? placeText(first.one.place) : ''}`,
+    title: `${changeWord(first.one)} ${groupName(group)}${isOne ? placeText(first.one.place) : ''}`,
     full: isOne ? shared : `${shared}\n\nApplies to ${listed(places, MAX_LISTED)}.`.trim(),
     brief: line === undefined ? '' : `${line.label} ${sentence(line)}`,
   };
@@ -111,8 +113,10 @@ function headline(comparison: Diff, tripped: readonly Tripped[]): string {
   if (tripped.length > 0) return `## ${escapeMarkdown(failureText(comparison, tripped))}`;
   const { totals, referents } = comparison;
   const { atOnce, later } = dueRunCounts(comparison);
+  const renamed = comparison.schedules.filter(({ renamedFrom }) => renamedFrom).length;
   const counts = [
-    [totals.changed + totals.affected, 'changed'],
+    [totals.changed + totals.affected - renamed, 'changed'],
+    [renamed, 'renamed'],
     [totals.added, 'added'],
     [totals.removed, 'removed'],
     [atOnce, atOnce === 1 ? 'fires on merge' : 'fire on merge'],
@@ -194,6 +198,16 @@ function footOf(comparison: Diff): string {
   );
 }
 
+/** Returns the whole comment if the change shows no sign of a schedule, a backup or data. */
+function unrelatedLine(comparison: Diff): string | undefined {
+  const { unresolved } = comparison;
+  if (!isUnchanged({ ...comparison, unresolved: unresolved.filter((one) => !isRoutine(one)) }))
+    return undefined;
+  if (unresolved.length === 0) return `${unchangedHeadline(comparison)}.`;
+  const names = new Set(unresolved.map(({ object, file }) => (object ? nameOf(object) : codeSpan(file))));
+  return `No schedule change found. Not evaluated, with no sign of a schedule: ${listed([...names])}.`;
+}
+
 /**
  * Renders a pull request comment within the size limit. A no-change comment has no timestamp, so reruns do
  * not modify it.
@@ -203,12 +217,10 @@ export function diffMarkdown(
   tripped: readonly Tripped[],
   options: CommentOptions,
 ): FittedMarkdown {
-  const { comparison, target } = withShortTargets(diff);
+  const { comparison, target } = condensed(diff);
   const marker = commentMarker('diff', options.id);
-  if (isUnchanged(comparison)) {
-    const head = `${unchangedHeadline(comparison)}.`;
-    return fitMarkdown({ marker, head, sections: [] }, options);
-  }
+  const line = tripped.length === 0 ? unrelatedLine(comparison) : undefined;
+  if (line !== undefined) return fitMarkdown({ marker, head: line, sections: [] }, options);
   const changes = rankedChanges(comparison);
   const findings = findingBullets(comparison, tripped);
   const head = [

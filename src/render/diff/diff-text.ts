@@ -1,22 +1,15 @@
-import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
+import type { Diff, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
+import { changeWord, linesOf, type ObjectDiff } from './change-groups.ts';
+import { acrossTargets, condensed } from './condense.ts';
 import { coverageLines } from './coverage-lines.ts';
-import {
-  type EffectLine,
-  effectLines,
-  fieldTexts,
-  looseProblems,
-  looseProblemText,
-  referentEffectLines,
-  sentenceOf,
-} from './effect-lines.ts';
+import { type EffectLine, fieldTexts, looseProblems, looseProblemText, sentenceOf } from './effect-lines.ts';
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
-import { withShortTargets } from './short-targets.ts';
 import { basisText, isUnchanged, sidesText, totalsLines, unchangedHeadline } from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
 
@@ -36,7 +29,7 @@ function line(effect: EffectLine, { palette, width }: TextOptions): string {
   return guard === undefined ? wrapped : palette.bad(padded) + wrapped.slice(padded.length);
 }
 
-function placeText({ place }: ScheduleDiff | ReferentDiff): string {
+function placeText({ place }: ObjectDiff): string {
   return place === undefined ? '' : `  ${maskedText(place.file)}:${place.line}`;
 }
 
@@ -52,11 +45,11 @@ function looseText(problem: Diagnostic, { palette, width }: TextOptions): string
   return `${palette[isError ? 'bad' : 'warning'](label)}${text.slice(label.length)}`;
 }
 
-function block(one: ScheduleDiff | ReferentDiff, lines: readonly EffectLine[], options: TextOptions): string {
+function block(one: ObjectDiff, options: TextOptions): string {
   const { palette } = options;
-  const head = `${palette[TONES[one.change]](one.change)}  ${palette.strong(objectText(one.key))}${one.target === undefined ? '' : ` in ${maskedText(one.target)}`}${palette.faint(placeText(one))}`;
+  const head = `${palette[TONES[one.change]](changeWord(one))}  ${palette.strong(objectText(one.key))}${one.target === undefined ? '' : ` in ${maskedText(one.target)}`}${palette.faint(placeText(one))}`;
   const fields = fieldTexts(one.fields).map((text, index) => ({ label: index === 0 ? 'fields' : '', text }));
-  return [head, ...[...lines, ...fields].map((each) => line(each, options))].join('\n');
+  return [head, ...[...linesOf(one), ...fields].map((each) => line(each, options))].join('\n');
 }
 
 function guardLines(
@@ -79,7 +72,7 @@ function guardLines(
 
 /** Renders a comparison for a terminal. */
 export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextOptions): string {
-  const { comparison, target } = withShortTargets(diff);
+  const { comparison, target } = condensed(diff);
   if (isUnchanged(comparison)) return `${unchangedHeadline(comparison)}: ${sidesText(comparison)}.\n`;
   const { palette } = options;
   const basis = basisText(comparison);
@@ -90,10 +83,11 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
     '',
     ...totalsLines(comparison).map((text) => hanging('', text, options.width)),
   ];
-  const blocks = [
-    ...comparison.schedules.map((one) => block(one, effectLines(one), options)),
-    ...comparison.referents.map((one) => block(one, referentEffectLines(one), options)),
-  ];
+  const blockOf = (one: ObjectDiff): string => block(one, options);
+  const blocks = acrossTargets(
+    [...comparison.schedules, ...comparison.referents],
+    ({ target: _target, ...one }) => blockOf(one),
+  ).map(blockOf);
   const loose = looseProblems(comparison).map((one) => looseText(one, options));
   const unresolved = unresolvedLines(comparison, MAX_UNRESOLVED).map(({ place, text, values }) =>
     [
@@ -102,10 +96,12 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
       ...values.map((value) => `    ${value}`),
     ].join('\n'),
   );
-  const data = coverageLines(comparison, MAX_UNRESOLVED).map(({ label, name = '', place = '', text }) => {
-    const title = `${palette[label === 'Unprotected' || label === 'Data loss' ? 'bad' : 'warning'](label.toLowerCase())}  ${palette.strong(name)}  ${palette.faint(place)}`;
-    return `${title.trimEnd()}\n${hanging('    ', text, options.width)}`;
-  });
+  const data = coverageLines(comparison, MAX_UNRESOLVED).map(
+    ({ label, isSerious, name = '', place = '', text }) => {
+      const title = `${palette[isSerious ? 'bad' : 'warning'](label.toLowerCase())}  ${palette.strong(name)}  ${palette.faint(place)}`;
+      return `${title.trimEnd()}\n${hanging('    ', text, options.width)}`;
+    },
+  );
   const guards = guardLines(comparison, tripped, options);
   return `${[head.join('\n'), ...unresolved, ...data, ...loose, ...blocks, ...(guards.length === 0 ? [] : [guards.join('\n')])].join('\n\n')}\n`;
 }

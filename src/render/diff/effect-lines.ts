@@ -17,6 +17,7 @@ import { valueText } from '#render/plan/diff-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
+import { objectText } from '#render/text/object-text.ts';
 
 /** One effect of a change. The text is escaped for a terminal but not for Markdown. */
 export interface EffectLine {
@@ -247,7 +248,8 @@ export function looseProblems({ schedules, referents, broken }: Diff): readonly 
     .flatMap((one) => one.broken)
     .concat(broken)
     .filter(({ code }) => code !== 'Unresolved');
-  return broken.filter(
+  // Overlays that share a file have the same problems.
+  return [...new Map(broken.map((one) => [JSON.stringify(one), one])).values()].filter(
     ({ code, what }) => code !== 'Unresolved' || !specific.some((one) => what.includes(one.what)),
   );
 }
@@ -262,29 +264,33 @@ function problemLine(problem: Diagnostic): EffectLine {
   };
 }
 
-/** `/spec/containers/0/image` as `spec.containers[0].image`. */
-export function pathText(pointer: string): string {
-  return keysText(pointerKeys(pointer));
+/** A key of a path that selects a list item. */
+const ITEM = /^(?:\d+|\[.*\])$/s;
+
+/** Formats a field's path, such as `spec.containers[main].args[0]`. */
+export function pathText({ path, namedPath = path }: FieldDiff): string {
+  return keysText(pointerKeys(namedPath));
 }
 
-/** The end of a path: its last two named keys, with the list indexes that follow them. */
-export function shortPathText(pointer: string): string {
-  const keys = pointerKeys(pointer);
-  const named = keys.flatMap((key, index) => (/^\d+$/.test(key) ? [] : index));
+/** The end of a path: its last two fields, with the list items that follow them. */
+export function shortPathText({ path, namedPath = path }: FieldDiff): string {
+  const keys = pointerKeys(namedPath);
+  const named = keys.flatMap((key, index) => (ITEM.test(key) ? [] : index));
   return keysText(keys.slice(named.at(-2)));
 }
 
 function keysText(keys: readonly string[]): string {
   return keys
-    .map((key, index) =>
-      /^\d+$/.test(key) ? `[${key}]` : /^[\w-]+$/.test(key) ? `${index === 0 ? '' : '.'}${key}` : `[${key}]`,
-    )
+    .map((key, index) => {
+      if (/^[\w-]+$/.test(key) && !ITEM.test(key)) return index === 0 ? key : `.${key}`;
+      return key.startsWith('[') ? key : `[${key}]`;
+    })
     .map(escapeText)
     .join('');
 }
 
-function fieldText({ path, before, after }: FieldDiff): string {
-  return `${pathText(path)}: ${valueText(before)} → ${valueText(after)}`;
+function fieldText(field: FieldDiff): string {
+  return `${pathText(field)}: ${valueText(field.before)} → ${valueText(field.after)}`;
 }
 
 /** Selects the fields that all renderers show, and counts the rest. */
@@ -329,6 +335,9 @@ function unknownLines({ unknown }: ScheduleDiff): readonly EffectLine[] {
 /** Lists the effects on a schedule, most dangerous first. Field changes are listed separately. */
 export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   return [
+    ...(one.renamedFrom
+      ? [{ label: 'renamed', text: `from ${objectText(one.renamedFrom)}, with the same firings` }]
+      : []),
     ...unknownLines(one),
     ...(one.undeployed === undefined
       ? []

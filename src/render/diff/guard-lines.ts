@@ -5,17 +5,19 @@ import { isRepositoryError } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { objectText } from '#render/text/object-text.ts';
-import { coverageHeadline } from './coverage-lines.ts';
+import { coverageHeadline, DATA_FINDINGS } from './coverage-lines.ts';
 
 /** What each guard found, after a count of one and of several. */
-const FINDINGS: Readonly<Record<Exclude<GuardName, 'peak' | 'unprotected'>, readonly [string, string]>> = {
+const FINDINGS: Readonly<
+  Record<Exclude<GuardName, 'peak' | 'unprotected'>, readonly [...string[], string, string]>
+> = {
+  ...DATA_FINDINGS,
   'fires-now': ['schedule has a run due on merge', 'schedules have a run due on merge'],
   'extra-run': ['schedule gets an extra run', 'schedules get an extra run'],
   cancels: ['schedule has its unfinished runs cancelled', 'schedules have their unfinished runs cancelled'],
   prunes: ['schedule or policy deletes finished runs', 'schedules or policies delete finished runs'],
   invalid: ['manifest is invalid', 'manifests are invalid'],
   'likely-mistake': ['manifest has a likely mistake', 'manifests have a likely mistake'],
-  'loses-data': ['volume or database loses its data', 'volumes or databases lose their data'],
   'never-fires': ['schedule would never run', 'schedules would never run'],
   stops: ['schedule stops running', 'schedules stop running'],
   unresolved: [
@@ -33,7 +35,10 @@ const withoutStop = (sentence: string): string => sentence.replace(/\.$/, '');
 function findingTexts({ guard, schedules, findings }: Tripped, diff: Diff): readonly string[] {
   if (guard.name === 'peak')
     return [`${plural(diff.peaks[0]?.after?.starts ?? 0, 'run starts', 'runs start')} in one minute`];
-  if (guard.name !== 'unprotected') return [plural(findings, ...FINDINGS[guard.name])];
+  if (guard.name !== 'unprotected') {
+    const [one = '', many] = FINDINGS[guard.name].slice(-2);
+    return [plural(findings, one, many)];
+  }
   const ids = new Set(schedules.map(keyId));
   const coverage = (diff.coverage ?? []).filter((one) => isLoss(one) && ids.has(keyId(one.key)));
   return coverageHeadline({ ...diff, coverage, deletions: [] }).map(withoutStop);
@@ -51,8 +56,9 @@ function isRepeat({ guard }: Tripped, { unresolved }: Diff, tripped: readonly Tr
 /** States what the tripped guards found. */
 export function failureText(diff: Diff, tripped: readonly Tripped[]): string {
   const distinct = tripped.filter((one) => !isRepeat(one, diff, tripped));
-  // No guard matches a deliberate deletion, but nobody should acknowledge the others without seeing it.
-  const deletions = diff.deletions?.filter(({ effect }) => effect === 'deletes-data') ?? [];
+  // Nobody should acknowledge the other findings without seeing a deletion that no selected guard matches.
+  const isGuarded = tripped.some(({ guard }) => guard.name === 'deletes-data');
+  const deletions = diff.deletions?.filter(({ effect }) => effect === 'deletes-data' && !isGuarded) ?? [];
   const deleted = coverageHeadline({ ...diff, coverage: [], deletions }).map(withoutStop);
   return `Check failed: ${[...distinct.flatMap((one) => findingTexts(one, diff)), ...deleted].join('; ')}`;
 }

@@ -31,6 +31,11 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   return [`Not evaluated: ${parts.join(', and ')}.`];
 }
 
+/** Whether the change only edits versions or values that show no sign of a schedule. */
+export function isRoutine({ touchesSchedule, versionOnly, keys }: UnresolvedChange): boolean {
+  return !touchesSchedule && (versionOnly || keys.length > 0);
+}
+
 function keysText({ keys }: UnresolvedChange): string {
   return listed(
     keys.map((key) => key.replace(/^spec\.values\./, '')),

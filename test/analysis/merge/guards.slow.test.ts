@@ -44,6 +44,9 @@ const remoteChart = (values: object) =>
     values,
   });
 
+const localChart = (name: string) =>
+  release(name, { chart: { spec: { chart: 'chart', sourceRef: SOURCE } } });
+
 const JOB = cronJob('job', '0 1 * * *');
 const EDIT = { 'app/job.yaml': cronJob('job', '0 0 * * *') };
 const app = (spec: object = {}, name = 'app'): Files => ({
@@ -106,6 +109,32 @@ test.each<readonly [string, Files, Files, effect: string | undefined]>([
     'deletes-data',
   ],
   [
+    'its line leaves the kustomization, and its file stays',
+    repository({ 'app/data.yaml': claim(), 'app/kustomization.yaml': 'resources: [job.yaml, data.yaml]' }),
+    { 'app/kustomization.yaml': 'resources: [job.yaml]' },
+    'deletes-data',
+  ],
+  [
+    'a release is renamed whose chart names its claim after it',
+    repository({
+      ...CHART,
+      'chart/templates/data.yaml': claim({ name: '{{ .Release.Name }}' }),
+      'app/r.yaml': localChart('old'),
+    }),
+    { 'app/r.yaml': localChart('new') },
+    'deletes-data',
+  ],
+  [
+    'Argo CD prunes a removed claim only in a manual sync',
+    {
+      'root.yaml': argo('app', { path: 'app' }, { syncPolicy: {} }),
+      'app/job.yaml': JOB,
+      'app/data.yaml': claim(),
+    },
+    { 'app/data.yaml': '' },
+    'deletes-data',
+  ],
+  [
     'a claim moves into a component that the same commit adds to the Kustomization',
     repository({ 'app/data.yaml': claim() }),
     {
@@ -123,10 +152,41 @@ test.each<readonly [string, Files, Files, effect: string | undefined]>([
     app({ targetNamespace: 'kube-public' }),
     'loses-data',
   ],
-])('loses-data matches only data that Git still declares: %s', async (_, base, edits, effect) => {
-  const { deletions = [], guards } = await recommended(base, edits);
-  const effects = deletions.map((one) => one.effect).filter((one) => one !== 'resets-schedule');
-  expect([effects, guards.includes('loses-data')]).toEqual([effect ? [effect] : [], effect === 'loses-data']);
+])(
+  'loses-data matches data that Git still declares, and deletes-data other data: %s',
+  async (_, base, edits, effect) => {
+    const { deletions = [], guards } = await recommended(base, edits);
+    const effects = deletions.map((one) => one.effect).filter((one) => one !== 'resets-schedule');
+    const expected = effect ? [effect] : [];
+    expect([effects, guards.filter((name) => name.endsWith('-data'))]).toEqual([expected, expected]);
+  },
+);
+
+test('a re-created claim with a retained volume matches loses-data only if that guard is named', async () => {
+  const volume = object(
+    'v1',
+    'PersistentVolume',
+    'disk',
+    { spec: { claimRef: { namespace: 'default', name: 'data' } } },
+    { namespace: undefined },
+  );
+  const base = repository({ 'app/data.yaml': claim(), 'index/volume.yaml': volume });
+  const cwd = await temporaryFolder({
+    ...inDirectory('old', base),
+    ...inDirectory('new', { ...base, ...RENAME }),
+  });
+  const codeWith = async (guard: string) =>
+    (await runMinutehand(['diff', '--repo', 'new', '--base', 'old', '--fail-on', guard, ...NOW], { cwd }))
+      .code;
+  expect([await codeWith('recommended'), await codeWith('loses-data')]).toEqual([0, 3]);
+});
+
+test('a claim whose directory becomes the base of two overlays is not deleted', async () => {
+  const base = { 'app/data.yaml': claim(), 'app/kustomization.yaml': 'resources: [data.yaml]' };
+  const overlay = (name: string): Files => ({
+    [`${name}/kustomization.yaml`]: `namespace: ${name}\nresources: [../app]`,
+  });
+  expect((await recommended(base, { ...overlay('prod'), ...overlay('stage') })).guards).toEqual([]);
 });
 
 test('the report of a renamed Kustomization names the backup and the safe order of commits', async () => {

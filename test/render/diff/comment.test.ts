@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { claim, cronJob as declaredJob, manifest, release } from '#test/analysis/coverage/objects.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -115,4 +116,76 @@ test('the diff comment shows the whole key of a label that has dots', async () =
     [labelled({ 'recurring-job-group.longhorn.io/weekly': 'on' })],
   );
   expect(row).toContain('edits `labels[recurring-job-group.longhorn.io/weekly]: (none) → on`');
+});
+
+function withVariables(...env: readonly (readonly [name: string, value: string])[]): object {
+  const containers = [{ name: 'main', image: 'tasks:1', env: env.map(([name, value]) => ({ name, value })) }];
+  return job('a', '0 3 * * *', {
+    jobTemplate: { spec: { template: { spec: { restartPolicy: 'Never', containers } } } },
+  });
+}
+
+test('the diff comment names an edited and a removed variable, although their indexes shift', async () => {
+  const [, row] = await visible(
+    [withVariables(['REGION', 'north'], ['DRY_RUN', 'true'])],
+    [withVariables(['DRY_RUN', 'false'])],
+  );
+  expect(row).toContain('`env[DRY_RUN].value: true → false`');
+  expect(row).toContain('`containers[main].env[REGION]');
+});
+
+test('the diff comment shows a renamed schedule as one row', async () => {
+  const [old, fresh] = ['a', 'b'].map((name) => [declaredJob({}, { name })]);
+  expect(await visible(old, fresh, '--fail-on', 'recommended')).toEqual([
+    '## 1 schedule renamed',
+    '| CronJob `shop/b` | `0 3 * * *` | same | renamed from CronJob shop/a, with the same firings |',
+  ]);
+});
+
+test('the diff comment has one line for an unrelated value of an unrendered chart', async () => {
+  const files = (side: string, replicas: number): Record<string, string> => ({
+    [`${side}/release.yaml`]: JSON.stringify(release({ replicas }), null, 1),
+  });
+  const cwd = await temporaryFolder({ ...files('base', 1), ...files('head', 2) });
+  const { stdout } = await runMinutehand(['diff', '-f', 'head', '--base', 'base', '-o', 'markdown'], { cwd });
+  expect(stdout.trim().split('\n').slice(1)).toEqual([
+    'No schedule change found. Not evaluated, with no sign of a schedule: HelmRelease `shop/app`.',
+  ]);
+});
+
+test('the diff comment shows a claim that two clusters lose once, without their common directory', async () => {
+  const files = (side: string, ...objects: readonly object[]): [string, string][] =>
+    ['prod', 'test'].flatMap((cluster) => {
+      const path = `delivery/${cluster}`;
+      const spec = {
+        path,
+        prune: true,
+        interval: '1h',
+        sourceRef: { kind: 'GitRepository', name: 'flux-system' },
+      };
+      const sync = (name: string, own: object): string =>
+        JSON.stringify(
+          manifest(
+            'kustomize.toolkit.fluxcd.io/v1',
+            'Kustomization',
+            name,
+            { ...spec, ...own },
+            { namespace: 'flux-system' },
+          ),
+        );
+      return [
+        [`${side}/${path}/sync.yaml`, `${sync('flux-system', {})}\n---\n${sync('app', { path: 'app' })}`],
+        [`${side}/app/all.yaml`, objects.map((one) => JSON.stringify(one)).join('\n---\n')],
+      ];
+    });
+  const kept = job('a', '0 3 * * *');
+  const cwd = await temporaryFolder(
+    Object.fromEntries([...files('base', kept, claim()), ...files('head', kept)]),
+  );
+  const { stdout } = await runMinutehand(['diff', '--repo', 'head', '--base', 'base', '-o', 'markdown'], {
+    cwd,
+  });
+  expect(stdout.match(/\*\*Deleted data\*\* `.*?`/g)).toEqual([
+    '**Deleted data** `PVC shop/data in prod and test`',
+  ]);
 });

@@ -1,0 +1,66 @@
+/** Compares retention rules by the backups that they keep, so that a rule can be written in another way. */
+import type { KeepRule } from '#core/kind/backup-rules.ts';
+import { plural } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+
+const HOUR = 3600;
+const PERIODS = [
+  { limit: 'keepHourly', seconds: HOUR, unit: 'hour', name: 'hourly' },
+  { limit: 'keepDaily', seconds: 24 * HOUR, unit: 'day', name: 'daily' },
+  { limit: 'keepWeekly', seconds: 168 * HOUR, unit: 'week', name: 'weekly' },
+  { limit: 'keepMonthly', seconds: 730 * HOUR, unit: 'month', name: 'monthly' },
+  { limit: 'keepAnnual', seconds: 8760 * HOUR, unit: 'year', name: 'yearly' },
+] as const;
+
+/** A rule keeps one backup for each `step` seconds, back to the age `span`. */
+interface Tier {
+  readonly step: number;
+  readonly span: number;
+}
+
+/** The newest backup is always kept. A period without a backup does not count towards a limit. */
+function tiersOf(rule: KeepRule, interval: number): readonly Tier[] {
+  return [
+    { step: interval, span: rule.keepSeconds ?? 0 },
+    { step: interval, span: interval * (rule.keepLatest || 1) },
+    ...PERIODS.map(({ limit, seconds }) => {
+      const step = Math.max(seconds, interval);
+      return { step, span: step * (rule[limit] ?? 0) };
+    }),
+  ];
+}
+
+/** How far back the tiers keep at least one backup for each step. */
+function reachOf(tiers: readonly Tier[], step: number): number {
+  return Math.max(...tiers.map((tier) => (tier.step <= step ? tier.span : 0)));
+}
+
+function lossText(step: number, before: number, after: number): string | [] {
+  const period = PERIODS.find(({ seconds }) => seconds === step);
+  const count = Math.floor((before - after) / step);
+  if (!(count > 0)) return [];
+  if (count === Number.POSITIVE_INFINITY)
+    return `${period?.name ?? ''} Backups older than ${spanText(after)}`.trim();
+  return period ? `${plural(count, period.unit)} of ${period.name} Backups` : plural(count, 'recent Backup');
+}
+
+/**
+ * Lists the backups that only the old rule keeps, such as `11 months of monthly Backups`.
+ * @param gap the time between two backups, if it is known
+ */
+export function retentionLosses(before: KeepRule, after: KeepRule, gap = HOUR): readonly string[] {
+  // Jitter, clock changes and long months stretch the gap a little.
+  const interval = PERIODS.find(({ seconds }) => gap >= seconds && gap < seconds * 1.1)?.seconds ?? gap;
+  const [old, fresh] = [tiersOf(before, interval), tiersOf(after, interval)];
+  if (before.keepSeconds === Number.POSITIVE_INFINITY) {
+    const reach = reachOf(fresh, Number.POSITIVE_INFINITY);
+    return reach < before.keepSeconds ? [`all Backups older than ${spanText(reach)}`] : [];
+  }
+  const steps = [...new Set(old.map(({ step }) => step))];
+  return steps.flatMap((step) => {
+    const own = old.filter((tier) => tier.step === step);
+    const [from, to] = [reachOf(own, step), reachOf(fresh, step)];
+    const isByAge = from === before.keepSeconds && to === after.keepSeconds && to < from;
+    return isByAge ? `${spanText(from - to)} of Backups` : lossText(step, from, to);
+  });
+}
