@@ -38,6 +38,7 @@ import {
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
 import {
   basisText,
+  countRenames,
   dueRunCounts,
   isUnchanged,
   peakLine,
@@ -113,7 +114,7 @@ function headline(comparison: Diff, tripped: readonly Tripped[]): string {
   if (tripped.length > 0) return `## ${escapeMarkdown(failureText(comparison, tripped))}`;
   const { totals, referents } = comparison;
   const { atOnce, later } = dueRunCounts(comparison);
-  const renamed = comparison.schedules.filter(({ renamedFrom }) => renamedFrom).length;
+  const renamed = countRenames(comparison);
   const counts = [
     [totals.changed + totals.affected - renamed, 'changed'],
     [renamed, 'renamed'],

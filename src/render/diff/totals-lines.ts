@@ -52,10 +52,18 @@ export function unchangedHeadline({ totals: { unchanged } }: Diff): string {
     : `No change to the firings of ${plural(unchanged, 'schedule')}`;
 }
 
-function countsText({ totals, referents }: Diff): string {
+/** The totals of a condensed comparison count these as changed. */
+export function countRenames({ schedules }: Diff): number {
+  return schedules.filter(({ renamedFrom }) => renamedFrom).length;
+}
+
+function countsText(comparison: Diff): string {
+  const { totals, referents } = comparison;
+  const renamed = countRenames(comparison);
   const { added, removed, changed, affected, unchanged } = totals;
   const parts = [
-    ['changed', changed],
+    ['changed', changed - renamed],
+    ['renamed', renamed],
     ['added', added],
     ['removed', removed],
     ['affected', affected],

@@ -65,7 +65,7 @@ const CASES: Readonly<Record<string, Case>> = {
     paths: ['-f', 'deploy/a.json', '-f', 'fresh', '-f', 'other'],
     before: { ...one('deploy', 'night'), ...one('other', 'other') },
     after: { ...one('fresh', 'fresh'), ...one('other', 'other') },
-    schedules: '1 added, 1 removed, 1 unchanged',
+    schedules: '1 renamed, 1 unchanged',
     removed: ['deploy/a.json'],
     added: ['fresh'],
     stops: true,
