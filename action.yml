@@ -152,7 +152,7 @@ runs:
         if [[ ! -f $REPORTS/comment.md ]]; then
           printf '<!-- minutehand:diff %s -->\nThe schedules could not be compared. See the job log.\n' "$COMMENT_ID" > "$REPORTS/comment.md"
         fi
-        if [[ $code == 0 && ! $FAIL_ON$EXTRA_ARGS =~ recommended|loses-data ]] && grep -qE '"effect": ?"loses-data"' "$REPORTS/diff.json"; then
+        if [[ $code == 0 && ! $FAIL_ON$EXTRA_ARGS =~ recommended|(loses|deletes)-data ]] && grep -qE '"effect": ?"(loses|deletes)-data"' "$REPORTS/diff.json"; then
           advice='This change loses data, but no guard fails it. To fail such changes, set "fail-on: recommended" in the workflow.'
           echo "::warning::$advice"
           # A comment can have 65,536 characters.

@@ -2,7 +2,7 @@ import { toKeyDocument } from '#core/change/key-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { CoverageDocument, CoverageRowDocument } from '#schemas/coverage-schema.ts';
-import { type CoverageReport, type CoverageRow, countCoverage } from './coverage.ts';
+import { awaitsAnnotation, type CoverageReport, type CoverageRow, countCoverage } from './coverage.ts';
 
 function located({
   target,
@@ -17,7 +17,7 @@ function timeText(at: Instant | undefined): string | null {
 
 export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageRowDocument {
   const { key, volume, claims, state, reason, message, lastSuccess } = row;
-  const possible = reason === 'BackupUncertain' && row.backups.length === 0 ? row.jobs : undefined;
+  const possible = awaitsAnnotation(row) ? row.jobs : undefined;
   return {
     ...toKeyDocument(key),
     ...(volume !== undefined && { volume }),

@@ -117,6 +117,11 @@ export function isCertainBackup({ obstacle, doubt }: BackupCaveat): boolean {
   return obstacle === undefined && doubt === undefined;
 }
 
+/** Whether no backup selects the data, and only a CronJob that mounts it may be one. */
+export function awaitsAnnotation({ reason, backups }: CoverageRow): boolean {
+  return reason === 'BackupUncertain' && backups.length === 0;
+}
+
 export function worstCoverageFirst<Row extends Pick<CoverageRow, 'state'>>(rows: readonly Row[]): Row[] {
   return rows.toSorted((a, b) => COVERAGE_STATES.indexOf(a.state) - COVERAGE_STATES.indexOf(b.state));
 }

@@ -47,13 +47,13 @@ function describeJobs(jobs: readonly MountingJob[]): string {
 function judgeUnbacked({ backups, jobs, unknownBackups }: CoverageEvidence): CoverageReason {
   if (backups.some(({ obstacle }) => obstacle === undefined))
     return { reason: 'BackupUncertain', message: describeBackups(backups) };
-  if (backups.length === 0 && jobs.length > 0)
-    return { reason: 'BackupUncertain', message: describeJobs(jobs) };
   if (unknownBackups !== undefined)
     return {
       ...unknownBackups,
       message: [describeBackups(backups), unknownBackups.message].filter(Boolean).join('; '),
     };
+  if (backups.length === 0 && jobs.length > 0)
+    return { reason: 'BackupUncertain', message: describeJobs(jobs) };
   return backups.length > 0
     ? { reason: 'BackupInactive', message: describeBackups(backups) }
     : { reason: 'NoBackup', message: 'no backup selects it' };

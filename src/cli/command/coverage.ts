@@ -1,3 +1,4 @@
+import { awaitsAnnotation } from '#analysis/coverage/coverage.ts';
 import { coverage } from '#app/coverage/coverage.ts';
 import {
   clusterFlags,
@@ -67,6 +68,8 @@ function run(flags: Flags, io: Io): Promise<ExitCode> {
       else await printResult(io, { ...flags, output }, result, (style) => coverageText(result, style));
       const found = [
         ...result.rows.map(({ state }) => state),
+        // The job may as well be a cleanup, so it must not silence this guard.
+        ...(result.rows.some(awaitsAnnotation) ? ['unprotected'] : []),
         ...(result.complete ? [] : ['unknown']),
         ...result.missingSources.map(() => 'missing-source'),
       ];

@@ -272,3 +272,14 @@ test.each([
   ];
   expect((await check(named('snap'), named('nightly'))).guards).toEqual(guards);
 });
+
+test.each([
+  ['without the annotation', 3, claim()],
+  ['with the annotation', 0, claim(NAMED)],
+])(
+  'for a claim that a CronJob mounts, %s, coverage --fail-on unprotected exits with %s',
+  async (_, code, data) => {
+    const command = ['coverage', '--fail-on', 'unprotected'];
+    expect((await runOnObjects(command, [data, BACKUP], { now: '2026-11-29T12:00:00Z' })).code).toBe(code);
+  },
+);
