@@ -1,28 +1,16 @@
 import { forecast } from '#core/forecast/forecast.ts';
-import { type ForecastSlotDocument, toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
+import { toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatOrNull, type Instant } from '#core/time/instant.ts';
-/** The explanation of a forecast-only schedule. */
-export interface ForecastOnlyDocument {
-  readonly forecastOnly: true;
-  readonly operator: string;
-  readonly suspended: boolean;
-  readonly expressions: readonly {
-    readonly name: string;
-    readonly field: string;
-    readonly expression: string;
-    readonly timeZone: string;
-    readonly jitterSeconds: number;
-    readonly handledUntil: string | null;
-    readonly lastSuccess: string | null;
-  }[];
-  readonly next: readonly ForecastSlotDocument[];
-}
+
+export type ForecastOnlyDocument = ReturnType<typeof toForecastOnlyDocument>;
 
 export const EXPLAINED_SLOTS = { count: 5 };
 
-export function toForecastOnlyDocument(external: ForecastEntry, now: Instant): ForecastOnlyDocument {
-  return {
+/** The explanation of a forecast-only schedule. */
+export function toForecastOnlyDocument(external: ForecastEntry, now: Instant) {
+  return omitUndefined({
     forecastOnly: true,
     operator: external.kind.operator,
     suspended: external.schedule.suspended,
@@ -36,5 +24,5 @@ export function toForecastOnlyDocument(external: ForecastEntry, now: Instant): F
       lastSuccess: formatOrNull(progress?.lastSuccess),
     })),
     next: forecast(external.triggers, now, EXPLAINED_SLOTS).map(toForecastSlotDocument),
-  };
+  });
 }

@@ -1,16 +1,15 @@
-import { formatInstant } from '#core/time/instant.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { formatIfSet, formatInstant } from '#core/time/instant.ts';
 import type { LogLineDocument } from '#schemas/log-line-schema.ts';
 import type { Lag } from './lag.ts';
 
 type LagDocument = NonNullable<Extract<LogLineDocument, { type: 'tick' }>['lag']>;
 
 export function toLagDocument({ lastCompleted, missedMinutes, missed, secondsBack }: Lag): LagDocument {
-  return {
-    ...(lastCompleted === undefined ? {} : { lastCompleted: formatInstant(lastCompleted) }),
+  return omitUndefined({
+    lastCompleted: formatIfSet(lastCompleted),
     missedMinutes,
-    ...(missed === undefined
-      ? {}
-      : { missed: { first: formatInstant(missed.first), last: formatInstant(missed.last) } }),
+    missed: missed && { first: formatInstant(missed.first), last: formatInstant(missed.last) },
     secondsBack,
-  };
+  });
 }

@@ -1,7 +1,8 @@
 import type { Change, ChangeReason, OrderChange } from '#core/model/change.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { formatIfSet, type Instant } from '#core/time/instant.ts';
 import type { ChangeDocument } from '#schemas/change-set-schema.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import { type FieldDiff, fieldDiffs } from './field-diff.ts';
@@ -9,7 +10,7 @@ import { type Mask, maskSecrets } from './mask.ts';
 
 export function toObjectDocument(apiVersion: string, key: ObjectKey): ObjectDocument {
   const { kind, namespace, name } = key;
-  return { apiVersion, kind, ...(namespace === '' ? {} : { namespace }), name };
+  return omitUndefined({ apiVersion, kind, namespace: namespace || undefined, name });
 }
 
 /** Converts an object to masked JSON, dropping undefined fields. */
@@ -23,11 +24,11 @@ function common(
   type: ResourceType,
 ): Pick<ChangeDocument, 'object' | 'reason' | 'slot'> {
   const { key, reason, slot } = change;
-  return {
+  return omitUndefined({
     object: toObjectDocument(apiVersionOf(type), key),
     reason,
-    ...(slot === undefined ? {} : { slot: formatInstant(slot) }),
-  };
+    slot: formatIfSet(slot),
+  });
 }
 
 export function toChangeDocument(change: Change | OrderChange, mask: Mask): ChangeDocument {
@@ -35,28 +36,26 @@ export function toChangeDocument(change: Change | OrderChange, mask: Mask): Chan
     case 'create':
       return { verb: 'create', ...common(change, change.type), body: toMaskedJson(change.object, mask) };
     case 'delete':
-      return {
+      return omitUndefined({
         verb: 'delete',
         ...common(change, change.type),
         precondition: change.precondition,
-        ...('marks' in change && change.marks !== undefined ? { marks: change.marks } : {}),
-      };
+        marks: 'marks' in change ? change.marks : undefined,
+      });
     case 'annotate': {
       const { precondition, annotations } = change;
       return { verb: 'annotate', ...common(change, change.type), precondition, annotations };
     }
     case 'apply':
-      return {
+      return omitUndefined({
         verb: 'apply',
         ...common(change, change.type),
         subresource: 'status',
-        ...(change.precondition === undefined ? {} : { precondition: change.precondition }),
+        precondition: change.precondition,
         fields: maskSecrets(change.fields, mask),
-        ...('annotations' in change && change.annotations !== undefined
-          ? { annotations: change.annotations }
-          : {}),
+        annotations: 'annotations' in change ? change.annotations : undefined,
         diff: statusDiff(change, mask),
-      };
+      });
     case 'release': {
       const { precondition, finalizers } = change;
       return { verb: 'release', ...common(change, change.type), precondition, finalizers };

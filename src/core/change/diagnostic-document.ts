@@ -1,4 +1,5 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { toKeyDocument } from './key-document.ts';
 import { maskText, newMask } from './mask.ts';
@@ -6,15 +7,14 @@ import { maskText, newMask } from './mask.ts';
 export function toDiagnosticDocument(diagnostic: Diagnostic): DiagnosticDocument {
   const { code, severity, what, why, fix, object, path, place } = diagnostic;
   const mask = newMask();
-  const text = (value: string): string => maskText(value, mask);
-  return {
+  return omitUndefined({
     code,
     severity,
-    what: text(what),
-    ...(why === undefined ? {} : { why: text(why) }),
-    ...(fix === undefined ? {} : { fix: text(fix) }),
-    ...(object === undefined ? {} : { object: toKeyDocument(object) }),
-    ...(path === undefined ? {} : { path }),
-    ...(place === undefined ? {} : { place }),
-  };
+    what: maskText(what, mask),
+    why: why && maskText(why, mask),
+    fix: fix && maskText(fix, mask),
+    object: object && toKeyDocument(object),
+    path,
+    place,
+  });
 }

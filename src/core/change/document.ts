@@ -1,3 +1,4 @@
+import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type {
@@ -20,12 +21,12 @@ function toOwnerDocument({
 }: ScheduleChanges | RetentionChanges | OrderChanges): Omit<ScheduleDocument, 'verdict'> {
   // Each schedule has its own mask numbering, so that its output does not depend on other schedules.
   const mask = newMask();
-  return {
+  return omitUndefined({
     ...toObjectDocument(apiVersionOf(type), key),
-    ...(uid === '' ? {} : { uid }),
-    ...(resourceVersion === '' ? {} : { resourceVersion }),
+    uid: uid || undefined,
+    resourceVersion: resourceVersion || undefined,
     changes: changes.map((change) => toChangeDocument(change, mask)),
-  };
+  });
 }
 
 function toScheduleDocument(schedule: ScheduleChanges): ScheduleDocument {
@@ -36,26 +37,19 @@ function toScheduleDocument(schedule: ScheduleChanges): ScheduleDocument {
 function toOrderChangesDocument(work: OrderChanges): OrderChangesDocument {
   const { changes, ...owner } = toOwnerDocument(work);
   const { driver, state, reason, detail } = work;
-  return {
-    ...owner,
-    driver,
-    state,
-    ...(reason === undefined ? {} : { reason }),
-    ...(detail === undefined ? {} : { detail }),
-    changes,
-  };
+  return omitUndefined({ ...owner, driver, state, reason, detail, changes });
 }
 
 export function toChangeSetDocument(set: ChangeSet): ChangeSetDocument {
   const { formatVersion, now, graceSeconds, schedules, retention, works, counts, diagnostics } = set;
-  return {
+  return omitUndefined({
     formatVersion,
     now: formatInstant(now),
     graceSeconds,
     schedules: schedules.map(toScheduleDocument),
-    ...(retention.length === 0 ? {} : { retention: retention.map(toOwnerDocument) }),
-    ...(works.length === 0 ? {} : { works: works.map(toOrderChangesDocument) }),
+    retention: unlessEmpty(retention)?.map(toOwnerDocument),
+    works: unlessEmpty(works)?.map(toOrderChangesDocument),
     counts: { ...counts, unchanged: schedules.filter(({ changes }) => changes.length === 0).length },
     diagnostics: diagnostics.map(toDiagnosticDocument),
-  };
+  });
 }

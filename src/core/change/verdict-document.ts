@@ -1,5 +1,6 @@
 import type { SkippedSlots, Verdict } from '#core/model/verdict.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { formatIfSet, formatInstant, formatOrNull } from '#core/time/instant.ts';
 import type { VerdictDocument } from '#schemas/schema-parts.ts';
 import { maskText, newMask } from './mask.ts';
 
@@ -8,20 +9,19 @@ function toOlder({ count, oldest }: SkippedSlots): { readonly count: number; rea
 }
 
 export function toVerdictDocument(verdict: Verdict): VerdictDocument {
-  const { code, reason, slot, lateSeconds, superseded, expired, next, nextUntil } = verdict;
-  const { runs, actor, foreseen, detail } = verdict;
-  return {
-    code,
-    ...(reason === undefined ? {} : { reason }),
-    ...(slot === undefined ? {} : { slot: formatInstant(slot) }),
-    ...(lateSeconds === undefined ? {} : { lateSeconds }),
-    ...(superseded === undefined ? {} : { superseded: toOlder(superseded) }),
-    ...(expired === undefined ? {} : { expired: toOlder(expired) }),
-    next: next === undefined ? null : formatInstant(next),
-    ...(nextUntil === undefined ? {} : { nextUntil: formatInstant(nextUntil) }),
-    ...(runs === undefined ? {} : { runs }),
-    ...(actor === undefined ? {} : { actor }),
-    ...(foreseen === undefined ? {} : { foreseen: toVerdictDocument(foreseen) }),
-    ...(detail === undefined ? {} : { detail: maskText(detail, newMask()) }),
-  };
+  const { superseded, expired, foreseen, detail } = verdict;
+  return omitUndefined({
+    code: verdict.code,
+    reason: verdict.reason,
+    slot: formatIfSet(verdict.slot),
+    lateSeconds: verdict.lateSeconds,
+    superseded: superseded && toOlder(superseded),
+    expired: expired && toOlder(expired),
+    next: formatOrNull(verdict.next),
+    nextUntil: formatIfSet(verdict.nextUntil),
+    runs: verdict.runs,
+    actor: verdict.actor,
+    foreseen: foreseen && toVerdictDocument(foreseen),
+    detail: detail && maskText(detail, newMask()),
+  });
 }

@@ -1,59 +1,51 @@
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
+import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ForecastSlot, ScheduleForecast } from './forecast.ts';
-
-export interface ForecastSlotDocument {
-  readonly slot: string;
-  readonly local: string;
-  /** Seconds east of UTC. */
-  readonly offset: number;
-  /** The slot without its jitter. */
-  readonly base?: string;
-  /** If set, the slot is somewhere between `slot` and this time, depending on the object's future uid. */
-  readonly until?: string;
-  readonly note?: string;
-  readonly expressions?: readonly string[];
-}
 
 export interface ForecastDocument {
   readonly formatVersion: 1;
   readonly now: string;
-  readonly schedules: readonly (ObjectDocument & {
-    readonly timeZone: string | null;
-    readonly suspended: boolean;
-    readonly observed: boolean;
-    readonly slots: readonly ForecastSlotDocument[];
-    readonly why?: string;
-    readonly target?: string;
-  })[];
+  readonly schedules: readonly ReturnType<typeof toSchedule>[];
   /** Files and objects that were not evaluated and may contain more schedules. */
   readonly unresolved?: readonly Unresolved[];
 }
 
-export function toForecastSlotDocument({ slot, base, until, ...rest }: ForecastSlot): ForecastSlotDocument {
-  return {
+/** `ForecastSlot` describes the fields. */
+export function toForecastSlotDocument({
+  slot,
+  local,
+  offset,
+  note,
+  expressions,
+  base,
+  until,
+}: ForecastSlot) {
+  return omitUndefined({
     slot: formatInstant(slot),
-    ...rest,
-    ...(base === undefined ? {} : { base: formatInstant(base) }),
-    ...(until === undefined ? {} : { until: formatInstant(until) }),
-  };
+    local,
+    offset,
+    note,
+    expressions,
+    base: formatIfSet(base),
+    until: formatIfSet(until),
+  });
+}
+
+function toSchedule({ type, key, zone, suspended, observed, slots, why, target }: ScheduleForecast) {
+  return omitUndefined({
+    ...toObjectDocument(apiVersionOf(type), key),
+    timeZone: zone?.name ?? null,
+    suspended,
+    observed,
+    slots: slots.map(toForecastSlotDocument),
+    target,
+    why,
+  });
 }
 
 export function toForecastDocument(schedules: readonly ScheduleForecast[], now: Instant): ForecastDocument {
-  return {
-    formatVersion: 1,
-    now: formatInstant(now),
-    schedules: schedules.map(({ type, key, zone, suspended, observed, slots, why, target }) => ({
-      ...toObjectDocument(apiVersionOf(type), key),
-      timeZone: zone?.name ?? null,
-      suspended,
-      observed,
-      slots: slots.map(toForecastSlotDocument),
-      ...(target === undefined ? {} : { target }),
-      ...(why === undefined ? {} : { why }),
-    })),
-  };
+  return { formatVersion: 1, now: formatInstant(now), schedules: schedules.map(toSchedule) };
 }

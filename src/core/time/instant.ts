@@ -121,6 +121,10 @@ export function formatInstant(at: Instant): string {
   return `${pad(year, 4)}-${pad(month, 2)}-${pad(day, 2)}T${clock}Z`;
 }
 
+export function formatIfSet(at: Instant | undefined): string | undefined {
+  return at === undefined ? undefined : formatInstant(at);
+}
+
 export function formatOrNull(at: Instant | undefined): string | null {
   return at === undefined ? null : formatInstant(at);
 }

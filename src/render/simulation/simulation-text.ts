@@ -1,7 +1,8 @@
 import type { ScheduleSimulation, Simulation } from '#analysis/simulation/simulate.ts';
-import type { SimulationDocument, SimulationRemarks } from '#analysis/simulation/simulation-document.ts';
+import type { SimulationRemarks } from '#analysis/simulation/simulation-document.ts';
 import type { HeldTime, MissedSlots, OutcomeCode, TimeSeriesSummary } from '#analysis/simulation/tally.ts';
 import { type SimulationTotals, simulationTotals } from '#analysis/simulation/totals.ts';
+import type { RunEnd } from '#core/run/lifecycle.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -15,7 +16,7 @@ import { incompleteText, noneText, type UnreadOptions } from '#render/text/unrea
 import { simulatedOrderLines } from './simulated-orders-text.ts';
 
 export interface SimulationTextOptions extends TextOptions, UnreadOptions {
-  readonly outcome: SimulationDocument['outcome'];
+  readonly outcome: RunEnd;
   readonly remarksOf: (schedule: ScheduleSimulation) => SimulationRemarks;
 }
 
@@ -100,7 +101,7 @@ function durationText({ duration, byParts }: ScheduleSimulation): string {
 }
 
 /** Describes the assumed outcome of runs. Managed Jobs take theirs from their pods. */
-function endsText(schedules: readonly ScheduleSimulation[], outcome: SimulationDocument['outcome']): string {
+function endsText(schedules: readonly ScheduleSimulation[], outcome: RunEnd): string {
   const end = outcome === 'succeeded' ? 'succeeds' : 'fails';
   const byPods = schedules.filter(({ byParts }) => byParts === true).length;
   if (byPods === 0) return `every run ${end}`;
