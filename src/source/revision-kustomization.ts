@@ -1,6 +1,7 @@
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { isNotFoundError, unreadable } from './files/file-diagnostics.ts';
 import { type OpenedCommit, openCommit, type RevisionOptions } from './git/open-commit.ts';
 import { pathInCommit } from './git/path-in-commit.ts';
@@ -30,14 +31,16 @@ export async function readRevisionKustomization(
     const fault = await extractCommit(opened, directory, request);
     if (fault !== undefined) return failedRevisionResult(fault);
     const { env, timeoutMs } = request;
-    const manifests = await readKustomization({
-      dir: posix.relative('/', found) || '.',
-      cwd: directory,
-      relevance: request.relevance,
-      keepsTexts: request.keepsTexts,
-      ...(env === undefined ? {} : { env }),
-      ...(timeoutMs === undefined ? {} : { timeoutMs }),
-    });
+    const manifests = await readKustomization(
+      omitUndefined({
+        dir: posix.relative('/', found) || '.',
+        cwd: directory,
+        relevance: request.relevance,
+        keepsTexts: request.keepsTexts,
+        env,
+        timeoutMs,
+      }),
+    );
     const diagnostics = manifests.diagnostics.map((one) => ({
       ...one,
       what: withoutDirectory(one.what, directory),

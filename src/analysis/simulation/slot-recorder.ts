@@ -4,6 +4,7 @@ import type { Entry } from '#core/decide/settle.ts';
 import type { Decision } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
+import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { COUNT_LIMIT, type DueSlots } from '#core/slot/decide-slot.ts';
 import type { DueWindow } from '#core/slot/due-window.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -131,11 +132,7 @@ export function newSlotRecorder(): SlotRecorder {
     detail,
     runs: names,
   }: Verdict): Pick<MissedSlots, 'reason' | 'detail' | 'runs'> {
-    return {
-      ...(reason === undefined ? {} : { reason }),
-      ...(detail === undefined ? {} : { detail }),
-      ...(names === undefined || names.length === 0 ? {} : { runs: names }),
-    };
+    return omitUndefined({ reason, detail, runs: names && unlessEmpty(names) });
   }
 
   /** Records a waiting slot that ended without a run. */

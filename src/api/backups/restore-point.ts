@@ -2,8 +2,9 @@ import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';
 import { IMPORTED_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from './annotations.ts';
 import { isLost, type StorageState, storageStateOf } from './artifact-state.ts';
 import { backupStatus } from './backup-status.ts';
@@ -79,24 +80,26 @@ export function compareRestorePoints(a: RestorePoint, b: RestorePoint): number {
 export function toRestorePointDocument(point: RestorePoint): object {
   const { key, application, plan, strategy, takenAt, phase, uri, sizeBytes, checksum } = point;
   const { imported, warnings, notes, contents, observation, verification, verifyingSince } = point;
-  return {
+  return omitUndefined({
     namespace: key.namespace,
     name: key.name,
     application,
-    ...(plan === undefined ? {} : { plan }),
+    plan,
     strategy,
-    ...(takenAt === undefined ? {} : { takenAt: formatInstant(takenAt) }),
+    takenAt: formatIfSet(takenAt),
     phase,
-    ...(uri === undefined ? {} : { uri }),
-    ...(sizeBytes === undefined ? {} : { sizeBytes }),
-    ...(checksum === undefined ? {} : { checksum }),
-    ...(imported && { imported }),
-    ...(warnings && { warnings }),
-    ...(notes && { notes }),
-    ...(contents && { contents }),
-    ...(observation &&
-      isLost(point) && { lost: { reason: observation.state, since: formatInstant(observation.at) } }),
-    ...(verification && { verification: toVerificationDocument(verification) }),
-    ...(verifyingSince && { verifyingSince: formatInstant(verifyingSince) }),
-  };
+    uri,
+    sizeBytes,
+    checksum,
+    imported: imported || undefined,
+    warnings: warnings || undefined,
+    notes: notes || undefined,
+    contents: contents || undefined,
+    lost:
+      observation && isLost(point)
+        ? { reason: observation.state, since: formatInstant(observation.at) }
+        : undefined,
+    verification: verification && toVerificationDocument(verification),
+    verifyingSince: verifyingSince ? formatInstant(verifyingSince) : undefined,
+  });
 }

@@ -16,6 +16,7 @@ import { type Listing, typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, Json, JsonObject, KubeObject, Place, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { readObject } from '#source/objects/read-object.ts';
@@ -29,7 +30,11 @@ export type ReadCapture =
 /** Collects the errors in a capture. Any error rejects the whole file. */
 interface Reader {
   readonly placeOf: (path: FieldPath) => Place;
-  readonly report: (path: FieldPath, what: string, more?: { code?: DiagnosticCode; fix?: string }) => void;
+  readonly report: (
+    path: FieldPath,
+    what: string,
+    more?: { code?: DiagnosticCode; fix?: string | undefined },
+  ) => void;
 }
 
 const MAX_DIAGNOSTICS = 20;
@@ -49,7 +54,7 @@ function readKubeObject(value: JsonObject, path: FieldPath, reader: Reader): Kub
   if ('object' in reading) return reading.object;
   const problems = reading.faults.filter((problem) => !isLeftOut(value, problem.path));
   for (const { code, what, fix, path: below } of problems)
-    reader.report([...path, ...below], what, { code, ...(fix === undefined ? {} : { fix }) });
+    reader.report([...path, ...below], what, { code, fix });
   // The UID is enough to identify an owner.
   return problems.length === 0 ? (value as unknown as KubeObject) : undefined;
 }
@@ -69,14 +74,8 @@ function readSource(file: SerializedObject, path: FieldPath, reader: Reader): re
   const object = readKubeObject(file.object, [...path, 'object'], reader);
   const placeOf = readPlaces(file.places, path, reader);
   if (object === undefined) return [];
-  return [
-    {
-      object,
-      ...(placeOf === undefined ? {} : { placeOf }),
-      ...(file.provisional === undefined ? {} : { provisional: true }),
-      ...(file.assumedCreation === undefined ? {} : { assumedCreation: true }),
-    },
-  ];
+  const { provisional, assumedCreation } = file;
+  return [omitUndefined({ object, placeOf, provisional, assumedCreation })];
 }
 
 /** Reports each duplicate at its second occurrence. */
@@ -114,10 +113,8 @@ function readListing(file: SerializedListing, path: FieldPath, reader: Reader): 
   switch (file.state) {
     case 'absent':
       return { state: 'absent' };
-    case 'unreadable': {
-      const { reason, fault: problem } = file;
-      return { state: 'unreadable', reason, ...(problem === undefined ? {} : { fault: problem }) };
-    }
+    case 'unreadable':
+      return omitUndefined({ state: 'unreadable', reason: file.reason, fault: file.fault });
     case 'read': {
       const { incomplete, scope } = file;
       const objects = file.objects.flatMap((one, index) =>
@@ -131,15 +128,13 @@ function readListing(file: SerializedListing, path: FieldPath, reader: Reader): 
       );
       rejectWrongKinds(objects, file, [...path, 'objects'], reader);
       rejectDuplicates(objects, [...path, 'objects'], objectIdentity, reader);
-      return {
+      return omitUndefined({
         state: 'read',
         objects,
-        ...(incomplete === undefined ? {} : { incomplete: new Map(Object.entries(incomplete)) }),
-        ...(scope === undefined
-          ? {}
-          : { scope: { namespaces: new Set(scope.namespaces), reason: scope.reason } }),
-        ...(unreadable === undefined ? {} : { unreadable }),
-      };
+        incomplete: incomplete && new Map(Object.entries(incomplete)),
+        scope: scope && { namespaces: new Set(scope.namespaces), reason: scope.reason },
+        unreadable,
+      });
     }
   }
 }
@@ -253,13 +248,7 @@ function readCaptureData(registry: Registry, value: JsonObject, placeOf: Reader[
   const reader: Reader = {
     placeOf,
     report: (path, what, { code = 'InvalidCapture', fix } = {}) => {
-      found.push({
-        code,
-        severity: 'error',
-        place: placeOf(path),
-        what,
-        ...(fix === undefined ? {} : { fix }),
-      });
+      found.push(omitUndefined({ code, severity: 'error', place: placeOf(path), what, fix }));
     },
   };
   const head = headProblem(value, reader);
@@ -267,7 +256,7 @@ function readCaptureData(registry: Registry, value: JsonObject, placeOf: Reader[
   const parsed = CaptureFile.safeParse(value);
   if (!parsed.success) {
     for (const { path, what, fix } of zodFindings(parsed.error.issues, value, []))
-      reader.report(path ?? [], what, fix === undefined ? {} : { fix });
+      reader.report(path ?? [], what, { fix });
     return invalid(found);
   }
   const capture = readFile(parsed.data, reader);

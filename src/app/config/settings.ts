@@ -7,6 +7,7 @@ import type { Driver } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { type Config, type ManagementMode, NO_CONFIG, parseConfig, type ReadConfig } from './config.ts';
 
@@ -88,19 +89,19 @@ export function settingsOf(
   const maxDeletes = options.maxDeletes ?? config.maxDeletes;
   const events = options.events ?? config.events;
   const modes = modesIn(config, origin, ports);
-  const settings: Settings = {
+  const settings: Settings = omitUndefined({
     graceSeconds: options.graceSeconds ?? config.graceSeconds ?? GRACE,
     defaultTimeZone: config.timeZone ?? 'UTC',
     writers: writersOf(modes),
     retention: retentionOf(config, origin, ports),
-    ...(config.deadlines === undefined ? {} : { deadlines: config.deadlines }),
-    ...(config.kindDefaults && { kindDefaults: config.kindDefaults }),
-    ...(dst === undefined ? {} : { dst }),
-    ...(maxCreates === undefined ? {} : { maxCreates }),
-    ...(maxCreatesPerLane === undefined ? {} : { maxCreatesPerLane }),
-    ...(maxDeletes === undefined ? {} : { maxDeletes }),
-    ...(events === undefined ? {} : { events }),
-  };
+    deadlines: config.deadlines,
+    kindDefaults: config.kindDefaults,
+    dst,
+    maxCreates,
+    maxCreatesPerLane,
+    maxDeletes,
+    events,
+  });
   const isOn = ({ id }: { readonly id: string }): boolean => modes[id] !== 'off';
   return {
     settings,

@@ -1,3 +1,4 @@
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceAttributes } from '#render/metrics/otlp.ts';
 import type { Environment } from './sink.ts';
 
@@ -97,11 +98,7 @@ function filesOf(env: Environment): OtlpSettings['files'] {
   const [, ca] = named(env, 'CERTIFICATE') ?? [];
   const [, cert] = named(env, 'CLIENT_CERTIFICATE') ?? [];
   const [, key] = named(env, 'CLIENT_KEY') ?? [];
-  return {
-    ...(ca === undefined ? {} : { ca }),
-    ...(cert === undefined ? {} : { cert }),
-    ...(key === undefined ? {} : { key }),
-  };
+  return omitUndefined({ ca, cert, key });
 }
 
 const ENCODINGS: Readonly<Record<string, OtlpSettings['encoding']>> = {

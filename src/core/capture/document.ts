@@ -2,6 +2,7 @@ import type { LiveObject } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { ListError, Listing } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { CAPTURE_FORMAT, CAPTURE_KIND, type Capture, type CapturedObject, type Origin } from './capture.ts';
 import { type PlacesDocument, toPlacesDocument } from './places.ts';
@@ -52,21 +53,21 @@ export interface CaptureDocument {
 function sourcedDocument(source: SourcedObject, redactor: Redactor): SourcedDocument {
   const { object, provisional, assumedCreation } = source;
   const places = toPlacesDocument(source);
-  return {
+  return omitUndefined({
     object: redactor.object(trimManagedFields(object)),
-    ...(places === undefined ? {} : { places }),
-    ...(provisional === undefined ? {} : { provisional }),
-    ...(assumedCreation === undefined ? {} : { assumedCreation }),
-  };
+    places,
+    provisional,
+    assumedCreation,
+  });
 }
 
 function faultOf({ reason, server, fix, denied }: ListError, text: Redactor['text']): ListError {
-  return {
+  return omitUndefined({
     reason: text(reason),
-    ...(server === undefined ? {} : { server: text(server) }),
-    ...(fix === undefined ? {} : { fix: text(fix) }),
-    ...(denied === undefined ? {} : { denied }),
-  };
+    server: server && text(server),
+    fix: fix && text(fix),
+    denied,
+  });
 }
 
 function listingDocument(listing: Listing, redactor: Redactor): ListingDocument {
@@ -74,27 +75,20 @@ function listingDocument(listing: Listing, redactor: Redactor): ListingDocument 
   const { text } = redactor;
   if (listing.state === 'unreadable') {
     const { state, reason, fault } = listing;
-    return { state, reason: text(reason), ...(fault === undefined ? {} : { fault: faultOf(fault, text) }) };
+    return omitUndefined({ state, reason: text(reason), fault: fault && faultOf(fault, text) });
   }
   const { state, objects, incomplete, scope, unreadable } = listing;
-  return {
+  return omitUndefined({
     state,
     objects: objects.map((source) => sourcedDocument(source, redactor)),
-    ...(incomplete === undefined
-      ? {}
-      : { incomplete: Object.fromEntries([...incomplete].map(([name, reason]) => [name, text(reason)])) }),
-    ...(scope === undefined
-      ? {}
-      : { scope: { namespaces: [...scope.namespaces], reason: text(scope.reason) } }),
-    ...(unreadable === undefined
-      ? {}
-      : {
-          unreadable: unreadable.map(({ source, reason }) => ({
-            ...sourcedDocument(source, redactor),
-            reason: text(reason),
-          })),
-        }),
-  };
+    incomplete:
+      incomplete && Object.fromEntries([...incomplete].map(([name, reason]) => [name, text(reason)])),
+    scope: scope && { namespaces: [...scope.namespaces], reason: text(scope.reason) },
+    unreadable: unreadable?.map(({ source, reason }) => ({
+      ...sourcedDocument(source, redactor),
+      reason: text(reason),
+    })),
+  });
 }
 
 function answerDocument(answer: LiveObject, redactor: Redactor): LiveObject {

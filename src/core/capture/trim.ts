@@ -2,6 +2,7 @@ import { typeId } from '#core/model/observed.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ManagedFieldsEntry, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { EVENT } from '#core/object/resource.ts';
 import type { CapturedList } from './capture.ts';
 
@@ -17,13 +18,13 @@ function trimEntry({
   const marks: JsonObject = isObject(status)
     ? Object.fromEntries(Object.keys(status).map((field) => [field, {}]))
     : {};
-  return {
-    ...(manager === undefined ? {} : { manager }),
-    ...(operation === undefined ? {} : { operation }),
-    ...(subresource === undefined ? {} : { subresource }),
-    ...(time === undefined ? {} : { time }),
-    ...(isObject(status) ? { fieldsV1: { 'f:status': marks } } : {}),
-  };
+  return omitUndefined({
+    manager,
+    operation,
+    subresource,
+    time,
+    fieldsV1: isObject(status) ? { 'f:status': marks } : undefined,
+  });
 }
 
 export function trimManagedFields(object: KubeObject): KubeObject {

@@ -4,6 +4,7 @@ import type { EventChange } from '#core/model/change.ts';
 import { fnv1a32 } from '#core/object/hash.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf, EVENT } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
@@ -27,13 +28,7 @@ function eventName(owner: KubeObject, draft: EventDraft): string {
 /** Builds an events.k8s.io/v1 Event. Events for cluster-scoped objects go in the `default` namespace. */
 export function eventChange(owner: KubeObject, draft: EventDraft, now: Instant): EventChange {
   const { name, namespace, uid } = owner.metadata;
-  const regarding = {
-    apiVersion: owner.apiVersion,
-    kind: owner.kind,
-    name,
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(uid === undefined ? {} : { uid }),
-  };
+  const regarding = omitUndefined({ apiVersion: owner.apiVersion, kind: owner.kind, name, namespace, uid });
   const object: KubeObject = {
     apiVersion: apiVersionOf(EVENT),
     kind: EVENT.kind,

@@ -2,6 +2,7 @@ import { createPatch, type Operation, Pointer } from 'rfc6902';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { type Mask, maskSecrets, newMask } from './mask.ts';
 
@@ -70,11 +71,7 @@ function listDiffs(from: readonly Json[], to: readonly Json[], path: string): re
 function fieldDiff({ op, path }: Operation, from: Json, to: Json, root: string): FieldDiff {
   const old = op === 'add' ? undefined : at(from, path);
   const value = op === 'remove' ? undefined : at(to, path);
-  return {
-    path: root + path,
-    ...(old === undefined ? {} : { before: old }),
-    ...(value === undefined ? {} : { after: value }),
-  };
+  return omitUndefined({ path: root + path, before: old, after: value });
 }
 
 function valueDiffs(from: Json, to: Json, root: string): readonly FieldDiff[] {

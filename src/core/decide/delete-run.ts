@@ -2,6 +2,7 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type DeleteChange, type DeleteReason, preconditionOf } from '#core/model/change.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import type { Run } from '#core/run/phase.ts';
 
@@ -11,15 +12,15 @@ export function deleteRun(
   reason: DeleteReason,
 ): DeleteChange {
   const marks = kind.rules.deleteMarks[reason];
-  return {
+  return omitUndefined({
     verb: 'delete',
     type: kind.run,
     key: keyOf(run.object),
     reason,
     precondition: preconditionOf(run.object),
-    ...(run.slot === undefined ? {} : { slot: run.slot }),
-    ...(marks === undefined ? {} : { marks }),
-  };
+    slot: run.slot,
+    marks,
+  });
 }
 
 /** Plans the deletes for Replace, each workload before its run. Returns a message if a workload is unreadable. */

@@ -2,6 +2,7 @@ import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { DstNote } from '#core/slot/notes.ts';
 import { baseSlotOf } from '#core/slot/search.ts';
@@ -62,15 +63,15 @@ export function describeSlots(
   return slots.map(({ slot, until, triggers }): ForecastSlot => {
     const note = notes.get(slot);
     const base = baseOf(first, slot);
-    return {
+    return omitUndefined({
       slot,
-      ...(until === undefined ? {} : { until }),
+      until,
       local: formatLocal(first.compiled.zone, slot),
       offset: offsetAt(first.compiled.zone, slot),
-      ...(base === undefined ? {} : { base }),
-      ...(note === undefined ? {} : { note }),
-      ...(all.length > 1 ? { expressions: triggers.map(({ name }) => name) } : {}),
-    };
+      base,
+      note,
+      expressions: all.length > 1 ? triggers.map(({ name }) => name) : undefined,
+    });
   });
 }
 

@@ -1,4 +1,5 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
 import type { Instant } from '#core/time/instant.ts';
 
@@ -14,8 +15,5 @@ export function scheduleTimes(
   const schedule = readTime(status, 'lastScheduleTime');
   const lastScheduleTime = formatTimeField(settled ?? timeOf(schedule), schedule);
   const lastSuccessfulTime = formatTimeField(success, readTime(status, 'lastSuccessfulTime'));
-  return {
-    ...(lastScheduleTime === undefined ? {} : { lastScheduleTime }),
-    ...(lastSuccessfulTime === undefined ? {} : { lastSuccessfulTime }),
-  };
+  return omitUndefined({ lastScheduleTime, lastSuccessfulTime });
 }

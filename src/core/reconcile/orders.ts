@@ -15,6 +15,7 @@ import { filterListing, type Observed, typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 export interface OrdersInput {
@@ -141,15 +142,15 @@ export function orderChanges({ driver, work }: PlannedOrder, now: Instant): Orde
   const { object } = work.source;
   const { uid = '', resourceVersion = '' } = object.metadata;
   const events = work.events.map((draft) => eventChange(object, draft, now));
-  return {
+  return omitUndefined({
     type: work.type,
     key: keyOf(object),
     uid,
     resourceVersion,
     driver: driver.id,
     state: work.state,
-    ...(work.reason === undefined ? {} : { reason: work.reason }),
-    ...(work.detail === undefined ? {} : { detail: work.detail }),
+    reason: work.reason,
+    detail: work.detail,
     changes: [...work.steps.map((step) => changeOf(step, work)), ...events],
-  };
+  });
 }

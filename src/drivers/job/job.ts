@@ -6,6 +6,7 @@ import type { RenderTemplate } from '#core/kind/driver.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
@@ -81,13 +82,13 @@ export function renderJobSpec(
     field === 'restoreTemplate' && strategy.backoffLimit === undefined && restoreFailurePolicy(pod);
   const { backoffLimit = DEFAULT_BACKOFF_LIMIT, ttlSecondsAfterFinished } = strategy;
   const { activeDeadlineSeconds = strategy.activeDeadlineSeconds } = settings;
-  const value = {
+  const value = omitUndefined({
     backoffLimit,
-    ...(activeDeadlineSeconds === undefined ? {} : { activeDeadlineSeconds }),
-    ...(ttlSecondsAfterFinished === undefined ? {} : { ttlSecondsAfterFinished }),
-    ...(podFailurePolicy && { podFailurePolicy }),
+    activeDeadlineSeconds,
+    ttlSecondsAfterFinished,
+    podFailurePolicy: podFailurePolicy || undefined,
     template: pod,
-  };
+  });
   return { ok: true, value };
 }
 

@@ -1,5 +1,6 @@
 import type { OrderEnd, OrderFact, OrderPlan, OrderState, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft, Finding } from '#core/kind/kind.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { Order } from './order.ts';
 import { readyReason, type StatusDraft, startedAt, statusOf, statusSteps } from './status.ts';
@@ -35,18 +36,18 @@ export function orderPlan(
     steps = NO_STEPS,
     events = NO_EVENTS,
   } = details;
-  return {
+  return omitUndefined({
     type: sort.type,
     source,
     state,
-    ...(outcome === undefined ? {} : { outcome }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(detail === undefined ? {} : { detail }),
+    outcome,
+    reason,
+    detail,
     steps,
     events,
     findings,
     facts,
-  };
+  });
 }
 
 export function planUnreadable(order: Order, detail: string, facts: readonly OrderFact[] = []): OrderPlan {
@@ -78,14 +79,18 @@ function planMissingPrerequisite(
 ): OrderPlan {
   const { reason, message, facts, findings } = lack;
   const isNew = readyReason(order) !== reason;
-  return orderPlan(order, state, {
-    reason,
-    detail: message,
-    ...(facts === undefined ? {} : { facts }),
-    ...(findings === undefined ? {} : { findings }),
-    steps: statusSteps(order, statusOf(order, draft)),
-    events: isNew ? [eventOf(order, 'Warning', reason, message)] : NO_EVENTS,
-  });
+  return orderPlan(
+    order,
+    state,
+    omitUndefined({
+      reason,
+      detail: message,
+      facts,
+      findings,
+      steps: statusSteps(order, statusOf(order, draft)),
+      events: isNew ? [eventOf(order, 'Warning', reason, message)] : NO_EVENTS,
+    }),
+  );
 }
 
 /**
@@ -177,14 +182,18 @@ export function planFailure(
   } = {},
 ): OrderPlan {
   const { at = order.now, facts, findings } = more;
-  return orderPlan(order, 'failed', {
-    reason: order.kindInfo.failed,
-    detail: message,
-    ...(facts === undefined ? {} : { facts }),
-    ...(findings === undefined ? {} : { findings }),
-    steps: statusSteps(order, statusOf(order, failedStatus(order, message, at))),
-    events: [eventOf(order, 'Warning', order.kindInfo.failed, message)],
-  });
+  return orderPlan(
+    order,
+    'failed',
+    omitUndefined({
+      reason: order.kindInfo.failed,
+      detail: message,
+      facts,
+      findings,
+      steps: statusSteps(order, statusOf(order, failedStatus(order, message, at))),
+      events: [eventOf(order, 'Warning', order.kindInfo.failed, message)],
+    }),
+  );
 }
 
 /** Fails an order after a permanently rejected write or a name conflict. */

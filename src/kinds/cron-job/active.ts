@@ -1,6 +1,7 @@
 import type { SettleInput } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 
 /** An entry of `status.active`. */
@@ -26,14 +27,7 @@ export function isListedAsActive(run: Run, tracked: readonly ActiveJobRef[]): bo
 
 function reference(job: KubeObject): JsonObject {
   const { name, namespace, uid, resourceVersion } = job.metadata;
-  return {
-    apiVersion: job.apiVersion,
-    kind: job.kind,
-    name,
-    ...(namespace === undefined ? {} : { namespace }),
-    ...(resourceVersion === undefined ? {} : { resourceVersion }),
-    ...(uid === undefined ? {} : { uid }),
-  };
+  return omitUndefined({ apiVersion: job.apiVersion, kind: job.kind, name, namespace, resourceVersion, uid });
 }
 
 function entryFor(job: KubeObject, tracked: readonly ActiveJobRef[]): JsonObject {

@@ -1,8 +1,9 @@
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
 import { parseDuration } from '#core/time/duration.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';
 import type { EffectiveTiming } from './defaults.ts';
 
 /** A slot recorded in the status. Only the pin has `cron`, `timezone` and `jitter`. */
@@ -61,13 +62,13 @@ export function pinRecord(
   { zone, jitter }: EffectiveTiming,
   basesAfter: Instant | undefined,
 ): JsonObject {
-  return {
+  return omitUndefined({
     at: formatInstant(at),
     cron: recordedCron(cron),
     timezone: zone,
-    ...(jitter === undefined ? {} : { jitter }),
-    ...(basesAfter === undefined ? {} : { basesAfter: formatInstant(basesAfter) }),
-  };
+    jitter,
+    basesAfter: formatIfSet(basesAfter),
+  });
 }
 
 /** Whether the schedule has never pinned or started a slot. Only then does runOnCreate apply. */

@@ -1,5 +1,6 @@
 import type { Decision, Settled, SettleInput } from '#core/kind/kind.ts';
 import type { VerdictCode } from '#core/model/verdict.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { HoldReason } from '#core/run/concurrency.ts';
 import { blockersOf } from './blockers.ts';
 import { cancelledRuns, snapshotEvents } from './events.ts';
@@ -67,12 +68,12 @@ export function computeSnapshotScheduleStatus(input: SettleInput, reading: Resol
   const code = codeOf(input);
   const lost = droppedSlotFinding(input, reading);
   const reason = code === undefined ? reasonOf(input) : CODES[code];
-  return {
+  return omitUndefined({
     status: statusOf(input, reading),
     events: snapshotEvents(reading.schedule, input, reading.deadlineSeconds),
     findings: [...statusFindings(input, reading), ...(lost === undefined ? [] : [lost])],
-    ...(lost === undefined ? {} : { detail: lost.what }),
-    ...(code === undefined ? {} : { code }),
-    ...(reason === undefined ? {} : { reason }),
-  };
+    detail: lost?.what,
+    code,
+    reason,
+  });
 }

@@ -1,6 +1,7 @@
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { EffectiveTiming } from './defaults.ts';
@@ -16,7 +17,7 @@ export function timingOf(
   seed: string,
   basesAfter: Instant | undefined,
 ): TimingSource {
-  return {
+  return omitUndefined({
     expression: cron,
     expressionPath: EXPRESSION_PATH,
     dialect: DIALECTS.kopiur,
@@ -25,10 +26,10 @@ export function timingOf(
     seed,
     jitterSeconds,
     oftenBecause: OFTEN,
-    ...(zoneFrom === undefined ? {} : { zoneFrom }),
-    ...(jitterFrom === undefined ? {} : { jitterFrom }),
-    ...(basesAfter === undefined ? {} : { basesAfter }),
-  };
+    zoneFrom,
+    jitterFrom,
+    basesAfter,
+  });
 }
 
 /** Lets the schedule be checked even if other fields are invalid. */

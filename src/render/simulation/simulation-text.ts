@@ -2,6 +2,7 @@ import type { ScheduleSimulation, Simulation } from '#analysis/simulation/simula
 import type { SimulationRemarks } from '#analysis/simulation/simulation-document.ts';
 import type { HeldTime, MissedSlots, OutcomeCode, TimeSeriesSummary } from '#analysis/simulation/tally.ts';
 import { type SimulationTotals, simulationTotals } from '#analysis/simulation/totals.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { RunEnd } from '#core/run/lifecycle.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
@@ -171,15 +172,15 @@ function missedText({ key, zone }: ScheduleSimulation, missed: MissedSlots): str
 function together(a: MissedSlots, b: MissedSlots): MissedSlots {
   const { fate, reason, settledAt } = a;
   const isHeld = a.heldSeconds !== undefined || b.heldSeconds !== undefined;
-  return {
+  return omitUndefined({
     fate,
     first: instant(Math.min(a.first, b.first)),
     last: instant(Math.max(a.last, b.last)),
     count: a.count + b.count,
-    ...(settledAt === undefined ? {} : { settledAt }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(isHeld ? { heldSeconds: (a.heldSeconds ?? 0) + (b.heldSeconds ?? 0) } : {}),
-  };
+    settledAt,
+    reason,
+    heldSeconds: isHeld ? (a.heldSeconds ?? 0) + (b.heldSeconds ?? 0) : undefined,
+  });
 }
 
 /** By reason, the most frequent one first. */

@@ -1,4 +1,5 @@
 import { Composer, type ParsedNode, Parser, Schema } from 'yaml';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Limits } from '#source/limits.ts';
 import { lexemes } from './lexemes.ts';
 import { limitComposerErrors, TooManySyntaxErrors } from './limit-errors.ts';
@@ -101,11 +102,7 @@ function compose(text: string, limits: Limits, lenient: boolean): ComposedDocume
   }
   const fault = firstFault(stream, text);
   const secondAt = stream.documents[1]?.contents?.range[0];
-  return {
-    contents: stream.documents[0]?.contents ?? null,
-    ...(fault === undefined ? {} : { fault }),
-    ...(secondAt === undefined ? {} : { secondAt }),
-  };
+  return omitUndefined({ contents: stream.documents[0]?.contents ?? null, fault, secondAt });
 }
 
 /** Returns the nodes parsed before a limit was reached. */

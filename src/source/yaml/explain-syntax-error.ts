@@ -1,4 +1,5 @@
 import { type ParsedNode, visit } from 'yaml';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { PIPE_HINT } from '#core/object/piped-in.ts';
 import { lineAround } from '#source/text/line-index.ts';
 import type { Problem } from '#source/text/problem.ts';
@@ -111,12 +112,5 @@ export function explainSyntaxError(
   const fix = FIXES[code];
   const why = REASONS[code];
   const what = `not valid YAML: ${unquoted(message)}`;
-  return {
-    code: 'InvalidYaml',
-    severity: 'error',
-    at,
-    what,
-    ...(why === undefined ? {} : { why }),
-    ...(fix === undefined ? {} : { fix }),
-  };
+  return omitUndefined({ code: 'InvalidYaml', severity: 'error', at, what, why, fix });
 }

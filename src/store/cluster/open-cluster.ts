@@ -1,3 +1,4 @@
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { ProxyError } from '#net/proxy.ts';
 import { connect } from './auth/connect.ts';
 import type { KubeconfigRequest } from './auth/kubeconfig-files.ts';
@@ -59,18 +60,20 @@ export async function openCluster(
       stop,
       onPrompt,
     });
-    const store = openClusterStore({
-      connection,
-      reach: { namespaces, fallback },
-      timeoutMs,
-      ...(retryBudgetMs === undefined ? {} : { retryBudgetMs }),
-      dryRun,
-      contextFallback,
-      onUnanswered,
-      clock,
-      stop,
-      ...(onLargeList === undefined ? {} : { onLargeList }),
-    });
+    const store = openClusterStore(
+      omitUndefined({
+        connection,
+        reach: { namespaces, fallback },
+        timeoutMs,
+        retryBudgetMs,
+        dryRun,
+        contextFallback,
+        onUnanswered,
+        clock,
+        stop,
+        onLargeList,
+      }),
+    );
     return { ok: true, store };
   } catch (error) {
     if (error instanceof ConnectionError || error instanceof ProxyError) {

@@ -11,6 +11,7 @@ import { type Observed, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
@@ -54,13 +55,7 @@ export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: Simulat
     const id = keyId(key);
     const schedule = line?.changes.key;
     const made = timeOf(readTimeValue(object.metadata.creationTimestamp));
-    const subject = {
-      type,
-      key,
-      seen: at,
-      ...(made === undefined ? {} : { made }),
-      ...(schedule === undefined ? {} : { schedule }),
-    };
+    const subject = omitUndefined({ type, key, seen: at, made, schedule });
     const owner = controllerOf(object)?.name;
     const order: SimulatedOrder = {
       id,
