@@ -70,9 +70,7 @@ function decideTick(
   now: Instant,
   ids?: ReadonlySet<string>,
 ): Reconciliation {
-  const { settings, extend } = input;
-  const seen = { ...world.read(ids), settings, now };
-  return reconcile(extend === undefined ? seen : { ...seen, extend });
+  return reconcile({ ...world.read(ids), settings: input.settings, now });
 }
 
 function lookAhead(sim: SimState, id: string, entry: Entry, tick: Instant): void {

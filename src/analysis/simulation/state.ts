@@ -6,7 +6,6 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { ConcurrencyPool, RunEnd } from '#core/run/lifecycle.ts';
 import type { PartPlay } from '#core/run/pod-simulator.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import type { RunChange, SimulatedCluster } from './cluster.ts';
@@ -21,7 +20,6 @@ export interface SimulationInput {
   readonly observed: Observed;
   readonly kinds: readonly ScheduleKind[];
   readonly settings: Settings;
-  readonly extend?: ExtendedDays;
   /** The simulation covers [from, until). */
   readonly from: Instant;
   readonly until: Instant;

@@ -1,5 +1,4 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
-import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { Loaded, StoreRef } from '#app/load/session.ts';
 import { toInstant } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -69,16 +68,16 @@ export async function backfill(
   const ref = parseScheduleRef(ports, name);
   return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (unlocked) => {
     const range = rangeOf(unlocked, options);
-    const planned = await decide(unlocked, ref, range);
+    const planned = decide(unlocked, ref, range);
     const evaluation =
       planned.reconciliation.changeSet.counts.creates > 0 ? await lockForWriting(unlocked) : unlocked;
-    return apply(evaluation, evaluation === unlocked ? planned : await decide(evaluation, ref, range), range);
+    return apply(evaluation, evaluation === unlocked ? planned : decide(evaluation, ref, range), range);
   });
 }
 
-async function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Promise<Backfill> {
+function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Backfill {
   const { tick, now, diagnostics } = evaluation;
-  const { changes, source } = findStoredSchedule(evaluation, ref);
+  const { changes } = findStoredSchedule(evaluation, ref);
   const { key, verdict } = changes;
   if (verdict.code === 'observed') {
     const actor = verdict.actor ?? 'another controller';
@@ -88,7 +87,6 @@ async function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Pro
       diagnosticsAbout(diagnostics, key),
     );
   }
-  const extend = await loadCronExtension([source]);
   const result = planBackfill({
     ...range,
     schedule: changes,
@@ -96,7 +94,6 @@ async function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Pro
     observed: tick.observed,
     now,
     graceSeconds: tick.settings.graceSeconds,
-    ...(extend && { extend }),
   });
   switch (result.state) {
     case 'badTiming':

@@ -1,5 +1,4 @@
 import { valueAt } from '#api/field.ts';
-import { loadCronExtension } from '#app/load/cron-extension.ts';
 import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -63,8 +62,7 @@ export async function setSuspended(
       throw new MinutehandError('Blocked', `nothing was written: ${error.what}`, [], [`fix: ${error.fix}`]);
     const change = { ...schedule, suspended, suspension: suspensionOf(kind, object) };
     const outcome = decideOutcome(evaluation, change);
-    const effect =
-      suspended || outcome === 'unchanged' ? undefined : await previewResume(evaluation, schedule);
+    const effect = suspended || outcome === 'unchanged' ? undefined : previewResume(evaluation, schedule);
     if (effect !== undefined) options.onPreview?.(effect);
     const ignoredBy = suspended ? await warnIfIgnored(evaluation, schedule) : undefined;
     const undoneBy = await warnIfUndone(evaluation, change, outcome);
@@ -168,12 +166,11 @@ function decideOutcome(
   return 'refused';
 }
 
-async function previewResume(
+function previewResume(
   { tick: { observed }, settings, now }: Evaluation,
   { kind, source }: FoundSchedule,
-): Promise<Reconciliation> {
-  const extend = await loadCronExtension([source]);
-  return decideAsResumed({ observed, settings, now, ...(extend && { extend }) }, kind, source);
+): Reconciliation {
+  return decideAsResumed({ observed, settings, now }, kind, source);
 }
 
 async function write(

@@ -3,7 +3,6 @@ import type { Durations } from '#analysis/simulation/duration.ts';
 import type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
 import { type ScheduleSimulation, type Simulation, simulateStepwise } from '#analysis/simulation/simulate.ts';
 import { type SimulationRemarks, toSimulationDocument } from '#analysis/simulation/simulation-document.ts';
-import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports, Registry } from '#app/ports.ts';
@@ -12,7 +11,6 @@ import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/
 import type { ChangeSet } from '#core/change/change-set.ts';
 import { asDecidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { objectsOf } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { findSchedules } from './find-schedule.ts';
@@ -71,7 +69,6 @@ async function runTicks(
   const problem =
     pods.length === 0 ? undefined : unmatchedPodRuleMessage(pods, indexCountsByJobName(evaluation, played));
   if (problem !== undefined) throw invalidOptions(problem);
-  const extend = await loadCronExtension(kinds.flatMap(({ resource }) => objectsOf(tick.observed, resource)));
   const steps = simulateStepwise({
     observed: tick.observed,
     kinds,
@@ -81,7 +78,6 @@ async function runTicks(
     tickOffsetSeconds,
     durations,
     end: outcome,
-    ...(extend === undefined ? {} : { extend }),
     ...(played === undefined ? {} : { played }),
   });
   for (let step = steps.next(); ; step = steps.next()) {

@@ -1,4 +1,3 @@
-import { FORECAST_DEPTH, loadCronExtension } from '#app/load/cron-extension.ts';
 import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
@@ -35,17 +34,12 @@ export function unreadForecastKinds(kinds: readonly ForecastKind[], lists: Obser
 }
 
 /** Evaluates every object of the forecast-only kinds in `selected`. */
-export async function evaluateForecastSchedules(
+export function evaluateForecastSchedules(
   kinds: readonly ForecastKind[],
   selected: Observed,
   context: OpenContext,
-): Promise<readonly ForecastEntry[]> {
-  const objects = kinds.flatMap((kind) =>
-    objectsOf(selected, kind.resource).map((source) => ({ kind, source })),
+): readonly ForecastEntry[] {
+  return kinds.flatMap((kind) =>
+    objectsOf(selected, kind.resource).map((source) => openForecastEntry(kind, source, context)),
   );
-  const extend = await loadCronExtension(
-    objects.map(({ source }) => source),
-    FORECAST_DEPTH,
-  );
-  return objects.map(({ kind, source }) => openForecastEntry(kind, source, { ...context, extend }));
 }

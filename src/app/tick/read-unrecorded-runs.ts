@@ -2,7 +2,6 @@
 
 import { isSettled, unrecordedRunNames } from '#analysis/history/unrecorded-runs.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
-import { loadCronExtension } from '#app/load/cron-extension.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
 import type { Origin } from '#core/capture/capture.ts';
 import { draftSchedules } from '#core/decide/draft.ts';
@@ -90,19 +89,19 @@ function runCollector(store: Store, { kind, reading }: RunsRequest) {
 type Collector = ReturnType<typeof runCollector>;
 
 /** Finds the names of the changed schedules' unrecorded runs, and the namespaces in which names are not enough. */
-async function planReads(
+function planReads(
   request: RunsRequest,
   changed: readonly KubeObject[],
-): Promise<{ readonly lookups: readonly Lookup[]; readonly scans: ReadonlySet<string> }> {
+): { readonly lookups: readonly Lookup[]; readonly scans: ReadonlySet<string> } {
   const { kind, history, now, settings, afterTick } = request;
   const historyOf = (object: KubeObject) => history.get(keyId(keyOf(object)), object.metadata.uid);
   const known = new Set(changed.filter(historyOf));
-  const extend = await loadCronExtension([...known].map((object) => ({ object })));
   const drafts = draftSchedules({
     observed: new Map([...request.observed, [typeId(kind.run), { state: 'read', objects: [] }]]),
     kinds: [kind],
     isOwn: (one) => known.has(one),
-    ...{ settings, now, ...(extend && { extend }) },
+    settings,
+    now,
   });
   const scans = new Set(changed.filter((one) => !known.has(one)).map(namespaceOf));
   const seen = new Set(afterTick?.finishedRuns.get(kind)?.map(({ metadata }) => nameId(metadata)));
@@ -170,7 +169,7 @@ export async function readUnrecordedRuns(store: Store, request: RunsRequest): Pr
   if (unfinished && unfinished.state !== 'read' && !isTooLarge(unfinished)) return unfinished;
   if (short || changed.length === 0) return collector.listing();
 
-  const { lookups, scans } = await planReads(request, changed);
+  const { lookups, scans } = planReads(request, changed);
   await mapLimited(lookups, LOOKUPS_AT_ONCE, collector.get);
   await scan(collector, [...scans].sort(), request);
   return collector.listing();

@@ -1,5 +1,4 @@
 import type { TickPhase } from '#analysis/telemetry/tick-record.ts';
-import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { Input } from '#app/load/input.ts';
 import type { Installation } from '#app/load/installation.ts';
 import { hasFilters, type Selection, selectSchedules, unselectedSchedules } from '#app/load/select.ts';
@@ -117,8 +116,6 @@ async function readInput(store: OpenedStore, request: TickRequest): Promise<Tick
   const { settings, kinds, drivers, selection, now, reading, shard } = request;
   const all = await observe(store, request);
   const first = selectSchedules(all, kinds, selection);
-  const schedules = kinds.flatMap(({ resource }) => objectsOf(first, resource));
-  const extend = await loadCronExtension(schedules);
   const isSelected = orderFilter(all, request, selection);
   const skipped = request.skip?.(first);
   const isOwn = (object: KubeObject): boolean => isOfShard(object, shard) && !skipped?.has(object);
@@ -129,7 +126,6 @@ async function readInput(store: OpenedStore, request: TickRequest): Promise<Tick
     kinds,
     isSelected: (object: KubeObject) => isSelected(object) && isOrderOfShard(object, shard),
     isPartial: hasFilters(selection),
-    ...(extend === undefined ? {} : { extend }),
     ...((shard ?? skipped) && { isOwn }),
   };
   const needed =
@@ -183,7 +179,7 @@ async function withForecasts(
   const observed = new Map([...tick.observed, ...lists]);
   const selectable = forecasts.filter(({ resource }) => resource.namespaced || !selection.namespaces);
   const context = { settings, now, referents: referentsOf(observed) };
-  const entries = await evaluateForecastSchedules(
+  const entries = evaluateForecastSchedules(
     forecasts,
     selectSchedules(observed, forecasts, selection),
     context,

@@ -35,9 +35,9 @@ function clockAdvice(triggers: readonly CompiledTrigger[], { now }: CheckContext
     .slice(0, 1);
 }
 
-function triggersOf(schedule: Schedule, { extend }: CheckContext): readonly CompiledTrigger[] {
+function triggersOf(schedule: Schedule): readonly CompiledTrigger[] {
   const { timing } = schedule;
-  const result = compileSchedule(schedule, extend);
+  const result = compileSchedule(schedule);
   return result.ok
     ? [{ name: '', written: timing.expression, timing, compiled: result.timing, range: undefined }]
     : [];
@@ -51,7 +51,7 @@ function findingsOf(source: SourcedObject, context: CheckContext): readonly Find
   }
   const opened = openSchedule(kind, source, context);
   if (opened.state !== 'open' || opened.schedule.suspended) return [];
-  const triggers = triggersOf(opened.schedule, context);
+  const triggers = triggersOf(opened.schedule);
   return triggers.length === 0
     ? []
     : [...(kind.advice?.(opened.schedule) ?? []), ...clockAdvice(triggers, context)];

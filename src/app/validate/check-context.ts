@@ -1,12 +1,11 @@
 import { loadSchemaCheck } from '#api/schema-findings.ts';
 import type { TickSettings } from '#app/config/settings.ts';
-import { FORECAST_DEPTH, loadCronExtension } from '#app/load/cron-extension.ts';
 import type { Registry } from '#app/ports.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type CheckContext, hasDriverObjects, kindOf } from './check-object.ts';
+import { type CheckContext, hasDriverObjects } from './check-object.ts';
 
 export interface CheckRequest extends Pick<TickSettings, 'settings' | 'kinds' | 'forecastKinds' | 'drivers'> {
   readonly fieldValidation?: CheckContext['fieldValidation'];
@@ -21,13 +20,9 @@ export interface CheckRequest extends Pick<TickSettings, 'settings' | 'kinds' | 
 
 /** Builds the context for `checkObject`, loading only the libraries that the objects need. */
 export async function buildCheckContext({ checked, ...known }: CheckRequest): Promise<CheckContext> {
-  const { kinds, drivers, observed } = known;
+  const { drivers, observed } = known;
   return {
     ...known,
-    extend: await loadCronExtension(
-      checked.filter((source) => kindOf(source, [...kinds, ...known.forecastKinds]) !== undefined),
-      FORECAST_DEPTH,
-    ),
     checkSchema: await loadSchemaCheck(checked.map(({ object }) => object)),
     referents: referentsOf(observed),
     templates: hasDriverObjects(checked, drivers)

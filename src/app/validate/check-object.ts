@@ -21,7 +21,6 @@ import type { Json, SourcedObject } from '#core/object/object.ts';
 import { groupOf, isOfType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { neverFires } from '#core/slot/search.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -38,7 +37,6 @@ export interface CheckContext {
   readonly forecastKinds: readonly ForecastKind[];
   readonly settings: Settings;
   readonly now: Instant;
-  readonly extend: ExtendedDays | undefined;
   readonly referents: Referents;
   readonly observed: Observed;
   readonly objects: readonly SourcedObject[];
@@ -81,20 +79,16 @@ function unknownField(kind: string, path: readonly string[], known: readonly str
 }
 
 /** Checks the expression and time zone, even if the schedule is suspended or has other errors. */
-function timingProblems(
-  opened: Opened,
-  { rules }: ScheduleKind,
-  extend: ExtendedDays | undefined,
-): readonly Finding[] {
+function timingProblems(opened: Opened, { rules }: ScheduleKind): readonly Finding[] {
   const timing = opened.state === 'open' ? opened.schedule.timing : opened.timing;
   if (timing === undefined) return [];
-  const compiled = compileSchedule({ timing }, extend);
+  const compiled = compileSchedule({ timing });
   if (!compiled.ok) {
     const problem = timingFindings({ timing }, { state: 'badTiming', problem: compiled.problem });
     // An unknown zone hides errors in the expression, so check it again in UTC.
     const again =
       compiled.problem.code === 'UnknownTimeZone' && timing.zonePath !== timing.expressionPath
-        ? compileSchedule({ timing: { ...timing, zone: 'UTC' } }, extend)
+        ? compileSchedule({ timing: { ...timing, zone: 'UTC' } })
         : undefined;
     if (again === undefined || again.ok) return problem;
     return [...problem, ...timingFindings({ timing }, { state: 'badTiming', problem: again.problem })];
@@ -118,7 +112,7 @@ function kindFindings(source: SourcedObject, kind: ScheduleKind, context: CheckC
   // The general metadata check already reports these.
   const own = found.filter(({ code }) => code !== 'InvalidMetadata');
   const absent = opened.state === 'open' ? opened.schedule.absent() : [];
-  return [...own, ...absent, ...timingProblems(opened, kind, context.extend), ...unknownFields(source, kind)];
+  return [...own, ...absent, ...timingProblems(opened, kind), ...unknownFields(source, kind)];
 }
 
 /** Checks an object that schedules refer to. */

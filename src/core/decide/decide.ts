@@ -8,28 +8,14 @@ import { activeRuns, decideConcurrency } from '#core/run/concurrency.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { PlannedRun, RunPlan } from '#core/run/plan.ts';
 import { type DueSlots, decideSlot, type LatenessRule, type SlotDecision } from '#core/slot/decide-slot.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
-import { compileTiming, type Timing, type TimingInput } from '#core/slot/timing.ts';
+import { compileTiming, type Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { planReplacementDeletes } from './delete-run.ts';
 import { classifySlotRuns, type DecideInput, type SlotRunStates } from './slot-runs.ts';
 
-export function timingInput(
-  { timing }: Pick<BaseSchedule, 'timing'>,
-  extend: ExtendedDays | undefined,
-): TimingInput {
-  return extend === undefined ? timing : { ...timing, extend };
-}
-
-export function compileSchedule(
-  schedule: Pick<BaseSchedule, 'timing'>,
-  extend: ExtendedDays | undefined,
-): ReturnType<typeof compileTiming> {
-  const { timing } = schedule;
+export function compileSchedule({ timing }: Pick<BaseSchedule, 'timing'>): ReturnType<typeof compileTiming> {
   const compiled =
-    timing.refused === undefined
-      ? compileTiming(timingInput(schedule, extend))
-      : { ok: false as const, problem: timing.refused };
+    timing.refused === undefined ? compileTiming(timing) : { ok: false as const, problem: timing.refused };
   return compiled.ok ? compiled : { ok: false, problem: reportTimingPlaceholder(timing, compiled.problem) };
 }
 
@@ -51,7 +37,7 @@ function nextOf(slots: SlotDecision): Instant | undefined {
 export function decide(input: DecideInput): Decision {
   const { kind, schedule, now } = input;
   if (schedule.object.metadata.deletionTimestamp !== undefined) return { state: 'deleting' };
-  const compiled = compileSchedule(schedule, input.extend);
+  const compiled = compileSchedule(schedule);
   if (!compiled.ok) {
     if (schedule.suspended && kind.rules.suspendHides.includes(compiled.problem.code)) {
       return { state: 'suspended', timing: undefined, owed: undefined, next: undefined };

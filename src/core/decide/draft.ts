@@ -25,10 +25,9 @@ import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { runsOverHistoryLimit, runsPastTtl } from '#core/run/history.ts';
 import type { Run } from '#core/run/phase.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { possibleSlotRange, type SlotRange } from '#core/slot/range.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { decide, timingInput } from './decide.ts';
+import { decide } from './decide.ts';
 import { deleteRun } from './delete-run.ts';
 import { timingOf } from './entry-timing.ts';
 import { isIndependentOfRuns } from './quiet.ts';
@@ -40,7 +39,6 @@ export interface ReconcileInput {
   readonly kinds: readonly ScheduleKind[];
   readonly settings: Settings;
   readonly now: Instant;
-  readonly extend?: ExtendedDays;
   /** Selects the retention policies to apply. Defaults to all. */
   readonly isSelected?: (object: KubeObject) => boolean;
   /** A prebuilt index of the referents in `observed`. */
@@ -178,9 +176,8 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   const others = (): readonly Run[] => readRuns(index, schedule.otherKeys(), schedule.readOther);
   const proved = latestUnrecordedSlot(schedule, runs);
   const graceSeconds = writer.state === 'ours' ? settings.graceSeconds : 0;
-  const base = { kind, schedule, runs, others, proved, index, referents, graceSeconds, now };
-  const decision = decide(context.extend === undefined ? base : { ...base, extend: context.extend });
-  const range = source.provisional === true ? rangeOfEntry(schedule, decision, context.extend) : undefined;
+  const decision = decide({ kind, schedule, runs, others, proved, index, referents, graceSeconds, now });
+  const range = source.provisional === true ? rangeOfEntry(schedule, decision) : undefined;
   const entry: Entry = {
     kind,
     schedule,
@@ -253,13 +250,9 @@ function otherWriter(
   };
 }
 
-function rangeOfEntry(
-  schedule: Schedule,
-  decision: Decision,
-  extend: ExtendedDays | undefined,
-): SlotRange | undefined {
+function rangeOfEntry(schedule: Schedule, decision: Decision): SlotRange | undefined {
   const timing = timingOf(decision);
-  return timing === undefined ? undefined : possibleSlotRange(timingInput(schedule, extend), timing);
+  return timing === undefined ? undefined : possibleSlotRange(schedule.timing, timing);
 }
 
 /** Returns an `unreadable` verdict for a schedule whose runs were not read. An unread list must not count as empty. */

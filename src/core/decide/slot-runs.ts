@@ -5,7 +5,6 @@ import { isRunOfSlot } from '#core/run/ownership.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import type { PlannedRun, RunPlan, UnmetTarget } from '#core/run/plan.ts';
 import type { RunIndex } from '#core/run/run-index.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** The runs that a slot needs, grouped by whether they exist, are terminating, are blocked or can be created. */
@@ -94,5 +93,4 @@ export interface DecideInput {
   readonly referents: Referents;
   readonly graceSeconds: number;
   readonly now: Instant;
-  readonly extend?: ExtendedDays;
 }

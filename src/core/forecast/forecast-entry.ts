@@ -1,6 +1,6 @@
 import { internalErrorFinding } from '#core/checks/internal-error.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
-import { compileSchedule, timingInput } from '#core/decide/decide.ts';
+import { compileSchedule } from '#core/decide/decide.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { ForecastKind, ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
@@ -8,7 +8,6 @@ import type { Finding, OpenContext } from '#core/kind/kind.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { possibleSlotRange } from '#core/slot/range.ts';
 import { type CompiledTrigger, mergedSlots } from './triggers.ts';
 /** An evaluated object of a forecast-only kind. */
@@ -26,16 +25,11 @@ export interface ForecastEntry {
   readonly delegate?: Entry | undefined;
 }
 
-export interface ForecastContext extends OpenContext {
-  readonly extend?: ExtendedDays | undefined;
-}
-
 function compileTrigger(
   trigger: Trigger,
   { provisional }: SourcedObject,
-  { extend }: ForecastContext,
 ): { readonly usable?: CompiledTrigger; readonly findings: readonly Finding[] } {
-  const result = compileSchedule(trigger, extend);
+  const result = compileSchedule(trigger);
   if (!result.ok)
     return { findings: timingFindings(trigger, { state: 'badTiming', problem: result.problem }) };
   const { timing } = result;
@@ -45,7 +39,7 @@ function compileTrigger(
     return { findings: findings.map((finding) => ({ ...finding, severity: 'warning' })) };
   }
   const isSeedKnown = provisional !== true && trigger.timing.seed !== undefined;
-  const range = isSeedKnown ? undefined : possibleSlotRange(timingInput(trigger, extend), timing);
+  const range = isSeedKnown ? undefined : possibleSlotRange(trigger.timing, timing);
   return {
     usable: { ...trigger, compiled: range?.first ?? timing, range },
     findings: timingFindings(trigger, { state: 'waiting', timing, next: undefined }),
@@ -55,7 +49,7 @@ function compileTrigger(
 export function openForecastEntry(
   kind: ForecastKind,
   source: SourcedObject,
-  context: ForecastContext,
+  context: OpenContext,
 ): ForecastEntry {
   try {
     return evaluate(kind, source, context);
@@ -66,9 +60,9 @@ export function openForecastEntry(
   }
 }
 
-function evaluate(kind: ForecastKind, source: SourcedObject, context: ForecastContext): ForecastEntry {
+function evaluate(kind: ForecastKind, source: SourcedObject, context: OpenContext): ForecastEntry {
   const schedule = kind.open(source.object, context);
-  const compiled = schedule.triggers.map((trigger) => compileTrigger(trigger, source, context));
+  const compiled = schedule.triggers.map((trigger) => compileTrigger(trigger, source));
   const all = [
     ...schedule.findings,
     ...compiled.flatMap((one) => one.findings),

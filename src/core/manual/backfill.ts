@@ -14,7 +14,6 @@ import { keyId } from '#core/object/key.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Run } from '#core/run/phase.ts';
 import { indexRuns } from '#core/run/run-index.ts';
-import type { ExtendedDays } from '#core/slot/extended-days.ts';
 import { countBetween, enumerateSlots } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -35,7 +34,6 @@ export interface BackfillInput {
   readonly maxCreates: number;
   readonly maxCreatesPerLane?: number | undefined;
   readonly despiteRunning: boolean;
-  readonly extend?: ExtendedDays;
 }
 
 /** The limits that can cut a backfill short. */
@@ -63,8 +61,8 @@ export type BackfillResult =
 
 /** Plans runs for the missed slots of a range, within the budgets and the concurrency policy. */
 export function planBackfill(input: BackfillInput): BackfillResult {
-  const { entry, from, now, extend } = input;
-  const compiled = compileSchedule(entry.schedule, extend);
+  const { entry, from, now } = input;
+  const compiled = compileSchedule(entry.schedule);
   if (!compiled.ok) return { state: 'badTiming', what: compiled.problem.what };
   const { timing } = compiled;
   // Include slots from before the schedule was created.

@@ -1,3 +1,4 @@
+import { CronExpressionParser } from 'cron-parser';
 import { weekdayOf } from '#core/time/civil.ts';
 
 /** A day element beyond the Kubernetes grammar: `L`, `nL` and `n#k`. Weekdays count from 0, Sunday. */
@@ -6,23 +7,48 @@ export type ExtendedDay =
   | { readonly kind: 'last-weekday'; readonly weekday: number }
   | { readonly kind: 'nth-weekday'; readonly weekday: number; readonly nth: number };
 
-/**
- * Parses one element of a day field. It is injected because the core does not import cron-parser.
- * @returns undefined if the element is not an extended day
- */
-export type ExtendedDays = (
-  field: 'day of month' | 'day of week',
-  element: string,
-) => ExtendedDay | undefined;
-
 export interface ExtendedSets {
   readonly dates: readonly ExtendedDay[];
   readonly weekdays: readonly ExtendedDay[];
 }
 
-/** Whether the expression may contain `L` or `#`, which need the lazily loaded parser. */
+/** Whether the expression may contain `L` or `#`. */
 export function needsExtendedDays(expression: string): boolean {
   return /#|(?:^|[\s,\d]|[A-Za-z]{3})L(?=[\s,]|$)/.test(expression);
+}
+
+/** Without these options, cron-parser reads the clock and draws a random seed. */
+const PURE = { currentDate: 0, tz: 'UTC', hashSeed: 'unused' };
+
+/**
+ * Parses one element of a day field. This is the only use of cron-parser.
+ * @returns undefined if the element is not an extended day
+ */
+export function parseExtendedDays(
+  field: 'day of month' | 'day of week',
+  element: string,
+): ExtendedDay | undefined {
+  // Lists and steps are invalid within one element.
+  if (!/^[0-7]?(?:L|#[1-5])$/.test(element)) return undefined;
+  try {
+    return field === 'day of month' ? readDate(element) : readWeekday(element);
+  } catch {
+    return undefined;
+  }
+}
+
+function readDate(element: string): ExtendedDay | undefined {
+  const { values } = CronExpressionParser.parse(`0 0 ${element} * *`, PURE).fields.dayOfMonth;
+  return values.length === 1 && values[0] === 'L' ? { kind: 'last-day' } : undefined;
+}
+
+function readWeekday(element: string): ExtendedDay | undefined {
+  const { values, nthDay } = CronExpressionParser.parse(`0 0 * * ${element}`, PURE).fields.dayOfWeek;
+  const [value] = values;
+  if (value === undefined || values.length > 1) return undefined;
+  const weekday = Number.parseInt(String(value), 10) % 7;
+  if (nthDay > 0) return { kind: 'nth-weekday', weekday, nth: nthDay };
+  return String(value).endsWith('L') ? { kind: 'last-weekday', weekday } : undefined;
 }
 
 /** The days of a month as bits, day 1 at bit 0. */

@@ -38,15 +38,6 @@ export function unknownZone(name: string, problem: ZoneNameProblem): TimingProbl
   };
 }
 
-export function missingParserProblem(text: string): TimingProblem {
-  return {
-    code: 'UnsupportedSchedule',
-    text,
-    what: `the schedule ${quote(text)} has \`L\` or \`#\`, which cannot be parsed`,
-    why: 'the parser for this syntax was not loaded',
-  };
-}
-
 export function jitterTooWideProblem(seconds: number): TimingProblem {
   return {
     code: 'UnsupportedSchedule',

@@ -6,9 +6,9 @@ import { splitWords, trimBlanks } from './blanks.ts';
 import type { Dialect, DstRule } from './dialect.ts';
 import {
   type ExtendedDay,
-  type ExtendedDays,
   type ExtendedSets,
   needsExtendedDays,
+  parseExtendedDays,
 } from './extended-days.ts';
 import { valueAt, WEEKDAYS_TO_6, WEEKDAYS_TO_7 } from './field.ts';
 import { type CronFields, NO_FIELDS } from './fields.ts';
@@ -16,13 +16,7 @@ import { type JitterWindow, jitterWindowOf, substituteH } from './jitter.ts';
 import { EVERY, macroFields } from './macro.ts';
 import { neverMatches, parseFields } from './parse.ts';
 import { splitZonePrefix } from './prefix.ts';
-import {
-  jitterTooWideProblem,
-  missingParserProblem,
-  type TimingProblem,
-  tooLong,
-  unknownZone,
-} from './problem.ts';
+import { jitterTooWideProblem, type TimingProblem, tooLong, unknownZone } from './problem.ts';
 import { cronSyntaxProblem } from './syntax-error.ts';
 import { DAY_MINUTES, timesBefore } from './times.ts';
 
@@ -33,13 +27,14 @@ interface ExtractedDays {
 }
 
 /** Extracts the extended elements. Invalid ones remain, and the main parser rejects them. */
-function takeExtendedDays(text: string, extend: ExtendedDays): ExtractedDays {
+function takeExtendedDays(text: string): ExtractedDays {
   const fields = splitWords(text);
   const dates: ExtendedDay[] = [];
   const weekdays: ExtendedDay[] = [];
   const rest = fields.map((field, index) => {
-    if (index === 2) return takeFrom(field, dates, (element) => extend('day of month', element));
-    if (index === 4) return takeFrom(field, weekdays, (element) => extend('day of week', numbered(element)));
+    if (index === 2) return takeFrom(field, dates, (element) => parseExtendedDays('day of month', element));
+    if (index === 4)
+      return takeFrom(field, weekdays, (element) => parseExtendedDays('day of week', numbered(element)));
     return field;
   });
   return { text: rest.join(' '), sets: { dates, weekdays } };
@@ -85,8 +80,6 @@ export interface TimingInput {
   readonly allowStoredPrefix?: boolean;
   /** Base slots up to this time are done, regardless of their jitter. */
   readonly basesAfter?: Instant;
-  /** Parses `L`, `nL` and `n#k`. Required if `needsExtendedDays` is true for the expression. */
-  readonly extend?: ExtendedDays;
 }
 
 export interface TimingNote {
@@ -179,8 +172,8 @@ function compileIn(
     });
   }
   const resolved = resolve(input, dialect, text);
-  const fields = readFields(input, dialect, resolved);
-  if (fields === undefined) return rejected(whyRejected(input, dialect, text));
+  const fields = readFields(dialect, resolved);
+  if (fields === undefined) return rejected(whyRejected(dialect, text));
   return finish(input, { zone, resolved, storedPrefix, fields, period: 0 });
 }
 
@@ -234,18 +227,17 @@ function resolve(input: TimingInput, dialect: Dialect, text: string): string {
   return dialect.hash && text.includes('H') ? substituteH(ranged, input.seed ?? '') : ranged;
 }
 
-function readFields(input: TimingInput, dialect: Dialect, text: string): CronFields | undefined {
+function readFields(dialect: Dialect, text: string): CronFields | undefined {
   const spec = dialect.sundayAsSeven ? WEEKDAYS_TO_7 : WEEKDAYS_TO_6;
-  if (!dialect.extendedDays || input.extend === undefined || !needsExtendedDays(text))
+  if (!dialect.extendedDays || !needsExtendedDays(text))
     return parseFields(text, spec, undefined, dialect.bothDays);
-  const rest = takeExtendedDays(text, input.extend);
+  const rest = takeExtendedDays(text);
   return parseFields(rest.text, spec, rest.sets);
 }
 
-function whyRejected(input: TimingInput, dialect: Dialect, text: string): TimingProblem {
-  if (!dialect.extendedDays || !needsExtendedDays(text)) return cronSyntaxProblem(text, input.dialect);
-  if (input.extend === undefined) return missingParserProblem(text);
-  return cronSyntaxProblem(takeExtendedDays(text, input.extend).text, input.dialect);
+function whyRejected(dialect: Dialect, text: string): TimingProblem {
+  if (!dialect.extendedDays || !needsExtendedDays(text)) return cronSyntaxProblem(text, dialect);
+  return cronSyntaxProblem(takeExtendedDays(text).text, dialect);
 }
 
 /** If both day fields are restricted, a day matches when either does. This often surprises users. */

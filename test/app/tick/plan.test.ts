@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { loadCronExtension } from '#app/load/cron-extension.ts';
 import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -127,21 +126,5 @@ describe('plan', () => {
     expect(await names()).toEqual(['p']);
     expect(await names('-R')).toEqual(['p', 'q']);
     expect(await names('-f', 'sub')).toEqual(['p', 'q']);
-  });
-});
-
-describe('the parser for L and # in cron expressions', () => {
-  const object = (spec: { readonly schedule: string | { readonly cron: string } }) => ({
-    object: { apiVersion: 'x/v1', kind: 'X', metadata: { name: 'x' }, spec },
-  });
-
-  test('is loaded only if an expression may need it', async () => {
-    expect(
-      await loadCronExtension([object({ schedule: '0 3 * * *' }), object({ schedule: '@daily' })]),
-    ).toBeUndefined();
-    expect(
-      await loadCronExtension([object({ schedule: '0 3 * * *' }), object({ schedule: '0 3 L * *' })]),
-    ).toBeTypeOf('function');
-    expect(await loadCronExtension([object({ schedule: { cron: '0 3 * * 5#2' } })])).toBeTypeOf('function');
   });
 });

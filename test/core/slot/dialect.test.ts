@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { firstAfter, neverFires } from '#core/slot/search.ts';
 import { compileTiming } from '#core/slot/timing.ts';
-import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import { at, compiled, formatOrNull, problemOf } from '#test/core/slot/support/compiled.ts';
 import type { DialectName } from './support/compiled.ts';
 
@@ -123,7 +122,6 @@ describe.each(dialects)('dialect %s', (dialect) => {
       zone: 'UTC',
       seed: UID,
       every: AFTER,
-      extend: parseExtendedDays,
     });
     expect(result.ok ? formatOrNull(firstAfter(result.timing, AFTER)) : 'refused').toBe(answers[dialect]);
   });
@@ -173,17 +171,13 @@ describe('dialect kubernetes', () => {
 });
 
 describe('dialect kopiur', () => {
-  it('reports L as unsupported if the extended parser is not supplied', () => {
-    expect(problemOf('0 6 L * *', { dialect: 'kopiur' }).code).toBe('UnsupportedSchedule');
-  });
-
   it('keeps both the original expression and the one with H resolved', () => {
     const timing = compiled('H  H * * *', { dialect: 'kopiur', seed: UID });
     expect([timing.expression, timing.resolved]).toEqual(['H  H * * *', '35 16 * * *']);
   });
 
   it('finds a fifth Monday in February forty years ahead', () => {
-    const timing = compiled('0 6 * 2 1#5', { dialect: 'kopiur', extend: parseExtendedDays });
+    const timing = compiled('0 6 * 2 1#5', { dialect: 'kopiur' });
     expect(formatOrNull(firstAfter(timing, at('2072-03-01T00:00Z')))).toBe('2112-02-29T06:00:00Z');
   });
 });

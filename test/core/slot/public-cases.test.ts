@@ -4,7 +4,6 @@ import { dstNotes } from '#core/slot/notes.ts';
 import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore, neverFires } from '#core/slot/search.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import { at, compiled, formatOrNull, problemOf } from '#test/core/slot/support/compiled.ts';
 import type { DialectName } from './support/compiled.ts';
 
@@ -130,7 +129,7 @@ describe('syntax limits of the cron dialects', () => {
   });
 
   it('a SnapshotSchedule accepts L and rejects a seconds field', () => {
-    const input = { dialect: 'kopiur', extend: parseExtendedDays } as const;
+    const input = { dialect: 'kopiur' } as const;
     expect(formatOrNull(firstAfter(compiled('0 6 L * *', input), at('2026-05-01T00:00Z')))).toBe(
       '2026-05-31T06:00:00Z',
     );

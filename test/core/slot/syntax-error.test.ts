@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { compileTiming } from '#core/slot/timing.ts';
-import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import type { DialectName } from './support/compiled.ts';
 import { compiled, problemOf } from './support/compiled.ts';
 
@@ -38,7 +37,7 @@ describe('an invalid cron expression', () => {
   ] as const)(
     '%s in dialect %s is rejected with the field %s, the text %s and a fix',
     (expression, dialect, field, text, fix) => {
-      const problem = problemOf(expression, { dialect, extend: parseExtendedDays });
+      const problem = problemOf(expression, { dialect });
       expect(problem).toMatchObject({ code: 'InvalidSchedule', field, text, fix });
       expect(problem.what).toBe(`${field} \`${text}\` is invalid`);
       expect(problem.why.length).toBeGreaterThan(10);
@@ -120,7 +119,6 @@ describe('an invalid cron expression', () => {
               expression,
               dialect: DIALECTS[dialect],
               zone: 'UTC',
-              extend: parseExtendedDays,
             });
             if (result.ok) continue;
             expect(result.problem.what).not.toContain('the schedule `');

@@ -10,7 +10,6 @@ import type { KubeObject } from '#core/object/object.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';
-import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import type { Store } from '#store/port.ts';
 import { crashSweep } from './crash-sweep.ts';
 import { describeTick, type TickText } from './describe-tick.ts';
@@ -44,7 +43,6 @@ export function decide(observed: Observed, tick: TickPlan, beside: DriverReadRes
     kinds: KINDS,
     settings: settingsOf(tick),
     now: tick.now,
-    extend: parseExtendedDays,
   });
 }
 

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { needsExtendedDays } from '#core/slot/extended-days.ts';
+import { needsExtendedDays, parseExtendedDays } from '#core/slot/extended-days.ts';
 import { enumerateSlots } from '#core/slot/search.ts';
 import { instant } from '#core/time/instant.ts';
-import { parseExtendedDays } from '#source/cron-parser-days.ts';
 import { compiled } from '#test/core/slot/support/compiled.ts';
 
 describe('parsing L and # in a cron expression', () => {
@@ -70,7 +69,7 @@ describe('cron expressions with L and #', () => {
     ['0 0 * * 2#5', (date) => date.getUTCDay() === 2 && week(date) === 5],
     ['0 0 L * 3#1', (date) => isLast(date) || (date.getUTCDay() === 3 && week(date) === 1)],
   ])('%s fires on exactly the expected days of a century', (expression, matches) => {
-    const timing = compiled(expression, { dialect: 'kopiur', extend: parseExtendedDays });
+    const timing = compiled(expression, { dialect: 'kopiur' });
     const [from, end] = [Date.UTC(2000, 0, 1) / 1000, Date.UTC(2100, 0, 1) / 1000];
     const wanted: number[] = [];
     for (let day = from; day < end; day += 86_400) if (matches(new Date(day * 1000))) wanted.push(day);
