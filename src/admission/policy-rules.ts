@@ -1,6 +1,6 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
-import { valueAt } from '#api/field.ts';
 import type { FieldPath, JsonObject } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import type { CelCompileResult, CelEvaluator, CelResult } from './cel/evaluator.ts';
 import { type AstNode, allAstNodes } from './cel/rewrite.ts';
 import { lazyMap, UnknownOfflineError, withUnknown } from './cel/unknown.ts';

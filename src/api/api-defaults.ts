@@ -1,6 +1,6 @@
-import { sameValue } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { isList, isObject } from './field.ts';
+import { isList } from './field.ts';
 import { parseQuantity, roundedUp } from './quantity.ts';
 
 /** Job and pod values that are equivalent to an omitted field, keyed by `field` or `parent.field`. */

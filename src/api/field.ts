@@ -1,3 +1,4 @@
+import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { type FieldProblem, type Issue, issueAt, wrongType } from './issue.ts';
 
@@ -31,10 +32,6 @@ export function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-export function isObject(value: Json): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 export function pathOf(field: FieldCursor, keys: FieldPath): FieldPath {
   const path: (string | number)[] = [];
   let at = field;
@@ -43,15 +40,6 @@ export function pathOf(field: FieldCursor, keys: FieldPath): FieldPath {
     at = at.up;
   }
   return [...field.check.base, ...path.reverse(), ...keys];
-}
-
-export function valueAt(value: Json | undefined, path: readonly string[]): Json | undefined {
-  let at = value;
-  for (const key of path) {
-    if (at === undefined || !isObject(at) || !Object.hasOwn(at, key)) return undefined;
-    at = at[key];
-  }
-  return at;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { type ObjectField, report, valueAt } from './field.ts';
+import { valueAt } from '#core/object/value-at.ts';
+import { type ObjectField, report } from './field.ts';
 import { issueAt } from './issue.ts';
 import { byteLength, dnsLabelProblem } from './metadata.ts';
 import { escapeForMessage } from './shown-value.ts';

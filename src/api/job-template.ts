@@ -1,15 +1,15 @@
+import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import {
   checkPresent,
   type FieldCheck,
   isAbsent,
-  isObject,
   type ObjectField,
   readObject,
   readStruct,
   report,
   rootObject,
-  valueAt,
 } from './field.ts';
 import { type Issue, tooLong, unsupported } from './issue.ts';
 import { checkJobName, isOtherLabel, type JobContext } from './job-name.ts';

@@ -1,7 +1,8 @@
-import { sameValue } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import { equalsIgnoringDefaults, withoutApiDefaults } from './api-defaults.ts';
-import { isList, isObject, valueAt } from './field.ts';
+import { isList } from './field.ts';
 import { type FieldProblem, type Issue, issueAt } from './issue.ts';
 
 /** Immutable fields and their defaults. */

@@ -2,8 +2,7 @@ import type { Live } from '#core/kind/driver.ts';
 import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { itemsAt, memberAt } from '#core/object/value-at.ts';
-import { valueAt } from './field.ts';
+import { itemsAt, memberAt, valueAt } from '#core/object/value-at.ts';
 import { compareQuantity, parseQuantity } from './quantity.ts';
 
 const QUOTA = resourceType('', 'v1', 'ResourceQuota', 'resourcequotas');

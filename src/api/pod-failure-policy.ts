@@ -1,3 +1,4 @@
+import { valueAt } from '#core/object/value-at.ts';
 import {
   isAbsent,
   isList,
@@ -7,7 +8,6 @@ import {
   readList,
   readObject,
   report,
-  valueAt,
 } from './field.ts';
 import { tooMany, unsupported } from './issue.ts';
 import { qualifiedNameProblem } from './metadata.ts';

@@ -1,9 +1,11 @@
-import { type FieldCursor, isList, isObject, type ObjectField, pathOf, report, valueAt } from '#api/field.ts';
+import { type FieldCursor, isList, type ObjectField, pathOf, report } from '#api/field.ts';
 import { type FieldProblem, type Issue, issueFinding, pathText, unsupported, wrongType } from '#api/issue.ts';
 import { quantityProblem } from '#api/quantity.ts';
 import { booleanProblem, integerProblem } from '#api/read-scalar.ts';
 import type { Finding } from '#core/kind/kind.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { GITOPS_RULES } from './gitops-rules.ts';
 import { GITOPS_TYPES } from './gitops-types.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type ObjectField, report, valueAt } from '#api/field.ts';
+import { type ObjectField, report } from '#api/field.ts';
 import {
   checkLabels,
   dnsLabelProblem,
@@ -7,6 +7,7 @@ import {
   labelValueProblem,
   qualifiedNameProblem,
 } from '#api/metadata.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import {
   choice,
   forbidden,

@@ -1,5 +1,6 @@
-import { isAbsent, isList, isObject, type ObjectField, report } from '#api/field.ts';
+import { isAbsent, isList, type ObjectField, report } from '#api/field.ts';
 import { unsupported } from '#api/issue.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { elementType, STRUCTS } from './types.ts';
 

@@ -37,7 +37,7 @@ const LAYOUT = /^([^*]*\/)\*[^/]*?(\.[^*/]+)$/;
 function secretTemplates(strategy: Json): readonly string[] {
   return [valueAt(strategy, ['deleteTemplate', 'spec', 'containers'])]
     .flat()
-    .flatMap((container) => valueAt(container ?? null, ['envFrom']))
+    .flatMap((container) => valueAt(container, ['envFrom']))
     .flatMap((source) =>
       isObject(source) && isObject(source.secretRef) && source.secretRef.optional !== true
         ? (textMember(source.secretRef, 'name') ?? [])

@@ -1,4 +1,3 @@
-import { valueAt } from '#api/field.ts';
 import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -17,6 +16,7 @@ import type { Suspension } from '#core/model/suspension.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import type { ObjectDocument } from '#schemas/schema-parts.ts';

@@ -1,21 +1,14 @@
 import type { Finding } from '#core/kind/kind.ts';
-import { isObject } from '#core/object/canonical.ts';
-import type { FieldPath, KubeObject } from '#core/object/object.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { placeholderIn } from '#core/object/placeholder.ts';
+import { valueAt } from '#core/object/value-at.ts';
 import type { TimingInput, TimingProblem } from '#core/slot/timing.ts';
-
-function valueAt(object: KubeObject, path: FieldPath): unknown {
-  return path.reduce<unknown>((value, step) => {
-    if (typeof step === 'number') return Array.isArray(value) ? value[step] : undefined;
-    return isObject(value) && Object.hasOwn(value, step) ? value[step] : undefined;
-  }, object);
-}
 
 /** Reports an unsubstituted placeholder instead of the type error that it causes. */
 export function reportPlaceholder(object: KubeObject, finding: Finding): Finding {
   // Strategy templates are rendered by the driver.
   if (finding.severity !== 'error' || finding.code === 'TemplateFails') return finding;
-  const value = valueAt(object, finding.path);
+  const value = valueAt(object as JsonObject, finding.path);
   const placeholder = typeof value === 'string' ? placeholderIn(value) : undefined;
   if (placeholder === undefined) return finding;
   const { what, why, fix } = placeholder;

@@ -7,16 +7,16 @@ export function memberAt(value: Json | undefined, key: string | number): Json | 
   return isObject(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
-export function valueAt(root: Json, path: FieldPath): Json | undefined {
+export function valueAt(root: Json | undefined, path: FieldPath): Json | undefined {
   return path.reduce<Json | undefined>(memberAt, root);
 }
 
 export function itemsAt(root: Json | undefined, ...path: string[]): readonly Json[] {
-  const value = valueAt(root ?? null, path);
+  const value = valueAt(root, path);
   return Array.isArray(value) ? value : [];
 }
 
 export function textAt(root: Json | undefined, ...path: string[]): string | undefined {
-  const value = valueAt(root ?? null, path);
+  const value = valueAt(root, path);
   return typeof value === 'string' ? value : undefined;
 }

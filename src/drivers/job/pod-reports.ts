@@ -39,7 +39,7 @@ export function podsOf({ namespace, jobName }: Pick<Order, 'namespace' | 'jobNam
 function terminationsOf({ status }: KubeObject): readonly Termination[] {
   const containers = isObject(status) ? [status.containerStatuses, status.initContainerStatuses].flat() : [];
   return containers.flatMap((container) => {
-    const end = valueAt(container ?? null, ['state', 'terminated']);
+    const end = valueAt(container, ['state', 'terminated']);
     if (!isObject(end)) return [];
     return {
       exitCode: end.exitCode,
@@ -164,7 +164,7 @@ export function wasInterrupted(pods: readonly KubeObject[], job: KubeObject): bo
   const own = ownPods(pods, job);
   return (
     conditionOf(job.status, 'Failed')?.reason === 'DeadlineExceeded' ||
-    Number(valueAt(job.status ?? null, ['failed'])) > own.length ||
+    Number(valueAt(job.status, ['failed'])) > own.length ||
     own.flatMap(terminationsOf).some(({ exitCode }) => Number(exitCode) > 128)
   );
 }

@@ -14,7 +14,7 @@ export interface Capacity {
 const DATA_PATH = /postgres|pgdata|pgsql|mysql|mariadb|redis|valkey/;
 
 function bytesAt(root: Json | undefined, ...path: string[]): number | undefined {
-  const size = parseQuantity(valueAt(root ?? null, path));
+  const size = parseQuantity(valueAt(root, path));
   return size?.sign === 1 ? Math.floor(Number(`${size.digits}e${size.exponent}`)) : undefined;
 }
 

@@ -2,7 +2,7 @@ import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { ObjectSources, Tombstone } from '#store/directory/resolve.ts';
 import type { Session } from '#store/directory/session.ts';
-import { mapBounded } from './bounded.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import type { StateFileContent } from './state-object.ts';
 import { directoryOf, kindDirectory, objectPath, TOMBSTONES, tombstonePath } from './state-path.ts';
 import type { NamespaceDirectory } from './state-reader.ts';
@@ -39,7 +39,7 @@ async function readTombstones(session: Session, directory: string): Promise<Tomb
   const paths = directories.flatMap((one) => one.paths).map((path) => path.slice(TOMBSTONES.length + 1));
   const read = new Map<string, Tombstone>();
   const damaged = new Map<string, Damaged>();
-  await mapBounded(paths, 16, async (path) => {
+  await mapLimited(paths, 16, async (path) => {
     try {
       read.set(path, (await session.reader.tombstone(path)) ?? { uid: undefined });
     } catch (error) {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { isObject } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Tombstone } from '#store/directory/resolve.ts';
-import { mapBounded } from './bounded.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import { codeOf } from './file-error.ts';
 import type { DirectoryEntry, StateFiles } from './state-files.ts';
 import { classifyStateReadError, parseState, type StateFileContent } from './state-object.ts';
@@ -99,7 +99,7 @@ async function readNamespaces(
   kind: string,
 ): Promise<readonly NamespaceDirectory[]> {
   const entries = await onFile(join(root, kind), 'read', () => entriesOf(files, join(root, kind)));
-  const read = await mapBounded(entries, READS_IN_FLIGHT, (entry) =>
+  const read = await mapLimited(entries, READS_IN_FLIGHT, (entry) =>
     readNamespace(files, root, `${kind}/${entry.name}`, entry),
   );
   return read.flatMap((directory) => directory ?? []);
@@ -129,7 +129,7 @@ async function readTombstone(files: StateFiles, root: string, path: string): Pro
 
 async function listKinds(files: StateFiles, root: string): Promise<readonly string[]> {
   const groups = await directoriesOf(files, root, '.');
-  const kinds = await mapBounded(groups, READS_IN_FLIGHT, async (group) =>
+  const kinds = await mapLimited(groups, READS_IN_FLIGHT, async (group) =>
     (await directoriesOf(files, root, group)).map((kind) => `${group}/${kind}`),
   );
   return kinds.flat();
@@ -153,14 +153,14 @@ export function stateReader(files: StateFiles, root: string | undefined): StateR
     pathsOfKind: async (directory) => {
       const namespaces = await directoriesOf(files, root, directory);
       return (
-        await mapBounded(namespaces, READS_IN_FLIGHT, (name) =>
+        await mapLimited(namespaces, READS_IN_FLIGHT, (name) =>
           objectFilesOf(files, root, `${directory}/${name}`),
         )
       ).flat();
     },
     kinds: () => listKinds(files, root),
     storedAt: async (paths) => {
-      const read = await mapBounded(paths, READS_IN_FLIGHT, (path) => readStored(files, root, path));
+      const read = await mapLimited(paths, READS_IN_FLIGHT, (path) => readStored(files, root, path));
       return new Map(paths.map((path, index) => [path, read[index] ?? { state: 'missing' }]));
     },
   };

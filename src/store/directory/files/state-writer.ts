@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { sha256 } from '#store/directory/digest.ts';
-import { mapBounded } from './bounded.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
 import { codeOf } from './file-error.ts';
 import { holdsLock, type LockContext } from './lock.ts';
 import { META_FILE, serializeMeta, versionNumber } from './meta.ts';
@@ -97,7 +97,7 @@ async function replaceFiles(state: WriterState, targets: readonly TextFile[]): P
   });
   for (const directory of new Set(staged.map((file) => file.directory)))
     await makeDirectory(state, directory);
-  const failures = await mapBounded(staged, WRITES_IN_FLIGHT, (file) =>
+  const failures = await mapLimited(staged, WRITES_IN_FLIGHT, (file) =>
     onFile(join(root, file.path), 'write', () => files.writeNew(file.temporary, file.text, true)).then(
       () => undefined,
       (error: unknown) => ({ error }),
