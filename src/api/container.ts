@@ -1,5 +1,5 @@
 import type { Json } from '#core/object/object.ts';
-import { type ListField, type ObjectField, readItem, readList, readObject, report } from './field.ts';
+import { type ListField, type ObjectField, readItems, readList, readObject, report } from './field.ts';
 import { dnsLabelProblem } from './metadata.ts';
 import { compareQuantity, parseQuantity, quantityProblem } from './quantity.ts';
 import { checkTexts, readChoice, readRequiredText, readText } from './read-scalar.ts';
@@ -30,22 +30,9 @@ function checkVariable(variable: ObjectField): void {
   }
 }
 
-function checkVariables(container: ObjectField, key: string): void {
-  const list = readList(container, key);
-  if (list === undefined) return;
-  for (let index = 0; index < list.value.length; index++) {
-    const variable = readItem(list, index);
-    if (variable !== undefined) checkVariable(variable);
-  }
-}
-
 function checkMounts(container: ObjectField, volumes: ReadonlySet<string>): void {
-  const list = readList(container, 'volumeMounts');
-  if (list === undefined) return;
   const paths = new Set<string>();
-  for (let index = 0; index < list.value.length; index++) {
-    const mount = readItem(list, index);
-    if (mount === undefined) continue;
+  for (const mount of readItems(readList(container, 'volumeMounts'))) {
     const name = readRequiredText(mount, 'name');
     if (name !== undefined && !volumes.has(name)) {
       const fix = 'name one of the volumes of the pod';
@@ -118,12 +105,13 @@ function checkImage(container: ObjectField): void {
   report(container, ['image'], { kind: 'invalid', value: image, detail });
 }
 
-function checkName(container: ObjectField, taken: Set<string>): void {
-  const name = readRequiredText(container, 'name');
+/** Checks the name of a container or volume, and adds it to `taken`. */
+export function checkUniqueName(item: ObjectField, taken: Set<string>): void {
+  const name = readRequiredText(item, 'name');
   if (name === undefined) return;
   const problem = dnsLabelProblem(name);
-  if (problem !== undefined) report(container, ['name'], { kind: 'invalid', value: name, detail: problem });
-  else if (taken.has(name)) report(container, ['name'], { kind: 'duplicate', value: name });
+  if (problem !== undefined) report(item, ['name'], { kind: 'invalid', value: name, detail: problem });
+  else if (taken.has(name)) report(item, ['name'], { kind: 'duplicate', value: name });
   taken.add(name);
 }
 
@@ -131,16 +119,18 @@ function checkName(container: ObjectField, taken: Set<string>): void {
  * Checks the container rules that would prevent a Job's pods from being created.
  * @param taken the container names seen so far; this list's names are added
  */
-export function checkContainers(list: ListField, taken: Set<string>, volumes: ReadonlySet<string>): void {
-  for (let index = 0; index < list.value.length; index++) {
-    const container = readItem(list, index);
-    if (container === undefined) continue;
-    checkName(container, taken);
+export function checkContainers(
+  list: ListField | undefined,
+  taken: Set<string>,
+  volumes: ReadonlySet<string>,
+): void {
+  for (const container of readItems(list)) {
+    checkUniqueName(container, taken);
     checkImage(container);
     checkMounts(container, volumes);
     checkTexts(container, 'command');
     checkTexts(container, 'args');
-    checkVariables(container, 'env');
+    for (const variable of readItems(readList(container, 'env'))) checkVariable(variable);
     checkResources(container, 'resources');
     // The server replaces an empty policy with its default.
     if (container.value.imagePullPolicy !== '') readChoice(container, 'imagePullPolicy', PULL_POLICIES);

@@ -95,10 +95,12 @@ export function readList(parent: ObjectField, key: string): ListField | undefine
   return undefined;
 }
 
-/** Reads an item of an object list. Null counts as an empty object. */
-export function readItem(list: ListField, index: number): ObjectField | undefined {
-  const value = list.value[index] ?? NOTHING;
-  if (isObject(value)) return { up: list, key: index, check: list.check, value };
-  report(list, [index], wrongType(value, 'an object'));
-  return undefined;
+/** Yields the objects of a list, and reports other items as it passes them. Null counts as an empty object. */
+export function* readItems(list: ListField | undefined): Iterable<ObjectField> {
+  if (list === undefined) return;
+  for (let index = 0; index < list.value.length; index++) {
+    const value = list.value[index] ?? NOTHING;
+    if (isObject(value)) yield { up: list, key: index, check: list.check, value };
+    else report(list, [index], wrongType(value, 'an object'));
+  }
 }

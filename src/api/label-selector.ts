@@ -1,5 +1,5 @@
 import type { FieldPath, Json } from '#core/object/object.ts';
-import { type ObjectField, readItem, readList, readObject, report, rootObject } from './field.ts';
+import { type ObjectField, readItems, readList, readObject, report, rootObject } from './field.ts';
 import type { Issue } from './issue.ts';
 import {
   type LabelRequirement,
@@ -209,10 +209,8 @@ function readRequirements(selector: ObjectField): readonly LabelRequirement[] {
     const values = new Set([typeof value === 'string' ? value : '']);
     requirements.push({ operator: 'In', key, values });
   }
-  const expressions = readList(selector, 'matchExpressions');
-  for (let index = 0; index < (expressions?.value.length ?? 0); index++) {
-    const expression = expressions === undefined ? undefined : readItem(expressions, index);
-    const requirement = expression === undefined ? undefined : readExpression(expression);
+  for (const expression of readItems(readList(selector, 'matchExpressions'))) {
+    const requirement = readExpression(expression);
     if (requirement !== undefined) requirements.push(requirement);
   }
   return requirements;

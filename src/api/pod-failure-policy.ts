@@ -1,10 +1,10 @@
-import { valueAt } from '#core/object/value-at.ts';
+import { itemsAt, textAt } from '#core/object/value-at.ts';
 import {
   isAbsent,
   isList,
   type ListField,
   type ObjectField,
-  readItem,
+  readItems,
   readList,
   readObject,
   report,
@@ -39,16 +39,9 @@ function requireChoice(parent: ObjectField, key: string, choices: readonly strin
   return value;
 }
 
-function containerNames(podSpec: ObjectField): ReadonlySet<string> {
-  const names = new Set<string>();
-  for (const key of ['containers', 'initContainers']) {
-    const list = podSpec.value[key] ?? [];
-    for (const container of isList(list) ? list : []) {
-      const name = valueAt(container, ['name']);
-      if (typeof name === 'string') names.add(name);
-    }
-  }
-  return names;
+function containerNames({ value }: ObjectField): ReadonlySet<string> {
+  const containers = [...itemsAt(value, 'containers'), ...itemsAt(value, 'initContainers')];
+  return new Set(containers.flatMap((container) => textAt(container, 'name') ?? []));
 }
 
 function checkExitCodeValues(codes: ObjectField, operator: string | undefined): void {
@@ -104,11 +97,7 @@ function checkPattern(pattern: ObjectField): void {
 
 function checkConditions(list: ListField): void {
   if (list.value.length > MAX_PATTERNS) report(list, [], tooMany(list.value.length, MAX_PATTERNS));
-  for (let index = 0; index < list.value.length; index++) {
-    const pattern = readItem(list, index);
-    if (pattern === undefined) continue;
-    checkPattern(pattern);
-  }
+  for (const pattern of readItems(list)) checkPattern(pattern);
 }
 
 function checkRule(rule: ObjectField, context: RuleContext): void {
@@ -147,8 +136,5 @@ export function checkPodFailurePolicy(
   const names = podSpec === undefined ? undefined : containerNames(podSpec);
   const context = { hasLimitPerIndex: !isAbsent(spec, 'backoffLimitPerIndex'), names };
   if (rules.value.length > MAX_RULES) report(rules, [], tooMany(rules.value.length, MAX_RULES));
-  for (let index = 0; index < rules.value.length; index++) {
-    const rule = readItem(rules, index);
-    if (rule !== undefined) checkRule(rule, context);
-  }
+  for (const rule of readItems(rules)) checkRule(rule, context);
 }

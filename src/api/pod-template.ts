@@ -1,9 +1,9 @@
 import type { FieldPath, Json } from '#core/object/object.ts';
-import { checkContainers } from './container.ts';
+import { checkContainers, checkUniqueName } from './container.ts';
 import {
   isAbsent,
   type ObjectField,
-  readItem,
+  readItems,
   readList,
   readObject,
   readStruct,
@@ -11,8 +11,8 @@ import {
   rootObject,
 } from './field.ts';
 import type { Issue } from './issue.ts';
-import { checkAnnotations, checkLabels, dnsLabelProblem } from './metadata.ts';
-import { readInteger, readRequiredText, readTextMap } from './read-scalar.ts';
+import { checkAnnotations, checkLabels } from './metadata.ts';
+import { readInteger, readTextMap } from './read-scalar.ts';
 
 function checkDeadline(spec: ObjectField, key: string): void {
   const value = readInteger(spec, key, 64);
@@ -31,8 +31,6 @@ function checkEphemeral(spec: ObjectField, key: string): void {
   report(list, [], { kind: 'forbidden', detail: 'ephemeral containers not allowed in pod template' });
 }
 
-const NO_VOLUMES: ReadonlySet<string> = new Set();
-
 export function checkTemplateMetadata(template: ObjectField): void {
   const metadata = readObject(template, 'metadata');
   if (metadata === undefined) return;
@@ -42,32 +40,16 @@ export function checkTemplateMetadata(template: ObjectField): void {
   if (annotations !== undefined) checkAnnotations(annotations);
 }
 
-function checkVolumes(spec: ObjectField): ReadonlySet<string> {
-  const list = readList(spec, 'volumes');
-  if (list === undefined) return NO_VOLUMES;
-  const names = new Set<string>();
-  for (let index = 0; index < list.value.length; index++) {
-    const volume = readItem(list, index);
-    const name = volume === undefined ? undefined : readRequiredText(volume, 'name');
-    if (volume === undefined || name === undefined) continue;
-    const problem = dnsLabelProblem(name);
-    if (problem !== undefined) report(volume, ['name'], { kind: 'invalid', value: name, detail: problem });
-    else if (names.has(name)) report(volume, ['name'], { kind: 'duplicate', value: name });
-    names.add(name);
-  }
-  return names;
-}
-
 function checkAllContainers(spec: ObjectField): void {
-  const volumes = checkVolumes(spec);
+  const volumes = new Set<string>();
+  for (const volume of readItems(readList(spec, 'volumes'))) checkUniqueName(volume, volumes);
   const names = new Set<string>();
   const containers = readList(spec, 'containers');
-  if (containers !== undefined) checkContainers(containers, names, volumes);
+  checkContainers(containers, names, volumes);
   if (containers?.value.length === 0 || isAbsent(spec, 'containers')) {
     report(spec, ['containers'], { kind: 'required' });
   }
-  const initContainers = readList(spec, 'initContainers');
-  if (initContainers !== undefined) checkContainers(initContainers, names, volumes);
+  checkContainers(readList(spec, 'initContainers'), names, volumes);
 }
 
 /** Like `checkPodTemplate`, for a nested template. Returns the pod spec if it is an object. */

@@ -1,4 +1,4 @@
-import { isAbsent, type ObjectField, readItem, readList, report } from './field.ts';
+import { isAbsent, type ObjectField, readItems, readList, report } from './field.ts';
 import { tooLong, tooMany } from './issue.ts';
 import { byteLength } from './metadata.ts';
 import { readCount, readText } from './read-scalar.ts';
@@ -104,8 +104,5 @@ export function checkSuccessPolicy(policy: ObjectField, completions: number | un
   }
   if (rules === undefined) return;
   if (rules.value.length > MAX_RULES) report(rules, [], tooMany(rules.value.length, MAX_RULES));
-  for (let index = 0; index < rules.value.length; index++) {
-    const rule = readItem(rules, index);
-    if (rule !== undefined) checkRule(rule, completions);
-  }
+  for (const rule of readItems(rules)) checkRule(rule, completions);
 }
