@@ -57,7 +57,7 @@ export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'read
     isDirectory: (path) => isDirectory(resolve(cwd, path)),
     holder: newHolder,
     env: host.env,
-    push: async (request) => (await import('#push/send.ts')).sendPush(request, host.stop, host.env),
+    push: async (request) => (await import('#net/push.ts')).sendPush(request, host.stop, host.env),
     async openStore(request) {
       const { openDirectoryStore } = await import('#store/directory/open-directory-store.ts');
       const holder = request.state === undefined ? '' : await newHolder();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { sendPush } from '#push/send.ts';
+import { sendPush } from '#net/push.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { freePort } from '#test/support/free-port.ts';

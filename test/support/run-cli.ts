@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Io } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
-import { sendPush } from '#push/send.ts';
+import { sendPush } from '#net/push.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
 import { newLockHolderId } from '#store/directory/files/holder.ts';
 import { writeFileAtomically } from '#store/directory/files/write-whole-file.ts';

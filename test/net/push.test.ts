@@ -3,7 +3,7 @@ import { createServer, type ServerOptions } from 'node:https';
 import type { TLSSocket } from 'node:tls';
 import { describe, expect, test } from 'vitest';
 import type { PushRequest } from '#core/model/push.ts';
-import { sendPush } from '#push/send.ts';
+import { sendPush } from '#net/push.ts';
 import { freshTick } from '#test/cli/telemetry/ticking.ts';
 import { selfSigned } from '#test/support/certificate.ts';
 import { startForwardProxy } from '#test/support/forward-proxy.ts';

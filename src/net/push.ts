@@ -1,9 +1,9 @@
 import type { PushReply, PushRequest } from '#core/model/push.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import type { Environment } from '#net/proxy.ts';
-import { describeFailure, requestOnce, type SingleResponse } from '#net/request.ts';
+import type { Environment } from './proxy.ts';
 import { redact } from './redact.ts';
+import { describeFailure, requestOnce, type SingleResponse } from './request.ts';
 
 interface PartialSuccess {
   readonly rejected: number;
