@@ -35,10 +35,10 @@ import {
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
 import { type ValidateOptions, validate } from '#app/validate/validate.ts';
-import { nodeProblem } from '#cli/node-version.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type ReconcileOptions, reconcileWithSinks } from './library-tick.ts';
 import { nodePorts } from './node-ports.ts';
+import { nodeProblem } from './node-version.ts';
 
 export type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 export type { Guard, GuardName, GuardPreset } from '#analysis/diff/diff.ts';

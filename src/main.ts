@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { EXIT } from '#cli/exit-code.ts';
-import { nodeProblem } from './cli/node-version.ts';
+import { nodeProblem } from './node-version.ts';
 
 /** Defined by the build. */
 declare const IS_BUILT: boolean | undefined;

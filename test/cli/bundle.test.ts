@@ -1,12 +1,13 @@
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { nodeProblem } from '#cli/node-version.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { policy } from '#test/support/given-tick.ts';
 import { preload } from '#test/support/preload.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+// biome-ignore lint/style/noRestrictedImports: files directly in src have no subpath import
+import { nodeProblem } from '../../src/node-version.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 const CASES: readonly (readonly string[])[] = [

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { nodeProblem } from '#cli/node-version.ts';
+// biome-ignore lint/style/noRestrictedImports: files directly in src have no subpath import
+import { nodeProblem } from '../../src/node-version.ts';
 
 describe('the Node version check', () => {
   test.each(['22.15.0', '22.22.1', '23.8.0', '24.0.0', '25.0.0-nightly', '100.1.0'])(
