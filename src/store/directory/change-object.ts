@@ -4,20 +4,16 @@ import type { Json, JsonObject, KubeObject, Metadata, ObjectKey } from '#core/ob
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { FailureKind, WriteResult } from '#store/port.ts';
 import { uidForKey } from './admit.ts';
 import { type Annotated, findAnnotationOverrides, withAnnotations } from './annotations.ts';
 import { nameProblem } from './files/name-problem.ts';
 import { isReservedAnnotation, type StateRecord } from './files/state-object.ts';
+import { StoreFailure } from './files/store-failure.ts';
 import { pathOf, readCurrentObject } from './find-object.ts';
 import { applyOwnedStatus } from './owned-status.ts';
 import { indexByOwner, removeObject } from './remove-object.ts';
 import type { ResolvedObject } from './resolve.ts';
 import { requireWriter, type Session } from './session.ts';
-
-function failed(kind: FailureKind, message: string): WriteResult {
-  return { ok: false, failure: { kind, message } };
-}
 
 /** Describes the object that has this name, or returns undefined if the name is free. */
 function takenBy(session: Session, key: ObjectKey, found: ResolvedObject): string | undefined {
@@ -58,50 +54,50 @@ export async function createObject(
   session: Session,
   type: ResourceType,
   object: KubeObject,
-): Promise<WriteResult> {
+): Promise<KubeObject> {
   const writer = requireWriter(session);
   const problem = nameProblem(type, object);
-  if (problem !== undefined) return failed('invalid', problem);
+  if (problem !== undefined) throw new StoreFailure('invalid', problem);
   const namespace = type.namespaced ? object.metadata.namespace || 'default' : '';
   const key: ObjectKey = { group: type.group, kind: type.kind, namespace, name: object.metadata.name };
   const taken = takenBy(session, key, await readCurrentObject(session, key));
-  if (taken !== undefined) return failed('exists', `${keyText(key)} already exists (${taken}).`);
+  if (taken !== undefined) throw new StoreFailure('exists', `${keyText(key)} already exists (${taken}).`);
   const body = newObject(session, object, key, await writer.nextVersion());
   const [written] = await writer.put([
     { object: { ...body, apiVersion: apiVersionOf(type) }, origin: 'store' },
   ]);
-  if (written === undefined) return failed('transient', `${keyText(key)} was not written.`);
+  if (written === undefined) throw new StoreFailure('transient', `${keyText(key)} was not written.`);
   if (session.dependents !== undefined) indexByOwner(session.dependents, written);
-  return { ok: true, object: written };
+  return written;
 }
 
-type Target =
-  | { readonly ok: true; readonly found: Extract<ResolvedObject, { state: 'present' }> }
-  | { readonly ok: false; readonly result: WriteResult };
-
-async function findTarget(session: Session, key: ObjectKey, precondition: Precondition): Promise<Target> {
+/** Reads the current object, and checks the lock and the precondition. */
+async function readTarget(
+  session: Session,
+  key: ObjectKey,
+  precondition: Precondition,
+): Promise<StateRecord> {
+  requireWriter(session);
   const found = await readCurrentObject(session, key);
-  if (found.state === 'damaged') {
-    return {
-      ok: false,
-      result: failed('invalid', `The state file ${pathOf(session, key)} cannot be used: ${found.reason}.`),
-    };
-  }
-  if (found.state !== 'present')
-    return { ok: false, result: failed('gone', `${keyText(key)} does not exist any more.`) };
+  if (found.state === 'damaged')
+    throw new StoreFailure(
+      'invalid',
+      `The state file ${pathOf(session, key)} cannot be used: ${found.reason}.`,
+    );
+  if (found.state !== 'present') throw new StoreFailure('gone', `${keyText(key)} does not exist any more.`);
   const { uid, resourceVersion } = found.object.metadata;
   if (uid !== precondition.uid) {
-    return {
-      ok: false,
-      result: failed(
-        'conflict',
-        `${keyText(key)} has been replaced: uid ${uid ?? 'unknown'}, not ${precondition.uid}.`,
-      ),
-    };
+    const uids = `uid ${uid ?? 'unknown'}, not ${precondition.uid}`;
+    throw new StoreFailure('conflict', `${keyText(key)} has been replaced: ${uids}.`);
   }
-  if (resourceVersion === precondition.resourceVersion) return { ok: true, found };
+  if (resourceVersion === precondition.resourceVersion) return found;
   const versions = `resourceVersion ${resourceVersion ?? 'unknown'}, not ${precondition.resourceVersion}`;
-  return { ok: false, result: failed('conflict', `${keyText(key)} has been modified: ${versions}.`) };
+  throw new StoreFailure('conflict', `${keyText(key)} has been modified: ${versions}.`);
+}
+
+async function write(session: Session, record: StateRecord): Promise<KubeObject> {
+  const [written] = await requireWriter(session).put([record]);
+  return written ?? record.object;
 }
 
 interface StatusFields {
@@ -116,26 +112,22 @@ export async function applyStatus(
   key: ObjectKey,
   precondition: Precondition,
   { fields, annotations, force }: StatusFields,
-): Promise<WriteResult> {
-  const writer = requireWriter(session);
-  const target = await findTarget(session, key, precondition);
-  if (!target.ok) return target.result;
-  const { object } = target.found;
-  const applied = applyOwnedStatus(object, fields, annotations, force);
+): Promise<KubeObject> {
+  const found = await readTarget(session, key, precondition);
+  const applied = applyOwnedStatus(found.object, fields, annotations, force);
   switch (applied.state) {
     case 'conflict':
-      return failed(
+      throw new StoreFailure(
         'fieldConflict',
         `${applied.field} of ${keyText(key)} is owned by the field manager "${applied.manager}".`,
       );
     case 'unchanged':
-      return { ok: true, object };
+      return found.object;
     case 'applied': {
-      const record = { ...target.found, object: applied.object };
-      const isAnnotated = applied.object.metadata.annotations !== object.metadata.annotations;
+      const record = { ...found, object: applied.object };
+      const isAnnotated = applied.object.metadata.annotations !== found.object.metadata.annotations;
       const annotated = isAnnotated ? overridesOf(session, key, record) : record.annotated;
-      const [written] = await writer.put([{ ...record, annotated }]);
-      return { ok: true, object: written ?? applied.object };
+      return write(session, { ...record, annotated });
     }
   }
 }
@@ -156,19 +148,15 @@ export async function annotateObject(
   key: ObjectKey,
   precondition: Precondition,
   annotations: Annotated,
-): Promise<WriteResult> {
-  const writer = requireWriter(session);
+): Promise<KubeObject> {
+  requireWriter(session);
   const own = Object.keys(annotations).find(isReservedAnnotation);
   if (own !== undefined)
-    return failed('invalid', `The annotation ${own} is reserved for the state directory.`);
-  const target = await findTarget(session, key, precondition);
-  if (!target.ok) return target.result;
-  const { found } = target;
+    throw new StoreFailure('invalid', `The annotation ${own} is reserved for the state directory.`);
+  const found = await readTarget(session, key, precondition);
   const object = withAnnotations(found.object, annotations);
-  if (object === undefined) return { ok: true, object: found.object };
-  const annotated = overridesOf(session, key, { ...found, object });
-  const [written] = await writer.put([{ ...found, object, annotated }]);
-  return { ok: true, object: written ?? object };
+  if (object === undefined) return found.object;
+  return write(session, { ...found, object, annotated: overridesOf(session, key, { ...found, object }) });
 }
 
 /** Deletes with preconditions and background propagation. */
@@ -176,11 +164,8 @@ export async function deleteObject(
   session: Session,
   key: ObjectKey,
   precondition: Precondition,
-): Promise<WriteResult> {
-  requireWriter(session);
-  const target = await findTarget(session, key, precondition);
-  if (!target.ok) return target.result;
-  return { ok: true, object: await removeObject(session, target.found) };
+): Promise<KubeObject> {
+  return removeObject(session, await readTarget(session, key, precondition));
 }
 
 /** Removing the last finalizer completes a pending deletion. */
@@ -189,24 +174,17 @@ export async function removeFinalizers(
   key: ObjectKey,
   precondition: Precondition,
   finalizers: readonly string[],
-): Promise<WriteResult> {
-  const writer = requireWriter(session);
-  const target = await findTarget(session, key, precondition);
-  if (!target.ok) return target.result;
-  const { found } = target;
-  const { metadata } = found.object;
-  const existing = metadata.finalizers ?? [];
+): Promise<KubeObject> {
+  const found = await readTarget(session, key, precondition);
+  const { finalizers: existing = [], ...metadata } = found.object.metadata;
   const left = existing.filter((one) => !finalizers.includes(one));
-  if (left.length === existing.length) return { ok: true, object: found.object };
-  const { finalizers: _standing, ...kept } = metadata;
+  if (left.length === existing.length) return found.object;
   const object = {
     ...found.object,
-    metadata: left.length === 0 ? kept : { ...kept, finalizers: left },
+    metadata: left.length === 0 ? metadata : { ...metadata, finalizers: left },
   };
-  if (left.length === 0 && metadata.deletionTimestamp !== undefined)
-    return { ok: true, object: await removeObject(session, { ...found, object }) };
-  const [written] = await writer.put([{ ...found, object }]);
-  return { ok: true, object: written ?? object };
+  const isDeleted = left.length === 0 && metadata.deletionTimestamp !== undefined;
+  return isDeleted ? removeObject(session, { ...found, object }) : write(session, { ...found, object });
 }
 
 /** Rejects objects that come from a manifest, because the next tick would revert the change. */
@@ -215,22 +193,17 @@ export async function setSpecField(
   key: ObjectKey,
   precondition: Precondition,
   { path, value }: { readonly path: readonly string[]; readonly value: Json },
-): Promise<WriteResult> {
-  const writer = requireWriter(session);
-  const target = await findTarget(session, key, precondition);
-  if (!target.ok) return target.result;
-  const { found } = target;
+): Promise<KubeObject> {
+  const found = await readTarget(session, key, precondition);
   const changed = withSpecField(found.object, path, value);
   switch (changed.state) {
     case 'unchanged':
-      return { ok: true, object: found.object };
+      return found.object;
     case 'noHolder':
-      return failed('invalid', `${keyText(key)} has no ${changed.holder}.`);
-    case 'set': {
+      throw new StoreFailure('invalid', `${keyText(key)} has no ${changed.holder}.`);
+    case 'set':
       if (found.origin === 'manifest')
-        return failed('invalid', `${keyText(key)} is defined by a manifest; change its spec there.`);
-      const [written] = await writer.put([{ ...found, object: changed.object }]);
-      return { ok: true, object: written ?? changed.object };
-    }
+        throw new StoreFailure('invalid', `${keyText(key)} is defined by a manifest; change its spec there.`);
+      return write(session, { ...found, object: changed.object });
   }
 }

@@ -15,7 +15,7 @@ import {
   removeFinalizers,
   setSpecField,
 } from './change-object.ts';
-import { codeOf } from './files/file-error.ts';
+import { ignoreFileError } from './files/file-error.ts';
 import { isHolderDead } from './files/holder.ts';
 import { type LockContext, releaseLock } from './files/lock.ts';
 import { checkDirectory, prepareState } from './files/prepare-state.ts';
@@ -179,12 +179,8 @@ async function closeSession(session: Session): Promise<void> {
   if (place === undefined || writer === undefined) return;
   if (writer.hasWritten()) await expireEvents(session, writer.turn());
   session.writer = undefined;
-  try {
-    await releaseLock(place);
-  } catch (error) {
-    // A lock that cannot be removed will expire.
-    if (codeOf(error) === undefined) throw error;
-  }
+  // A lock that cannot be removed will expire.
+  await releaseLock(place).catch(ignoreFileError);
 }
 
 /** Reports what --prune would remove. Read errors are reported later, by `list`. */
@@ -205,6 +201,7 @@ export async function openDirectoryStore(options: DirectoryOptions): Promise<Dir
   const session = newSession(options);
   if (session.place !== undefined && (await checkDirectory(session, session.place)).ok)
     await reportOrphans(session, session.place);
+  const write = (run: () => Promise<KubeObject>) => session.inTurn(() => catchStoreFailure(run));
   return {
     writesAtOnce: 1,
     description:
@@ -220,22 +217,16 @@ export async function openDirectoryStore(options: DirectoryOptions): Promise<Dir
     get: (_type, key) => getObject(session, key),
     find: (reference) => findLive(session, reference),
     listLabelled: (reference) => listLabelled(session, reference),
-    create: (type, object) =>
-      session.inTurn(() => catchStoreFailure(() => createObject(session, type, object))),
+    create: (type, object) => write(() => createObject(session, type, object)),
     applyStatus: (_type, key, precondition, fields, annotations, force) =>
-      session.inTurn(() =>
-        catchStoreFailure(() => applyStatus(session, key, precondition, { fields, annotations, force })),
-      ),
+      write(() => applyStatus(session, key, precondition, { fields, annotations, force })),
     annotate: (_type, key, precondition, annotations) =>
-      session.inTurn(() => catchStoreFailure(() => annotateObject(session, key, precondition, annotations))),
+      write(() => annotateObject(session, key, precondition, annotations)),
     removeFinalizers: (_type, key, precondition, finalizers) =>
-      session.inTurn(() => catchStoreFailure(() => removeFinalizers(session, key, precondition, finalizers))),
+      write(() => removeFinalizers(session, key, precondition, finalizers)),
     setSpecField: (_type, key, precondition, path, value) =>
-      session.inTurn(() =>
-        catchStoreFailure(() => setSpecField(session, key, precondition, { path, value })),
-      ),
-    delete: (_type, key, precondition) =>
-      session.inTurn(() => catchStoreFailure(() => deleteObject(session, key, precondition))),
+      write(() => setSpecField(session, key, precondition, { path, value })),
+    delete: (_type, key, precondition) => write(() => deleteObject(session, key, precondition)),
     close: () => session.inTurn(() => closeSession(session)),
   };
 }

@@ -4,6 +4,16 @@ export function codeOf(error: unknown): string | undefined {
   return typeof error.code === 'string' ? error.code : undefined;
 }
 
+/** A `catch` handler that gives undefined for a missing file, and rethrows other errors. */
+export function ignoreMissing(error: unknown): undefined {
+  if (codeOf(error) !== 'ENOENT') throw error;
+}
+
+/** A `catch` handler that ignores file system errors, and rethrows other errors. */
+export function ignoreFileError(error: unknown): undefined {
+  if (codeOf(error) === undefined) throw error;
+}
+
 interface Explanation {
   readonly cause: string;
   readonly fix: string;

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
+import { parseJson } from '#core/object/parse-json.ts';
 import { formatInstant, instant, parseInstant } from '#core/time/instant.ts';
 import { sha256 } from '#store/directory/digest.ts';
-import { codeOf } from './file-error.ts';
+import { codeOf, ignoreMissing } from './file-error.ts';
 import type { StateFiles } from './state-files.ts';
 import { temporaryLockName } from './state-path.ts';
 
@@ -36,14 +37,10 @@ type Tail =
   | { readonly state: 'stale'; readonly successor: string };
 
 function parseLock(text: string): LockFileContent | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (!isObject(value)) return undefined;
-    const { holder, expires } = value;
-    return typeof holder === 'string' && typeof expires === 'string' ? { holder, expires } : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = parseJson(text);
+  if (!isObject(value)) return undefined;
+  const { holder, expires } = value;
+  return typeof holder === 'string' && typeof expires === 'string' ? { holder, expires } : undefined;
 }
 
 function lockText(place: LockContext): string {
@@ -67,11 +64,7 @@ async function readOrMissing(place: LockContext, name: string): Promise<string |
 }
 
 async function removeIfThere(place: LockContext, name: string): Promise<void> {
-  try {
-    await place.files.remove(join(place.root, name));
-  } catch (error) {
-    if (codeOf(error) !== 'ENOENT') throw error;
-  }
+  await place.files.remove(join(place.root, name)).catch(ignoreMissing);
 }
 
 /** The file name that a process must claim to take over this stale lock. It is unique per lock content. */

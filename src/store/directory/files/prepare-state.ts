@@ -3,7 +3,7 @@ import { listKind } from '#store/directory/list-kind.ts';
 import { removeOrphans } from '#store/directory/remove-orphans.ts';
 import type { Session } from '#store/directory/session.ts';
 import type { PrepareResult } from '#store/port.ts';
-import { codeOf } from './file-error.ts';
+import { ignoreFileError } from './file-error.ts';
 import { acquireLock, type LockContext, releaseLock } from './lock.ts';
 import { versionNumber } from './meta.ts';
 import { manifestOverlapProblem } from './overlap.ts';
@@ -58,12 +58,8 @@ async function prepareLocked(session: Session, place: LockContext): Promise<Prep
 
 async function releaseAfterFailure(session: Session, place: LockContext): Promise<void> {
   session.writer = undefined;
-  try {
-    await releaseLock(place);
-  } catch (error) {
-    // The lock will expire. The earlier error is the one to report.
-    if (codeOf(error) === undefined) throw error;
-  }
+  // The lock will expire. The earlier error is the one to report.
+  await releaseLock(place).catch(ignoreFileError);
 }
 
 async function lockDirectory(session: Session, place: LockContext): Promise<PrepareResult> {

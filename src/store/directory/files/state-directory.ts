@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { codeOf, explainFileError } from './file-error.ts';
+import { codeOf, explainFileError, ignoreMissing } from './file-error.ts';
 import { isLockLeftover, type LockContext } from './lock.ts';
 import { FORMAT_VERSION, META_FILE, parseMeta, type StateMetadata } from './meta.ts';
 import { isObjectDirectory, isTemporary, TOMBSTONES } from './state-path.ts';
@@ -72,23 +72,14 @@ function notAStateDirectory({ root }: LockContext, unrelated: string): StateDire
   return { ok: false, diagnostic: { ...diagnostic, why } };
 }
 
-async function readIfThere(run: () => Promise<string | undefined>): Promise<string | undefined> {
-  try {
-    return await run();
-  } catch (error) {
-    if (codeOf(error) === 'ENOENT') return undefined;
-    throw error;
-  }
-}
-
 /** Checks whether the state directory is usable. A directory that does not exist yet is usable. */
 export async function openStateDirectory(place: LockContext): Promise<StateDirectoryCheck> {
   const readMeta = (): Promise<string | undefined> =>
-    readIfThere(() => place.files.read(join(place.root, META_FILE)));
+    place.files.read(join(place.root, META_FILE)).catch(ignoreMissing);
   try {
     const text = await readMeta();
     if (text !== undefined) return checkMeta(place.root, parseMeta(text));
-    const unrelated = await readIfThere(() => findUnrelatedFiles(place));
+    const unrelated = await findUnrelatedFiles(place).catch(ignoreMissing);
     if (unrelated === undefined) return { ok: true, resourceVersion: undefined };
     // Another process may have initialised the directory since the first read.
     const begun = await readMeta();
@@ -121,19 +112,11 @@ export async function removeLeftovers(place: LockContext, path = place.root, lev
     const here = join(path, entry.name);
     if (!entry.isDirectory) {
       const isOurs = isTemporary(entry.name) || (path === place.root && isLockLeftover(entry.name));
-      if (isOurs) await removeIfThere(place, here);
+      if (isOurs) await place.files.remove(here).catch(ignoreMissing);
     } else if (path === place.root && entry.name === TOMBSTONES) {
       await removeLeftovers(place, here, LEVELS);
     } else if (levels > 0 && isObjectDirectory(entry.name)) {
       await removeLeftovers(place, here, levels - 1);
     }
-  }
-}
-
-async function removeIfThere(place: LockContext, path: string): Promise<void> {
-  try {
-    await place.files.remove(path);
-  } catch (error) {
-    if (codeOf(error) !== 'ENOENT') throw error;
   }
 }

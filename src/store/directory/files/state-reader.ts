@@ -1,9 +1,10 @@
 import { join } from 'node:path';
-import { isObject } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
+import { parseJson } from '#core/object/parse-json.ts';
 import type { Tombstone } from '#store/directory/resolve.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
-import { codeOf } from './file-error.ts';
+import { codeOf, ignoreMissing } from './file-error.ts';
 import type { DirectoryEntry, StateFiles } from './state-files.ts';
 import { classifyStateReadError, parseState, type StateFileContent } from './state-object.ts';
 import { isObjectDirectory, isObjectFile, namespaceOfDirectory, tombstonePath } from './state-path.ts';
@@ -33,37 +34,28 @@ export interface StateReader {
 }
 
 function parseTombstone(text: string): Tombstone {
-  try {
-    const value: unknown = JSON.parse(text);
-    return { uid: isObject(value) && typeof value.uid === 'string' ? value.uid : undefined };
-  } catch {
-    return { uid: undefined };
-  }
+  return { uid: textMember(parseJson(text), 'uid') };
 }
 
 export function tombstoneText(uid: string): string {
   return `${JSON.stringify({ uid }, undefined, 2)}\n`;
 }
 
+/** Lists a directory in name order. A missing one is empty. */
 async function entriesOf(files: StateFiles, path: string): Promise<readonly DirectoryEntry[]> {
-  try {
-    const entries = await files.list(path);
-    return [...entries].sort((a, b) => compareText(a.name, b.name));
-  } catch (error) {
-    if (codeOf(error) === 'ENOENT') return [];
-    throw error;
-  }
+  const entries = await onFile(path, 'read', () => files.list(path).catch(ignoreMissing));
+  return entries?.toSorted((a, b) => compareText(a.name, b.name)) ?? [];
 }
 
 async function directoriesOf(files: StateFiles, root: string, path: string): Promise<readonly string[]> {
-  const entries = await onFile(join(root, path), 'read', () => entriesOf(files, join(root, path)));
+  const entries = await entriesOf(files, join(root, path));
   return entries
     .filter((entry) => entry.isDirectory && isObjectDirectory(entry.name))
     .map((entry) => entry.name);
 }
 
 async function objectFilesOf(files: StateFiles, root: string, path: string): Promise<readonly string[]> {
-  const entries = await onFile(join(root, path), 'read', () => entriesOf(files, join(root, path)));
+  const entries = await entriesOf(files, join(root, path));
   // Keep directories with such names too: treating one as a missing object could start a run twice.
   return entries.filter((entry) => isObjectFile(entry.name)).map((entry) => `${path}/${entry.name}`);
 }
@@ -98,7 +90,7 @@ async function readNamespaces(
   root: string,
   kind: string,
 ): Promise<readonly NamespaceDirectory[]> {
-  const entries = await onFile(join(root, kind), 'read', () => entriesOf(files, join(root, kind)));
+  const entries = await entriesOf(files, join(root, kind));
   const read = await mapLimited(entries, READS_IN_FLIGHT, (entry) =>
     readNamespace(files, root, `${kind}/${entry.name}`, entry),
   );

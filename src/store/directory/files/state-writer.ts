@@ -3,7 +3,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { sha256 } from '#store/directory/digest.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
-import { codeOf } from './file-error.ts';
+import { codeOf, ignoreFileError } from './file-error.ts';
 import { holdsLock, type LockContext } from './lock.ts';
 import { META_FILE, serializeMeta, versionNumber } from './meta.ts';
 import { type StateRecord, serializeState } from './state-object.ts';
@@ -69,15 +69,6 @@ async function makeDirectory(state: WriterState, path: string): Promise<void> {
   state.directories.add(path);
 }
 
-async function removeQuietly(state: WriterState, path: string): Promise<void> {
-  try {
-    await state.lock.files.remove(path);
-  } catch (error) {
-    // The next tick removes what could not be removed now.
-    if (codeOf(error) === undefined) throw error;
-  }
-}
-
 function temporaryIn(state: WriterState, directory: string): string {
   state.temporaries += 1;
   return join(state.lock.root, directory, temporaryName(state.digest, state.temporaries));
@@ -105,7 +96,8 @@ async function replaceFiles(state: WriterState, targets: readonly TextFile[]): P
   );
   const failed = failures.find((failure) => failure !== undefined);
   if (failed !== undefined) {
-    for (const file of staged) await removeQuietly(state, file.temporary);
+    // The next tick removes what cannot be removed now.
+    for (const file of staged) await files.remove(file.temporary).catch(ignoreFileError);
     throw failed.error;
   }
   for (const file of staged) {

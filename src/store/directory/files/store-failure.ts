@@ -1,3 +1,4 @@
+import type { KubeObject } from '#core/object/object.ts';
 import type { FailureKind, WriteFailure, WriteResult } from '#store/port.ts';
 import { codeOf, explainFileError, isPermissionError } from './file-error.ts';
 
@@ -48,10 +49,10 @@ export async function onFile<T>(path: string, verb: FileVerb, run: () => Promise
   }
 }
 
-/** Converts a `StoreFailure` to a failed result. Rethrows other errors. */
-export async function catchStoreFailure(run: () => Promise<WriteResult>): Promise<WriteResult> {
+/** Returns the written object, or a `StoreFailure`, as a result. Rethrows other errors. */
+export async function catchStoreFailure(run: () => Promise<KubeObject>): Promise<WriteResult> {
   try {
-    return await run();
+    return { ok: true, object: await run() };
   } catch (error) {
     if (error instanceof StoreFailure) return { ok: false, failure: error.failure };
     throw error;
