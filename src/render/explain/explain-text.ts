@@ -11,7 +11,8 @@ import { configKeyOf } from '#core/text/field-of.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { labelled } from '#render/plan/schedule-text.ts';
-import { colorOfVerdict, type Fact, verdictFacts } from '#render/plan/verdict-text.ts';
+import { verdictWord } from '#render/plan/verdict-style.ts';
+import { type Fact, verdictFacts } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { clockText, momentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
@@ -196,7 +197,7 @@ export function explainText(explanation: Explanation, options: TextOptions): str
     : [];
   const parts = [
     // The state is hypothetical, because explain writes nothing.
-    `${palette.strong(objectText(key))}, if a tick ran now: ${palette[colorOfVerdict(verdict.code)](verdict.code)}`,
+    `${palette.strong(objectText(key))}, if a tick ran now: ${verdictWord(verdict.code, palette)}`,
     ...section(
       'Nothing is scheduling it',
       unscheduled

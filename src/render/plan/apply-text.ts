@@ -8,7 +8,7 @@ import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { colorOfOrderState } from './order-tone.ts';
 import { labelled } from './schedule-text.ts';
-import { colorOfVerdict } from './verdict-text.ts';
+import { verdictWord } from './verdict-style.ts';
 
 /** The last line of a server-side dry run. */
 export const SERVER_DRY_RUN_FOOTER = 'This was a dry run: the server checked every write and stored none.\n';
@@ -88,7 +88,7 @@ function blockLines({ word, key, applied }: Block, options: ApplyTextOptions, al
 function blocksOf({ schedules, retention, works }: ApplyReport, { palette }: TextOptions): readonly Block[] {
   return [
     ...schedules.map(({ verdict: { code }, schedule: { key }, applied }) => {
-      return { word: palette[colorOfVerdict(code)](code), key, applied };
+      return { word: verdictWord(code, palette), key, applied };
     }),
     ...works.map(({ state, work: { key }, applied }) => {
       return { word: palette[colorOfOrderState(state)](state), key, applied };

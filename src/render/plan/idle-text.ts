@@ -7,7 +7,8 @@ import { momentText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { verdictCounts } from './summary-text.ts';
-import { colorOfVerdict, hasNext, nextSlotOf, nextText, type VerdictView } from './verdict-text.ts';
+import { VERDICT_STYLES, verdictWord } from './verdict-style.ts';
+import { nextSlotOf, nextText, type VerdictView } from './verdict-text.ts';
 
 export interface IdleSchedule {
   readonly schedule: ScheduleChanges;
@@ -18,25 +19,8 @@ const WIDEST_NAME = 48;
 
 /** Whether the schedule has no changes and needs no attention. */
 export function isIdle({ verdict, changes }: ScheduleChanges): boolean {
-  if (changes.length > 0) return false;
-  switch (verdict.code) {
-    case 'waiting':
-    case 'suspended':
-    case 'deleting':
-    case 'fired':
-    case 'empty':
-      return true;
-    case 'observed':
-      return verdict.foreseen === undefined || isIdleCode(verdict.foreseen);
-    case 'held':
-    case 'expired':
-    case 'invalid':
-    case 'unreadable':
-    case 'conflict':
-    case 'failed':
-    case 'deferred':
-      return false;
-  }
+  if (changes.length > 0 || !VERDICT_STYLES[verdict.code].isIdle) return false;
+  return verdict.code !== 'observed' || verdict.foreseen === undefined || isIdleCode(verdict.foreseen);
 }
 
 /** Like `isIdle`, but includes held and expired slots, which an earlier tick reported. */
@@ -60,7 +44,7 @@ function idleDetail(verdict: Verdict, view: VerdictView): string {
   if (verdict.code === 'suspended' && verdict.slot !== undefined)
     parts.push(`due since ${momentText(verdict.slot, view.zone)}`);
   if (verdict.detail !== undefined) parts.push(maskedText(verdict.detail));
-  if (hasNext(verdict.code)) parts.push(`next ${nextText(verdict, view)}`);
+  if (VERDICT_STYLES[verdict.code].hasNext) parts.push(`next ${nextText(verdict, view)}`);
   return parts.join('; ');
 }
 
@@ -80,7 +64,7 @@ function nearest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
 
 /** Schedules with these verdicts are listed by name, not just counted. */
 function needsAttention(code: VerdictCode): boolean {
-  return ['warning', 'bad'].includes(colorOfVerdict(code));
+  return ['warning', 'bad'].includes(VERDICT_STYLES[code].color);
 }
 
 const MAX_NAMED = 5;
@@ -123,8 +107,7 @@ export function idleText(idle: readonly IdleSchedule[], limit: number, { palette
   const codeWidth = Math.max(...idle.map(({ schedule }) => schedule.verdict.code.length));
   const lines = idle.map(({ schedule, view }, index) => {
     const { verdict } = schedule;
-    const code =
-      palette[colorOfVerdict(verdict.code)](verdict.code) + ' '.repeat(codeWidth - verdict.code.length);
+    const code = verdictWord(verdict.code, palette) + ' '.repeat(codeWidth - verdict.code.length);
     return `${code}  ${(names[index] ?? '').padEnd(nameWidth)}  ${idleDetail(verdict, view)}`.trimEnd();
   });
   return lines.join('\n');

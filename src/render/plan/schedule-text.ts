@@ -6,7 +6,8 @@ import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
 import { changeText } from './change-text.ts';
 import { colorOfOrderState } from './order-tone.ts';
-import { colorOfVerdict, hasNext, nextText, type VerdictView, verdictFacts } from './verdict-text.ts';
+import { VERDICT_STYLES, verdictWord } from './verdict-style.ts';
+import { nextText, type VerdictView, verdictFacts } from './verdict-text.ts';
 
 const INDENT = '    ';
 const LABEL = 16;
@@ -25,7 +26,7 @@ export function labelled(
 
 function headingText({ verdict, key }: ScheduleChanges, { palette }: TextOptions): string {
   const reason = verdict.reason === undefined ? '' : ` (${escapeText(verdict.reason)})`;
-  return `${palette[colorOfVerdict(verdict.code)](verdict.code)}  ${palette.strong(objectText(key))}${reason}`;
+  return `${verdictWord(verdict.code, palette)}  ${palette.strong(objectText(key))}${reason}`;
 }
 
 function changeLines(changes: readonly (Change | OrderChange)[], options: TextOptions): readonly string[] {
@@ -61,6 +62,8 @@ export function scheduleText(schedule: ScheduleChanges, view: VerdictView, optio
     .filter(({ label }) => !(creates && label === 'run'))
     .map(({ label, text }) => labelled(label, text, options));
   const written = changeLines(changes, options);
-  const next = hasNext(verdict.code) ? [labelled('next', nextText(verdict, view), options)] : [];
+  const next = VERDICT_STYLES[verdict.code].hasNext
+    ? [labelled('next', nextText(verdict, view), options)]
+    : [];
   return [headingText(schedule, options), ...facts, ...written, ...next].join('\n');
 }

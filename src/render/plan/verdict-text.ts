@@ -1,4 +1,4 @@
-import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
+import type { Verdict } from '#core/model/verdict.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -6,7 +6,7 @@ import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
-import type { ColorRole } from '#render/text/palette.ts';
+import { VERDICT_STYLES } from './verdict-style.ts';
 
 /** Context for formatting a verdict's times. */
 export interface VerdictView {
@@ -19,29 +19,6 @@ export interface VerdictView {
 export interface Fact {
   readonly label: string;
   readonly text: string;
-}
-
-export function colorOfVerdict(code: VerdictCode): ColorRole {
-  switch (code) {
-    case 'fired':
-      return 'good';
-    case 'empty':
-    case 'held':
-    case 'expired':
-    case 'deferred':
-      return 'warning';
-    case 'invalid':
-    case 'unreadable':
-    case 'conflict':
-    case 'failed':
-      return 'bad';
-    case 'observed':
-      return 'accent';
-    case 'suspended':
-    case 'waiting':
-    case 'deleting':
-      return 'faint';
-  }
 }
 
 /** Formats the next slot and the time until it, or states that there is none. */
@@ -79,29 +56,10 @@ function expiredFact({ expired }: Verdict, view: VerdictView): Fact[] {
   return [{ label: 'expired', text }];
 }
 
-function runsLabel(code: VerdictCode): string {
-  switch (code) {
-    case 'held':
-      return 'held by';
-    case 'conflict':
-      return 'name taken';
-    case 'fired':
-    case 'empty':
-    case 'expired':
-    case 'suspended':
-    case 'waiting':
-    case 'invalid':
-    case 'observed':
-    case 'unreadable':
-    case 'failed':
-    case 'deferred':
-    case 'deleting':
-      return 'run';
-  }
-}
-
 function runsFact({ code, runs = [] }: Verdict): Fact[] {
-  return runs.length === 0 ? [] : [{ label: runsLabel(code), text: listed(runs.map(escapeText)) }];
+  return runs.length === 0
+    ? []
+    : [{ label: VERDICT_STYLES[code].runsLabel, text: listed(runs.map(escapeText)) }];
 }
 
 function forecastFacts({ actor, foreseen }: Verdict, view: VerdictView): Fact[] {
@@ -125,27 +83,6 @@ export function verdictFacts(verdict: Verdict, view: VerdictView): readonly Fact
     ...(detail === undefined ? [] : [{ label: 'because', text: maskedText(detail) }]),
     ...forecastFacts(verdict, view),
   ];
-}
-
-/** Whether a schedule can have a next slot at all. */
-export function hasNext(code: VerdictCode): boolean {
-  switch (code) {
-    case 'invalid':
-    case 'unreadable':
-    case 'deleting':
-      return false;
-    case 'fired':
-    case 'empty':
-    case 'held':
-    case 'expired':
-    case 'suspended':
-    case 'waiting':
-    case 'observed':
-    case 'conflict':
-    case 'failed':
-    case 'deferred':
-      return true;
-  }
 }
 
 export function nextSlotOf(verdict: Verdict): Instant | undefined {
