@@ -31,6 +31,8 @@ export interface PlanExplanation<Backup = BackupRow> {
   readonly strategy: { readonly kind: string; readonly name: string; readonly isJobDriver: boolean } | null;
   /** The start of the next Backup's URI, if the strategy has a template for it. */
   readonly destination: string | null;
+  /** The Secret with the passphrase, if the class or the Plan requires encryption. */
+  readonly encryptionSecret: string | null;
   /** As written in the annotation or the configuration. Null if all Backups are kept. */
   readonly retention: string | null;
   /** Why the retention deletes nothing at present. */

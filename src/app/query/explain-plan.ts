@@ -64,6 +64,7 @@ export function explainPlan(
       strategy?.state === 'found'
         ? destinationOf(strategy.object, { ...own, ...parameters }, namespace)
         : null,
+    encryptionSecret: { ...own, ...parameters }['encryptionSecret'] || null,
     retention: retention === 'keep-all' ? null : retention,
     retentionPaused: whyRetentionIsPaused(plan, settings, hasDriver),
     verify: planSettingText(plan, settings, 'verify') ?? null,

@@ -18,7 +18,7 @@ function verifyText({ strategy, verify }: PlanExplanation): string {
 }
 
 export function backupFacts(plan: PlanExplanation): readonly Fact[] {
-  const { application, parameters, className, strategy, destination } = plan;
+  const { application, parameters, className, strategy, destination, encryptionSecret } = plan;
   const unknown = strategy
     ? 'chosen by the strategy'
     : `unknown without a BackupClass ${className} for this application`;
@@ -27,6 +27,7 @@ export function backupFacts(plan: PlanExplanation): readonly Fact[] {
     ...Object.entries(parameters).map(([name, value]) => ({ label: '', text: `${name}: ${value}` })),
     { label: 'class', text: strategy ? `${className}, with ${strategy.kind} ${strategy.name}` : className },
     { label: 'destination', text: destination ?? unknown },
+    ...(encryptionSecret ? [{ label: 'encrypted', text: `with the Secret ${encryptionSecret}` }] : []),
     { label: 'keeps', text: retentionText(plan) },
     { label: 'restore tests', text: verifyText(plan) },
   ].map(({ label, text }) => ({ label, text: escapeText(text) }));

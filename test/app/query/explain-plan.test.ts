@@ -90,3 +90,10 @@ test.each([
 ])('the annotations %j and the configuration %s say "%s"', async (annotations, config, want) => {
   expect(await explain([plan(annotations)], config)).toContain(want);
 });
+
+test('a class with encryptionSecret is shown as encrypted, and one without it is not', async () => {
+  const encrypting = structuredClone(backupClass);
+  encrypting.spec.strategies[0].parameters.encryptionSecret = 'key';
+  expect(await explain([plan({}), encrypting, strategy])).toContain('encrypted with the Secret key');
+  expect(await explain([plan({}), backupClass, strategy])).not.toContain('encrypted');
+});
