@@ -206,7 +206,7 @@ function unrelatedLine(comparison: Diff): string | undefined {
     return undefined;
   if (unresolved.length === 0) return `${unchangedHeadline(comparison)}.`;
   const names = new Set(unresolved.map(({ object, file }) => (object ? nameOf(object) : codeSpan(file))));
-  return `No schedule change found. Not evaluated, with no sign of a schedule: ${listed([...names])}.`;
+  return `Unresolved, with no sign of a schedule: ${listed([...names])}. Nothing else changes a schedule.`;
 }
 
 /**
