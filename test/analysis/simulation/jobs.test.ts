@@ -344,4 +344,4 @@ test('a simulated Job ends with the same status as with a real tick every minute
     }),
     { numRuns: 60 * RANDOM_FACTOR },
   );
-}, 120_000);
+});

@@ -23,6 +23,7 @@ async function diff(base: object[], head: object[], flags = '') {
 const SAMPLES = {
   forecastKinds: [{ group: 'velero.io', kind: 'Schedule', enabled: false }],
   sinks: [{ name: 'ops', type: 'slack', urlEnv: 'URL' }],
+  charts: [{ path: 'chart' }],
 };
 const BY_TYPE = { integer: 7, boolean: true, string: 'a', array: ['a'] };
 

@@ -46,4 +46,4 @@ test('the store reaches the same final state after a crash at any write of a Job
     }),
     { numRuns: 40 * RANDOM_FACTOR },
   );
-}, 120_000);
+});

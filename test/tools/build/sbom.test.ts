@@ -44,7 +44,7 @@ beforeAll(async () => {
   const make = async (): Promise<string> => mkdtemp(join(tmpdir(), 'minutehand-sbom-'));
   directories = [await make(), await make()];
   for (const directory of directories) buildBundle(directory);
-}, 60_000);
+});
 
 afterAll(async () => {
   for (const directory of directories) await rm(directory, { recursive: true });
