@@ -9,7 +9,7 @@ import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts'
 import { configKeyOf } from '#core/text/field-of.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseData } from '#source/parse-data.ts';
-import type { ChartRelease } from '#source/repository/charts/chart-entries.ts';
+import type { ChartRelease } from '#source/repository/charts/chart-release.ts';
 import { type ConfigFinding, configFindings } from './config-findings.ts';
 import { configSchema } from './config-schema.ts';
 import type { NotificationSettings, RejectedWriteMode } from './notifications.ts';

@@ -1,7 +1,8 @@
 /** The entry points that the user names, with `--entry` or in the configuration. */
 import { posix } from 'node:path';
 import { isKustomizationFile } from './builders/kustomization-file.ts';
-import { type ChartRelease, chartEntry, clusterChartEntry } from './charts/chart-entries.ts';
+import { chartEntry, clusterChartEntry } from './charts/chart-entries.ts';
+import type { ChartRelease } from './charts/chart-release.ts';
 import { chartFinder, chartsIn, environmentsOf } from './charts/values-files.ts';
 import { type Checkout, chartOf, isWithin, joinPaths } from './checkout.ts';
 import { fingerprints } from './documents.ts';

@@ -4,7 +4,7 @@ import { excludeMatcher } from '#source/files/exclude.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import type { Fault } from '#source/text/problem.ts';
-import type { ChartRelease } from './charts/chart-entries.ts';
+import type { ChartRelease } from './charts/chart-release.ts';
 import { findEditsWithoutEffect, withoutWrongGuesses } from './charts/guesses.ts';
 import { joinPaths } from './checkout.ts';
 import { splitObjects } from './documents.ts';

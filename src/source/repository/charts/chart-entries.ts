@@ -7,18 +7,9 @@ import type { EntryPoint } from '#source/repository/entry-point.ts';
 import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
 import type { RenderStep, Scope } from '#source/repository/rendered-object.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
+import type { ChartRelease } from './chart-release.ts';
 import { pipelineValues } from './pipeline-values.ts';
 import { chartsIn, environmentsOf, ignoredByHelm } from './values-files.ts';
-
-/** One installation of a chart of the repository. */
-export interface ChartRelease {
-  readonly path: string;
-  /** Paths from the root of the repository. Later files take precedence. */
-  readonly values?: readonly string[] | undefined;
-  /** Default: the name of the chart. */
-  readonly releaseName?: string | undefined;
-  readonly namespace?: string | undefined;
-}
 
 const PRODUCTION = /(?<![a-z]|pre.|non.)(?:prod(?:uction)?|prd|live)(?![a-z])/;
 const SHORT_RELEASE_NAME = 'app';
