@@ -154,12 +154,13 @@ function retentionReader(
   { kinds, observed, entries, settings, isSelected }: CoverageInput,
   gapOf: GapMeter,
 ): (schedule: BackupSchedule) => readonly DeclaredRetention[] {
+  if (settings === undefined) return () => [];
   const all = [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
-  const sources = new Map(settings && all.map((source) => [keyId(keyOf(source.object)), source]));
+  const sources = new Map(all.map((source) => [keyId(keyOf(source.object)), source]));
   return (schedule) => {
     const { keeps, trigger } =
       kinds.find(({ resource }) => typeId(resource) === typeId(schedule.key))?.backups ?? {};
-    if (!keeps || !settings || isSelected?.(schedule.object) === false) return [];
+    if (!keeps || isSelected?.(schedule.object) === false) return [];
     const triggers = triggersOf(entries.get(keyId(schedule.key))).filter(
       ({ name }) => name === (trigger ?? name),
     );

@@ -60,7 +60,7 @@ export function withRenames(
     (one) => one.change === 'removed' && one.undeployed?.reason !== 'not-pruned',
   );
   const takesBackups = (one: ScheduleDiff): boolean =>
-    valueAt(objectOf(one)?.spec ?? null, ['deletion', 'onScheduleDelete']) === 'Delete';
+    valueAt(objectOf(one)?.spec, ['deletion', 'onScheduleDelete']) === 'Delete';
   const added = schedules.filter((one) => one.change === 'added' && one.undeployed?.reason !== 'skipped');
   const linked = new Map<ScheduleDiff, ScheduleDiff>();
   for (const [features, isAlike] of removed.length > 0 ? LIKENESSES : []) {

@@ -78,12 +78,10 @@ function isCommentedOut(file: string, used: ReadonlySet<string>, { checkout }: W
 
 function adviceFor(path: string, checkout: Checkout): string {
   const isManifest = checkout.text(path).includes('apiVersion') || isKustomizationFile(path);
-  if (isManifest)
-    return rendererAdvice(path, checkout) ?? 'list it in a kustomization or Application, or pass --entry';
-  return (
-    rendererAdvice(path, checkout) ??
-    'if it is a chart or a values file, list it in the repository.charts setting'
-  );
+  const advice = isManifest
+    ? 'list it in a kustomization or Application, or pass --entry'
+    : 'if it is a chart or a values file, list it in the repository.charts setting';
+  return rendererAdvice(path, checkout) ?? advice;
 }
 
 /**
