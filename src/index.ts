@@ -48,11 +48,11 @@ export type { StatusSource } from '#app/diff/request.ts';
 export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';
 export { otlpSink, pingSink, pushgatewaySink } from '#app/sinks/http-sinks.ts';
 export type { Sink } from '#app/sinks/sink.ts';
+export type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 export type { Driver } from '#core/kind/driver.ts';
 export type { ScheduleKind } from '#core/kind/kind.ts';
 export type { JsonObject } from '#core/object/object.ts';
 export type { Shard } from '#core/reconcile/shard.ts';
-export type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 export type { KubeConfigLike } from '#store/port.ts';
 export type {
   BackfillOptions,

@@ -8,7 +8,7 @@ const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 
 
 /** The pure layers, without their simulations and crash sweeps. */
 const UNIT = [
-  'test/{core,api,kinds,render,schemas}/**/*.test.ts',
+  'test/{core,api,backups,kinds,render}/**/*.test.ts',
   'test/analysis/!(simulation)/*.test.ts',
   'test/drivers/job/**/!(template-limits).test.ts',
 ];

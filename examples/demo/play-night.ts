@@ -2,7 +2,7 @@ import type {
   ChangeSetDocument,
   OrderChangesDocument,
   ScheduleDocument,
-} from '#schemas/change-set-schema.ts';
+} from '#core/change/change-set-schema.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { endRun, startNewRuns, takeSnapshot } from './cluster.ts';
 import { type Expected, NIGHT, type Orders, type Pruned, type Step } from './night.ts';

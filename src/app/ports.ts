@@ -1,4 +1,3 @@
-import type { ForecastRecord } from '#api/forecast/record.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { Precondition } from '#core/model/change.ts';
@@ -8,6 +7,7 @@ import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.t
 import type { ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { ForecastRecord } from '#operators/forecast/record.ts';
 import type { KubeConfigLike, LeaseLock, Store, WriteResult } from '#store/port.ts';
 import type { LeaseName } from './config/parsers.ts';
 import type { Notice } from './result.ts';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
+import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { DEFRAG, expectedText, FAN_OUT, manifestsOf } from './examples/cases.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import type { CoverageDocument } from '#schemas/coverage-schema.ts';
 import {
   backupBy,
   claim,

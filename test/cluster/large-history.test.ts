@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { HealthState } from '#analysis/health/health.ts';
 import { HEALTH_STATES, isUnhealthy } from '#analysis/health/health.ts';
-import { BACKUP, BACKUP_CLASS } from '#api/backups/resources.ts';
+import { BACKUP, BACKUP_CLASS } from '#backups/resources.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';

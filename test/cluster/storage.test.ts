@@ -1,8 +1,8 @@
 /** The objects that health and coverage read besides runs, with the current roles and with the released ones. */
 import { beforeAll, expect, test } from 'vitest';
+import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
+import type { StatusDocument } from '#analysis/health/status-schema.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import type { CoverageDocument } from '#schemas/coverage-schema.ts';
-import type { StatusDocument } from '#schemas/status-schema.ts';
 import {
   claim,
   database,

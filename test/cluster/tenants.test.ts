@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { PLAN } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { PLAN } from '#backups/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';

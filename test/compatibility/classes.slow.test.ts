@@ -1,7 +1,7 @@
 /** Uses the Backups that 0.3.0 took of PostgreSQL 15, Redis 7.0, MariaDB 10.11, SQLite and a directory, and its strategies. */
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { BACKUP, RESTORE_JOB } from '#api/backups/resources.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { locate, MISSING } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { backupFacts } from './backups.ts';

@@ -10,19 +10,20 @@ const LAYERS = {
   '#core/': '',
   '#analysis/': '#core/',
   '#api/': '#core/ zod',
+  '#backups/': '#core/ #api/ zod',
+  '#operators/': '#core/ #api/ zod',
   '#admission/': '#core/ #api/ @marcbachmann/cel-js re2js',
-  '#kinds/*/': '#core/ #api/ zod',
+  '#kinds/*/': '#core/ #api/ #backups/ #operators/ zod',
   '#kinds/': '#core/',
-  '#drivers/*/': '#core/ #api/ zod',
+  '#drivers/*/': '#core/ #api/ #backups/ zod',
   '#drivers/': '#core/',
   '#source/': '#core/ node: yaml execa ignore p-limit picomatch zod',
   '#net/': '#core/ node: hpagent http-proxy-agent socks-proxy-agent',
   '#render/': '#core/ #analysis/ yaml',
   '#store/*/': '#core/ #net/ #store/port.ts #store/map-concurrently.ts node:',
   '#store/': '#core/',
-  '#app/': '#core/ #analysis/ #api/ #source/ #admission/ #store/*.ts zod',
-  '#schemas/': '#core/ #analysis/ zod',
-  '#cli/': '#app/ #render/ #analysis/ #core/ #api/ @stricli/core',
+  '#app/': '#core/ #analysis/ #api/ #backups/ #operators/ #source/ #admission/ #store/*.ts zod',
+  '#cli/': '#app/ #render/ #analysis/ #core/ #api/ #backups/ #operators/ @stricli/core',
 };
 
 /** Modules that only one directory or file of a layer may import. */
@@ -30,6 +31,9 @@ const EXCEPTIONS = {
   '#app/config/overrides.ts': 'node:util',
   '#app/sinks/': '#render/metrics/ #render/text/',
   '#app/notify/': '#render/notify/ #render/text/',
+  '#core/change/schema-parts.ts': 'zod',
+  '#core/change/*-schema.ts': 'zod',
+  '#analysis/*/*-schema.ts': 'zod',
   '#core/time/zone.ts': 'luxon',
   '#core/slot/extended-days.ts': 'cron-parser',
   '#core/change/field-diff.ts': 'rfc6902',
@@ -48,11 +52,8 @@ const ORDER = {
   '#store/cluster/': 'http auth read write lease',
 };
 
-/** Any layer may import the types of the JSON documents, which are derived from their schemas. */
-const SCHEMA_TYPES = /^import type [^;]* from '#schemas\/[^']+';/gm;
-
 const prefixOf = (path: string, pattern: string) =>
-  new RegExp(`^${pattern.replaceAll('.', '\\.').replace('*', '[^/]+')}`).exec(path)?.[0];
+  new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]+')}`).exec(path)?.[0];
 const rowOf = (table: Record<string, string>, file: string) =>
   Object.entries(table).find(([pattern]) => prefixOf(file, pattern)) ?? ['', ''];
 
@@ -69,9 +70,9 @@ function isAllowed(file: string, imported: string) {
 test('every import in src/ follows the rules', () => {
   const imports = globSync('**/*.ts', { cwd: 'src' }).flatMap((file) =>
     [
-      ...readFileSync(join('src', file), 'utf8')
-        .replace(SCHEMA_TYPES, '')
-        .matchAll(/(?:^(?:import|export|\}).* from |import\(\s*|^import )'([^']+)'/gm),
+      ...readFileSync(join('src', file), 'utf8').matchAll(
+        /(?:^(?:import|export|\}).* from |import\(\s*|^import )'([^']+)'/gm,
+      ),
     ].map(
       ([, path = '']) => [`#${file}`, path.startsWith('.') ? `#${join(dirname(file), path)}` : path] as const,
     ),
@@ -90,6 +91,8 @@ test.each([
   ['#analysis/history/a.ts', '#analysis/health/b.ts'],
   ['#analysis/diff/a.ts', 'node:fs'],
   ['#api/a.ts', '#kinds/index.ts'],
+  ['#api/a.ts', '#backups/resources.ts'],
+  ['#core/change/a.ts', 'zod'],
   ['#admission/a.ts', '#store/port.ts'],
   ['#kinds/cron-job/a.ts', '#kinds/backup-plan/b.ts'],
   ['#drivers/job/a.ts', 'liquidjs'],

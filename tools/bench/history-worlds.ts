@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import { type BackupFields, newBackup } from '#api/backups/backup.ts';
-import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
+import { type BackupFields, newBackup } from '#backups/backup.ts';
+import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';

@@ -1,10 +1,10 @@
+import { coverageJsonSchema } from '#analysis/coverage/coverage-schema.ts';
+import { diffJsonSchema } from '#analysis/diff/diff-schema.ts';
+import { statusJsonSchema } from '#analysis/health/status-schema.ts';
+import { notificationJsonSchema } from '#analysis/notify/notification-schema.ts';
+import { logLineJsonSchema } from '#analysis/telemetry/log-line-schema.ts';
 import { configJsonSchema } from '#app/config/config-schema.ts';
-import { changeSetJsonSchema } from '#schemas/change-set-schema.ts';
-import { coverageJsonSchema } from '#schemas/coverage-schema.ts';
-import { diffJsonSchema } from '#schemas/diff-schema.ts';
-import { logLineJsonSchema } from '#schemas/log-line-schema.ts';
-import { notificationJsonSchema } from '#schemas/notification-schema.ts';
-import { statusJsonSchema } from '#schemas/status-schema.ts';
+import { changeSetJsonSchema } from '#core/change/change-set-schema.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import type { Generated } from './generated.ts';
 

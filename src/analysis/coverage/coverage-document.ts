@@ -1,8 +1,8 @@
 import { toKeyDocument } from '#core/change/key-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { CoverageDocument, CoverageRowDocument } from '#schemas/coverage-schema.ts';
 import { awaitsAnnotation, type CoverageReport, type CoverageRow, countCoverage } from './coverage.ts';
+import type { CoverageDocument, CoverageRowDocument } from './coverage-schema.ts';
 
 function located({
   target,

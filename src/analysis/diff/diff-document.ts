@@ -2,13 +2,13 @@ import { toCoverageRowDocument } from '#analysis/coverage/coverage-document.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { toKeyDocument } from '#core/change/key-document.ts';
+import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { DiffDocument, ScheduleDiffDocument } from '#schemas/diff-schema.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
+import type { DiffDocument, ScheduleDiffDocument } from './diff-schema.ts';
 import type { Firing } from './firings.ts';
 import type { PeakMinute } from './peaks.ts';
 

@@ -5,8 +5,8 @@ import { maskText, newMask } from '#core/change/mask.ts';
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
-import type { HealthDocument, StatusDocument } from '#schemas/status-schema.ts';
 import { countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
+import type { HealthDocument, StatusDocument } from './status-schema.ts';
 
 export interface HealthReport {
   readonly rows: readonly ScheduleHealth[];

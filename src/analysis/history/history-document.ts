@@ -1,5 +1,5 @@
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
-import type { HistoryDocument } from '#schemas/status-schema.ts';
+import type { HistoryDocument } from './history-schema.ts';
 import type { ScheduleHistory, SlotRecord } from './records.ts';
 import { summarize } from './summary.ts';
 

@@ -1,7 +1,7 @@
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatIfSet, formatInstant } from '#core/time/instant.ts';
-import type { LogLineDocument } from '#schemas/log-line-schema.ts';
 import type { Lag } from './lag.ts';
+import type { LogLineDocument } from './log-line-schema.ts';
 
 type LagDocument = NonNullable<Extract<LogLineDocument, { type: 'tick' }>['lag']>;
 

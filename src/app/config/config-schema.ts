@@ -1,5 +1,4 @@
 import * as z from 'zod/mini';
-import { REQUIRED_SETTINGS, recordSchema } from '#api/forecast/record.ts';
 import { dnsLabelProblem } from '#api/metadata.ts';
 import { quoted } from '#api/shown-value.ts';
 import type { Registry } from '#app/ports.ts';
@@ -7,6 +6,7 @@ import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
+import { REQUIRED_SETTINGS, recordSchema } from '#operators/forecast/record.ts';
 import { REJECTED_WRITES, SINK_TYPES } from './notifications.ts';
 import { NAMESPACE_FIX, readDuration, readLeaseName, readReminder, readSelector } from './parsers.ts';
 import { LOG_FORMATS, urlProblem } from './telemetry.ts';

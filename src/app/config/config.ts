@@ -1,5 +1,4 @@
 import type * as z from 'zod/mini';
-import type { RecordSettings } from '#api/forecast/record.ts';
 import type { Optional } from '#app/options.ts';
 import type { Registry } from '#app/ports.ts';
 import { positionOfKey } from '#app/validate/key-place.ts';
@@ -8,6 +7,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { parseDuration } from '#core/time/duration.ts';
+import type { RecordSettings } from '#operators/forecast/record.ts';
 import { parseData } from '#source/parse-data.ts';
 import type { ChartRelease } from '#source/repository/charts/chart-release.ts';
 import { type ConfigFinding, configFindings } from './config-findings.ts';

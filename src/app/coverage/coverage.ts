@@ -2,6 +2,7 @@ import { CRON_JOB } from '#analysis/coverage/annotations.ts';
 import { assessCoverage } from '#analysis/coverage/assess.ts';
 import type { CoverageReport } from '#analysis/coverage/coverage.ts';
 import { toCoverageDocument } from '#analysis/coverage/coverage-document.ts';
+import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
 import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
 import { type GapMeter, longestGapFinder } from '#analysis/coverage/longest-gap.ts';
@@ -29,7 +30,6 @@ import { toUnresolved, type UnresolvedInput } from '#core/model/unresolved.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { CoverageDocument } from '#schemas/coverage-schema.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
 import {
   fromCollected,

@@ -1,9 +1,9 @@
-import { resolveBackupClass } from '#api/backups/backup-class.ts';
-import { withFormatOf } from '#api/backups/formats.ts';
-import { withoutJobSettings } from '#api/backups/parameters.ts';
-import { applicationOf, looseReference, type TypedReference } from '#api/backups/reference.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
 import type { Session } from '#app/load/session.ts';
+import { resolveBackupClass } from '#backups/backup-class.ts';
+import { withFormatOf } from '#backups/formats.ts';
+import { withoutJobSettings } from '#backups/parameters.ts';
+import { applicationOf, looseReference, type TypedReference } from '#backups/reference.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';

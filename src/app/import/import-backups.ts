@@ -1,13 +1,13 @@
-import { IMPORTED_ANNOTATION } from '#api/backups/annotations.ts';
-import { isOpenOrder } from '#api/backups/open-restores.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
-import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { isSelected } from '#app/load/select.ts';
 import { type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
+import { IMPORTED_ANNOTATION } from '#backups/annotations.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';

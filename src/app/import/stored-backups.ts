@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import { IMPORTED_ANNOTATION } from '#api/backups/annotations.ts';
-import { newBackup } from '#api/backups/backup.ts';
-import { Contents, shortcomingsOf } from '#api/backups/contents.ts';
-import { formatOf } from '#api/backups/formats.ts';
-import { MAX_BACKUP_JOB_NAME } from '#api/backups/name-limits.ts';
-import { LocalReference, TypedReference } from '#api/backups/reference.ts';
+import { IMPORTED_ANNOTATION } from '#backups/annotations.ts';
+import { newBackup } from '#backups/backup.ts';
+import { Contents, shortcomingsOf } from '#backups/contents.ts';
+import { formatOf } from '#backups/formats.ts';
+import { MAX_BACKUP_JOB_NAME } from '#backups/name-limits.ts';
+import { LocalReference, TypedReference } from '#backups/reference.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { manualName } from '#core/run/manual-name.ts';

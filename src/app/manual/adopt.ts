@@ -7,6 +7,7 @@ import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
+import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { withoutAnnotatedAnchor } from '#core/kind/annotated-anchor.ts';
@@ -18,7 +19,6 @@ import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 
 export interface AdoptDocument extends ObjectDocument {

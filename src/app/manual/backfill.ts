@@ -8,6 +8,7 @@ import { diagnosticError, invalidOptions, MinutehandError, type UseCaseResult } 
 import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
+import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { checkChangeSet } from '#core/change/check.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import {
@@ -19,7 +20,6 @@ import {
 import { diagnosticsAbout } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { blockedByRunsError, lockForWriting, type RunOptions, startableEntry } from './run.ts';
 

@@ -1,12 +1,12 @@
-import { recoveryAdvice } from '#api/backups/backup-status.ts';
-import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
-import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import { dnsSubdomainProblem } from '#api/metadata.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { preferContextNamespace } from '#app/query/context-namespace.ts';
 import { ambiguousName } from '#app/query/object-ref.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
+import { recoveryAdvice } from '#backups/backup-status.ts';
+import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { ListOptions } from '#store/port.ts';

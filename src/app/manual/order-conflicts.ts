@@ -1,10 +1,10 @@
-import { backupNameOf, isHeldRepeat, isOpenOrder } from '#api/backups/open-restores.ts';
-import { type Application, applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
-import { targetOf } from '#api/backups/restore-job.ts';
-import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { MinutehandError } from '#app/result.ts';
+import { backupNameOf, isHeldRepeat, isOpenOrder } from '#backups/open-restores.ts';
+import { type Application, applicationOf, looseReference, referenceText } from '#backups/reference.ts';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
+import { targetOf } from '#backups/restore-job.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,8 +1,8 @@
-import { overrideProblem, type Parameters } from '#api/backups/parameters.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
-import type { RestorePoint } from '#api/backups/restore-point.ts';
 import type { Session } from '#app/load/session.ts';
 import { MinutehandError } from '#app/result.ts';
+import { overrideProblem, type Parameters } from '#backups/parameters.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import type { RestorePoint } from '#backups/restore-point.ts';
 
 export interface OverrideOptions {
   /** Overrides parameters that the Backup has recorded, for this request only. */

@@ -1,11 +1,11 @@
 import { latestWarning, statusMessage } from '#analysis/health/causes.ts';
-import { BACKUP, RESTORE_JOB } from '#api/backups/resources.ts';
-import { testJobName, verificationOf } from '#api/backups/verification.ts';
 import { hasRunningContainer } from '#api/job-trouble.ts';
 import { POD } from '#api/resources.ts';
 import type { Session } from '#app/load/session.ts';
 import { listWarnings } from '#app/query/read-health.ts';
 import { notice } from '#app/result.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
+import { testJobName, verificationOf } from '#backups/verification.ts';
 import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
 import type { Listing } from '#core/model/observed.ts';
 import { textMember } from '#core/object/canonical.ts';

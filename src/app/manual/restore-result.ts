@@ -1,15 +1,15 @@
+import type { Session } from '#app/load/session.ts';
+import { MinutehandError, notice } from '#app/result.ts';
 import {
   NEEDS_RESTORE_POLICY,
   RESTORE_POLICY,
   usesCozystackStrategy,
   wasFailedByOtherController,
-} from '#api/backups/cozystack.ts';
-import { BACKUP_FINALIZERS, matchingFinalizers } from '#api/backups/finalizers.ts';
-import { isOpenOrder } from '#api/backups/open-restores.ts';
-import { BACKUP_CLASS, JOB_DRIVER_GROUP, RESTORE_JOB } from '#api/backups/resources.ts';
-import type { RestorePoint } from '#api/backups/restore-point.ts';
-import type { Session } from '#app/load/session.ts';
-import { MinutehandError, notice } from '#app/result.ts';
+} from '#backups/cozystack.ts';
+import { BACKUP_FINALIZERS, matchingFinalizers } from '#backups/finalizers.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP, RESTORE_JOB } from '#backups/resources.ts';
+import type { RestorePoint } from '#backups/restore-point.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { awaitObjects } from './wait.ts';
 

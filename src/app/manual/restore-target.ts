@@ -1,11 +1,11 @@
-import { type Parameters, recordedParameters } from '#api/backups/parameters.ts';
-import { referenceText } from '#api/backups/reference.ts';
-import type { RestorePoint } from '#api/backups/restore-point.ts';
-import { capacityOf } from '#api/backups/target/capacity.ts';
-import { engineOf } from '#api/backups/target/engine.ts';
 import type { Session } from '#app/load/session.ts';
 import type { ApplicationRef } from '#app/query/application-ref.ts';
 import { didYouMean, MinutehandError, notice } from '#app/result.ts';
+import { type Parameters, recordedParameters } from '#backups/parameters.ts';
+import { referenceText } from '#backups/reference.ts';
+import type { RestorePoint } from '#backups/restore-point.ts';
+import { capacityOf } from '#backups/target/capacity.ts';
+import { engineOf } from '#backups/target/engine.ts';
 import { CLAIM } from '#core/kind/backup-rules.ts';
 import type { LiveObject, LiveReference } from '#core/kind/driver.ts';
 import { groupOf } from '#core/object/resource.ts';

@@ -6,7 +6,9 @@ import { parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
+import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
+import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import { gitOwnerOf } from '#core/kind/git-owner.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
@@ -18,8 +20,6 @@ import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
 
 export interface SuspendDocument extends ObjectDocument {
   readonly formatVersion: 1;

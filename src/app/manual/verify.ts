@@ -1,18 +1,18 @@
-import {
-  VERIFY_HINT_ANNOTATION,
-  VERIFY_PARAMETERS_ANNOTATION,
-  VERIFY_REQUEST_ANNOTATION,
-} from '#api/backups/annotations.ts';
-import type { Parameters } from '#api/backups/parameters.ts';
-import { planSettings } from '#api/backups/plan-settings.ts';
-import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
-import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#api/backups/restore-point.ts';
-import { testParameters } from '#api/backups/verification.ts';
 import { prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { warnOutsideContext } from '#app/query/context-namespace.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import {
+  VERIFY_HINT_ANNOTATION,
+  VERIFY_PARAMETERS_ANNOTATION,
+  VERIFY_REQUEST_ANNOTATION,
+} from '#backups/annotations.ts';
+import type { Parameters } from '#backups/parameters.ts';
+import { planSettings } from '#backups/plan-settings.ts';
+import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
+import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#backups/restore-point.ts';
+import { testParameters } from '#backups/verification.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';

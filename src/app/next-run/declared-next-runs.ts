@@ -2,8 +2,7 @@
 
 import type { NextRunInput, OpenSchedule, StartProblems } from '#analysis/next-run/next-run.ts';
 import { mayRun, nextRun, startFinding } from '#analysis/next-run/next-run.ts';
-import { APPLICATION_GROUP, applicationGroup } from '#api/backups/reference.ts';
-import { secretProviders } from '#api/references/providers.ts';
+import { APPLICATION_GROUP, applicationGroup } from '#backups/reference.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
 import { isChart } from '#core/kind/backup-rules.ts';
 import type { Live } from '#core/kind/driver.ts';
@@ -16,6 +15,7 @@ import { textAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { secretProviders } from '#operators/references/providers.ts';
 import { loadTemplatesFor } from './read-next-runs.ts';
 
 export interface Declared {

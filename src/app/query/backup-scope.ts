@@ -1,9 +1,9 @@
-import { backupNameOf, isOpenOrder } from '#api/backups/open-restores.ts';
-import { planNameOf } from '#api/backups/plan-backups.ts';
-import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import type { Session } from '#app/load/session.ts';
+import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Store } from '#store/port.ts';
 import type { ObjectRef } from './object-ref.ts';

@@ -1,16 +1,16 @@
-import { APPLICATION_KIND_LABEL, APPLICATION_NAME_LABEL, PLAN_LABEL } from '#api/backups/provenance.ts';
-import { BACKUP, PLAN } from '#api/backups/resources.ts';
+import { type StoreRef, withSession } from '#app/load/session.ts';
+import type { CommonOptions, Optional } from '#app/options.ts';
+import type { Ports } from '#app/ports.ts';
+import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
+import { APPLICATION_KIND_LABEL, APPLICATION_NAME_LABEL, PLAN_LABEL } from '#backups/provenance.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
 import {
   compareRestorePoints,
   type RestorePoint,
   restorePointOf,
   toRestorePointDocument,
-} from '#api/backups/restore-point.ts';
-import { orphanWarning } from '#api/backups/retention.ts';
-import { type StoreRef, withSession } from '#app/load/session.ts';
-import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
-import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
+} from '#backups/restore-point.ts';
+import { orphanWarning } from '#backups/retention.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';

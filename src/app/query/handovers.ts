@@ -4,12 +4,12 @@ import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
+import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import { type Handover, handoverOf } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { compareKeys } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { Store } from '#store/port.ts';
 
 export interface HandoversDocument {

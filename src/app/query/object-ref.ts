@@ -1,4 +1,3 @@
-import { resourceOf } from '#api/forecast/open-record.ts';
 import type { Registry } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
@@ -6,6 +5,7 @@ import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { resourceOf } from '#operators/forecast/open-record.ts';
 
 /** A parsed `KIND/NAME`. The kind may match several types. */
 export interface ObjectRef {

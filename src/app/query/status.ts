@@ -1,4 +1,5 @@
 import { type HealthReport, toStatusDocument } from '#analysis/health/status-document.ts';
+import type { StatusDocument } from '#analysis/health/status-schema.ts';
 import { historyState } from '#app/history/command-history.ts';
 import type { StoreRef } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
@@ -7,7 +8,6 @@ import type { UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
 import { expressionsText } from '#core/forecast/entries.ts';
 import { keyId } from '#core/object/key.ts';
-import type { StatusDocument } from '#schemas/status-schema.ts';
 import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import type { ObjectRef } from './object-ref.ts';
 import { readHealth } from './read-health.ts';

@@ -4,13 +4,13 @@ import { type Call, type Loaded, type StoreRef, withSession } from '#app/load/se
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { OrphanRemoval, Ports } from '#app/ports.ts';
 import { diagnosticError, invalidOptions, parseOption, type UseCaseResult } from '#app/result.ts';
+import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { type EvaluateOptions, evaluate, noteEmptySelection, resultStatusOfReads } from './evaluate.ts';
 import { assertPlanIsCurrent, loadSavedPlan, type PlanFile } from './saved-plan.ts';
 

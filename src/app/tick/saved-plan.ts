@@ -2,6 +2,7 @@ import type { Loaded } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
 import { type StatusOf, wasApplied } from '#core/change/applied-plan.ts';
+import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import { parseSavedPlan, planDifferences, planOutline, type SavedPlan } from '#core/change/saved-plan.ts';
 import type { Observed } from '#core/model/observed.ts';
@@ -11,7 +12,6 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import type { Evaluation } from './evaluate.ts';
 

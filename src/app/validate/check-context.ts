@@ -1,4 +1,3 @@
-import { loadSchemaCheck } from '#api/schema-findings.ts';
 import type { TickSettings } from '#app/config/settings.ts';
 import type { Registry } from '#app/ports.ts';
 import type { Observed } from '#core/model/observed.ts';
@@ -6,6 +5,7 @@ import { referentsOf } from '#core/model/referents.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type CheckContext, hasDriverObjects } from './check-object.ts';
+import { loadSchemaCheck } from './schema-findings.ts';
 
 export interface CheckRequest extends Pick<TickSettings, 'settings' | 'kinds' | 'forecastKinds' | 'drivers'> {
   readonly fieldValidation?: CheckContext['fieldValidation'];

@@ -1,6 +1,5 @@
 import { pathText } from '#api/issue.ts';
 import { metadataFindings } from '#api/metadata-findings.ts';
-import type { SchemaCheck } from '#api/schema-findings.ts';
 import type { Registry } from '#app/ports.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
@@ -25,6 +24,7 @@ import { neverFires } from '#core/slot/search.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { positionOfKey } from './key-place.ts';
+import type { SchemaCheck } from './schema-findings.ts';
 
 export interface CheckContext {
   /** Includes the kinds and drivers that are turned off. */

@@ -12,6 +12,7 @@ import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import {
@@ -26,7 +27,6 @@ import type { Unresolved, UnresolvedInput } from '#core/model/unresolved.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
-import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
 import { admissionCheck } from './admission-findings.ts';
 import { mergeNotesByCode, riskySettingNotes } from './advice.ts';

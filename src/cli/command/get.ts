@@ -1,10 +1,9 @@
-import { BACKUP } from '#api/backups/resources.ts';
-import { resourceOf } from '#api/forecast/open-record.ts';
 import { readText } from '#app/config/parsers.ts';
 import { listBackups } from '#app/query/backups.ts';
 import { listHandovers } from '#app/query/handovers.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
+import { BACKUP } from '#backups/resources.ts';
 import {
   clusterFlags,
   inputFlags,
@@ -22,6 +21,7 @@ import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { resourceOf } from '#operators/forecast/open-record.ts';
 import { backupsText } from '#render/explain/backups-text.ts';
 import { handoversText } from '#render/manual/handovers-text.ts';
 

@@ -1,9 +1,9 @@
-import { BACKUP } from '#api/backups/resources.ts';
 import { readText } from '#app/config/parsers.ts';
 import { type ImportDocument, type ImportRow, importBackups } from '#app/import/import-backups.ts';
 import { type RestoreCandidates, restoreCandidates } from '#app/import/restore-candidates.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
+import { BACKUP } from '#backups/resources.ts';
 import {
   clusterFlags,
   decisionFlags,

@@ -1,11 +1,11 @@
-import { orderPhase } from '#api/backups/order-phase.ts';
-import { referenceText } from '#api/backups/reference.ts';
-import { RESTORE_JOB } from '#api/backups/resources.ts';
 import { readText } from '#app/config/parsers.ts';
 import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { runSchedule } from '#app/manual/run.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { referenceText } from '#backups/reference.ts';
+import { RESTORE_JOB } from '#backups/resources.ts';
 import {
   clusterFlags,
   dryRunFlag,

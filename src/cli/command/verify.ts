@@ -1,7 +1,7 @@
-import { BACKUP } from '#api/backups/resources.ts';
 import { type VerifyResult, verifyBackup } from '#app/manual/verify.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
+import { BACKUP } from '#backups/resources.ts';
 import {
   clusterFlags,
   dryRunFlag,

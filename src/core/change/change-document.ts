@@ -3,10 +3,10 @@ import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/objec
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatIfSet, type Instant } from '#core/time/instant.ts';
-import type { ChangeDocument } from '#schemas/change-set-schema.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
+import type { ChangeDocument } from './change-set-schema.ts';
 import { type FieldDiff, fieldDiffs } from './field-diff.ts';
 import { type Mask, maskSecrets } from './mask.ts';
+import type { ObjectDocument } from './schema-parts.ts';
 
 export function toObjectDocument(apiVersion: string, key: ObjectKey): ObjectDocument {
   const { kind, namespace, name } = key;

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { toKeyDocument } from './key-document.ts';
 import { maskText, newMask } from './mask.ts';
+import type { DiagnosticDocument } from './schema-parts.ts';
 
 export function toDiagnosticDocument(diagnostic: Diagnostic): DiagnosticDocument {
   const { code, severity, what, why, fix, object, path, place } = diagnostic;

@@ -1,5 +1,5 @@
 import type { ObjectKey } from '#core/object/object.ts';
-import type { KeyDocument } from '#schemas/schema-parts.ts';
+import type { KeyDocument } from './schema-parts.ts';
 
 export function toKeyDocument({ group, kind, namespace, name }: ObjectKey): KeyDocument {
   return { group, kind, ...(namespace === '' ? {} : { namespace }), name };

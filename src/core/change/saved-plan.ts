@@ -2,7 +2,7 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
+import type { ChangeSetDocument } from './change-set-schema.ts';
 
 /**
  * The output of `plan -o json`. Its secrets are masked, so it is compared with a new plan and never applied

@@ -1,8 +1,8 @@
 import type { SkippedSlots, Verdict } from '#core/model/verdict.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatIfSet, formatInstant, formatOrNull } from '#core/time/instant.ts';
-import type { VerdictDocument } from '#schemas/schema-parts.ts';
 import { maskText, newMask } from './mask.ts';
+import type { VerdictDocument } from './schema-parts.ts';
 
 function toOlder({ count, oldest }: SkippedSlots): { readonly count: number; readonly oldest: string } {
   return { count, oldest: formatInstant(oldest) };

@@ -1,7 +1,7 @@
-import { strategyRefOf } from '#api/backups/backup-status.ts';
-import { effectiveParameters, overrideProblem, type Parameters } from '#api/backups/parameters.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { strategyRefOf } from '#backups/backup-status.ts';
+import { effectiveParameters, overrideProblem, type Parameters } from '#backups/parameters.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { LabelledReference, Live, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';

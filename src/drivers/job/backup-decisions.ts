@@ -1,7 +1,7 @@
-import { laterObservation, type Observation } from '#api/backups/artifact-state.ts';
-import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#api/backups/backup-status.ts';
-import { BACKUP } from '#api/backups/resources.ts';
-import { verificationOf } from '#api/backups/verification.ts';
+import { laterObservation, type Observation } from '#backups/artifact-state.ts';
+import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#backups/backup-status.ts';
+import { BACKUP } from '#backups/resources.ts';
+import { verificationOf } from '#backups/verification.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
 import { isPartialListing } from '#core/model/partial-listing.ts';

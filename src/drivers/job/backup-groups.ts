@@ -1,8 +1,8 @@
-import { isJobBackup } from '#api/backups/backup-status.ts';
-import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#api/backups/plan-backups.ts';
-import { type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
-import { BACKUP, PLAN } from '#api/backups/resources.ts';
-import { expiredBackups } from '#api/backups/retention.ts';
+import { isJobBackup } from '#backups/backup-status.ts';
+import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#backups/plan-backups.ts';
+import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
+import { expiredBackups } from '#backups/retention.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';

@@ -1,14 +1,9 @@
-import { type Resolution, resolveBackupClass } from '#api/backups/backup-class.ts';
-import { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { restoreBlocker } from '#api/backups/open-restores.ts';
-import {
-  type Application,
-  applicationOf,
-  referenceText,
-  type TypedReference,
-} from '#api/backups/reference.ts';
-import { BACKUP_CLASS } from '#api/backups/resources.ts';
 import { zodFindings } from '#api/zod-findings.ts';
+import { type Resolution, resolveBackupClass } from '#backups/backup-class.ts';
+import { BackupJobSpec } from '#backups/backup-job.ts';
+import { restoreBlocker } from '#backups/open-restores.ts';
+import { type Application, applicationOf, referenceText, type TypedReference } from '#backups/reference.ts';
+import { BACKUP_CLASS } from '#backups/resources.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { withoutNulls } from '#core/object/nulls.ts';

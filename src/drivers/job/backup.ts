@@ -1,6 +1,6 @@
-import { type BackupReport, newBackup } from '#api/backups/backup.ts';
-import type { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+import { type BackupReport, newBackup } from '#backups/backup.ts';
+import type { BackupJobSpec } from '#backups/backup-job.ts';
+import { BACKUP } from '#backups/resources.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';

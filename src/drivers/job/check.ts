@@ -1,10 +1,10 @@
 import type * as z from 'zod/mini';
-import { BackupSpec } from '#api/backups/backup.ts';
-import { BackupClassSpec } from '#api/backups/backup-class.ts';
-import { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
-import { RestoreJobSpec } from '#api/backups/restore-job.ts';
 import { zodFindings } from '#api/zod-findings.ts';
+import { BackupSpec } from '#backups/backup.ts';
+import { BackupClassSpec } from '#backups/backup-class.ts';
+import { BackupJobSpec } from '#backups/backup-job.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
+import { RestoreJobSpec } from '#backups/restore-job.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -1,9 +1,9 @@
-import { DATA_BYTES_ANNOTATION } from '#api/backups/annotations.ts';
-import { shippedFormat } from '#api/backups/formats.ts';
-import { type Parameters, recordedParameters, withoutJobSettings } from '#api/backups/parameters.ts';
-import type { Application } from '#api/backups/reference.ts';
-import { type RestorePoint, restorePointOf } from '#api/backups/restore-point.ts';
-import { resolveTarget, type TargetSource } from '#api/backups/target/target.ts';
+import { DATA_BYTES_ANNOTATION } from '#backups/annotations.ts';
+import { shippedFormat } from '#backups/formats.ts';
+import { type Parameters, recordedParameters, withoutJobSettings } from '#backups/parameters.ts';
+import type { Application } from '#backups/reference.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
+import { resolveTarget, type TargetSource } from '#backups/target/target.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Order } from './order.ts';

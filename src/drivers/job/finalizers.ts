@@ -1,10 +1,10 @@
-import { lossText } from '#api/backups/artifact-state.ts';
-import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#api/backups/backup-status.ts';
-import { BACKUP_FINALIZERS, matchingFinalizers, RESTORE_FINALIZERS } from '#api/backups/finalizers.ts';
-import { isOpenOrder } from '#api/backups/open-restores.ts';
-import { applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_JOB } from '#api/backups/resources.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
+import { lossText } from '#backups/artifact-state.ts';
+import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#backups/backup-status.ts';
+import { BACKUP_FINALIZERS, matchingFinalizers, RESTORE_FINALIZERS } from '#backups/finalizers.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { applicationOf, looseReference, referenceText } from '#backups/reference.ts';
+import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import type { DriverInput, OrderFact, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { preconditionOf } from '#core/model/change.ts';

@@ -1,6 +1,6 @@
-import { orderPhase, orderPhaseText } from '#api/backups/order-phase.ts';
 import { pathText } from '#api/issue.ts';
 import { metadataFindings } from '#api/metadata-findings.ts';
+import { orderPhase, orderPhaseText } from '#backups/order-phase.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { statusWriter } from '#core/kind/writer.ts';

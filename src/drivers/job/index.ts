@@ -1,9 +1,9 @@
-import { isJobBackup, isMarkedDeleting } from '#api/backups/backup-status.ts';
-import { KNOWN_FIELDS } from '#api/backups/known-fields.ts';
-import { backupNameOf, isOpenOrder } from '#api/backups/open-restores.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
+import { isJobBackup, isMarkedDeleting } from '#backups/backup-status.ts';
+import { KNOWN_FIELDS } from '#backups/known-fields.ts';
+import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';

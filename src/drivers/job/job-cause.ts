@@ -1,7 +1,7 @@
-import { CAUSE_ANNOTATION } from '#api/backups/annotations.ts';
-import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { diagnoseJob, hasRunningContainer, isJobStalled, warningEventReads } from '#api/job-trouble.ts';
+import { CAUSE_ANNOTATION } from '#backups/annotations.ts';
+import { BACKUP } from '#backups/resources.ts';
 import { causeText, normalizedCause } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';

@@ -1,7 +1,7 @@
-import { withoutJobSettings } from '#api/backups/parameters.ts';
-import type { TypedReference } from '#api/backups/reference.ts';
-import type { StrategyMode, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { withoutJobSettings } from '#backups/parameters.ts';
+import type { TypedReference } from '#backups/reference.ts';
+import type { StrategyMode, TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { textMember } from '#core/object/canonical.ts';

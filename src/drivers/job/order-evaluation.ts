@@ -1,5 +1,5 @@
-import type { Parameters } from '#api/backups/parameters.ts';
-import type { Application, TypedReference } from '#api/backups/reference.ts';
+import type { Parameters } from '#backups/parameters.ts';
+import type { Application, TypedReference } from '#backups/reference.ts';
 import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { SourceBackup } from './context.ts';

@@ -1,5 +1,5 @@
-import { MAX_BACKUP_JOB_NAME, MAX_RESTORE_JOB_NAME } from '#api/backups/name-limits.ts';
-import { BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
+import { MAX_BACKUP_JOB_NAME, MAX_RESTORE_JOB_NAME } from '#backups/name-limits.ts';
+import { BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';

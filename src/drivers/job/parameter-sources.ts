@@ -1,6 +1,6 @@
-import type { ParameterSources } from '#api/backups/parameters.ts';
-import { planNameOf } from '#api/backups/plan-backups.ts';
-import { BACKUP_CLASS, PLAN } from '#api/backups/resources.ts';
+import type { ParameterSources } from '#backups/parameters.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { BACKUP_CLASS, PLAN } from '#backups/resources.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 

@@ -1,8 +1,8 @@
-import { resolveBackupClass } from '#api/backups/backup-class.ts';
-import { orderPhase } from '#api/backups/order-phase.ts';
-import { applicationOf, looseReference, referenceText, type TypedReference } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_CLASS } from '#api/backups/resources.ts';
-import { targetOf } from '#api/backups/restore-job.ts';
+import { resolveBackupClass } from '#backups/backup-class.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { applicationOf, looseReference, referenceText, type TypedReference } from '#backups/reference.ts';
+import { BACKUP, BACKUP_CLASS } from '#backups/resources.ts';
+import { targetOf } from '#backups/restore-job.ts';
 import type { DriverInput, OrderFact } from '#core/kind/driver.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';

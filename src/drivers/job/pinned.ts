@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { TypedReference } from '#api/backups/reference.ts';
+import { TypedReference } from '#backups/reference.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';

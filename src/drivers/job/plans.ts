@@ -1,6 +1,6 @@
-import { applicationOf, looseReference } from '#api/backups/reference.ts';
-import { BACKUP, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
-import { targetOf } from '#api/backups/restore-job.ts';
+import { applicationOf, looseReference } from '#backups/reference.ts';
+import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { targetOf } from '#backups/restore-job.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import type { BackupArtifact, BackupReport } from '#api/backups/backup.ts';
-import { Contents, shortcomingsOf } from '#api/backups/contents.ts';
 import { POD } from '#api/resources.ts';
+import type { BackupArtifact, BackupReport } from '#backups/backup.ts';
+import { Contents, shortcomingsOf } from '#backups/contents.ts';
 import { causeText, excerpt, podCause, splitLogs } from '#core/decide/pod-cause.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { JOB_PARAMETER, type Parameters } from '#api/backups/parameters.ts';
 import { zodFindings } from '#api/zod-findings.ts';
+import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';

@@ -1,10 +1,10 @@
-import { JOB_DRIVER_GROUP } from '#api/backups/resources.ts';
+import { JOB_DRIVER_GROUP } from '#backups/resources.ts';
 
 export {
   BACKUP_JOB_LABEL,
   JOB_BACKUP_STRATEGY,
   JOB_DRIVER_GROUP,
-} from '#api/backups/resources.ts';
+} from '#backups/resources.ts';
 
 /** The driver's name in the configuration. */
 export const DRIVER_ID = 'job-driver';

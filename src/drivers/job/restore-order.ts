@@ -1,11 +1,11 @@
-import { backupStatus, recoveryAdvice } from '#api/backups/backup-status.ts';
-import { openOrdersIn } from '#api/backups/open-restores.ts';
-import { recordedParameters } from '#api/backups/parameters.ts';
-import { type Application, applicationOf, looseReference, referenceText } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_JOB } from '#api/backups/resources.ts';
-import { RestoreJobSpec, RestoreOptions, targetOf } from '#api/backups/restore-job.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { zodFindings } from '#api/zod-findings.ts';
+import { backupStatus, recoveryAdvice } from '#backups/backup-status.ts';
+import { openOrdersIn } from '#backups/open-restores.ts';
+import { recordedParameters } from '#backups/parameters.ts';
+import { type Application, applicationOf, looseReference, referenceText } from '#backups/reference.ts';
+import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
+import { RestoreJobSpec, RestoreOptions, targetOf } from '#backups/restore-job.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';

@@ -1,20 +1,20 @@
+import { jobPhase } from '#api/job-phase.ts';
 import {
   CAUSE_ANNOTATION,
   VERIFICATION_ANNOTATION,
   VERIFY_HINT_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
-} from '#api/backups/annotations.ts';
-import { backupStatus } from '#api/backups/backup-status.ts';
-import { isOfSameApplication } from '#api/backups/plan-backups.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+} from '#backups/annotations.ts';
+import { backupStatus } from '#backups/backup-status.ts';
+import { isOfSameApplication } from '#backups/plan-backups.ts';
+import { BACKUP } from '#backups/resources.ts';
 import {
   type StoredVerification,
   testJobName,
   testParameters,
   verificationOf,
-} from '#api/backups/verification.ts';
-import { verificationDueAt } from '#api/backups/verify-schedule.ts';
-import { jobPhase } from '#api/job-phase.ts';
+} from '#backups/verification.ts';
+import { verificationDueAt } from '#backups/verify-schedule.ts';
 import type {
   DriverInput,
   LabelledReference,

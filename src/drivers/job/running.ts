@@ -1,7 +1,7 @@
-import type { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { BACKUP } from '#api/backups/resources.ts';
 import { jobPhase, malformedJobStatus } from '#api/job-phase.ts';
 import { isJobStalled } from '#api/job-trouble.ts';
+import type { BackupJobSpec } from '#backups/backup-job.ts';
+import { BACKUP } from '#backups/resources.ts';
 import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';

@@ -1,13 +1,13 @@
+import { JOB } from '#api/resources.ts';
 import {
   annotatedParameters,
   annotatedProblem,
   effectiveParameters,
   overrideProblem,
-} from '#api/backups/parameters.ts';
-import { backupsIn, planNameOf, readyBackups } from '#api/backups/plan-backups.ts';
-import { referenceText } from '#api/backups/reference.ts';
-import { BACKUP, PLAN } from '#api/backups/resources.ts';
-import { JOB } from '#api/resources.ts';
+} from '#backups/parameters.ts';
+import { backupsIn, planNameOf, readyBackups } from '#backups/plan-backups.ts';
+import { referenceText } from '#backups/reference.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
 import { CLAIM } from '#core/kind/backup-rules.ts';
 import type {
   DriverInput,

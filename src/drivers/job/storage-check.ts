@@ -1,4 +1,5 @@
-import { ARTIFACT_STATE_ANNOTATION, STORAGE_CHECK_ANNOTATION } from '#api/backups/annotations.ts';
+import { jobPhase } from '#api/job-phase.ts';
+import { ARTIFACT_STATE_ANNOTATION, STORAGE_CHECK_ANNOTATION } from '#backups/annotations.ts';
 import {
   ARTIFACT_STATES,
   isBeingChecked,
@@ -7,11 +8,10 @@ import {
   type Observation,
   type StorageCheck,
   storageStateOf,
-} from '#api/backups/artifact-state.ts';
-import { checksOn, isCheckDue, storageKey } from '#api/backups/check-schedule.ts';
-import type { ReadyBackup } from '#api/backups/plan-backups.ts';
-import { BACKUP } from '#api/backups/resources.ts';
-import { jobPhase } from '#api/job-phase.ts';
+} from '#backups/artifact-state.ts';
+import { checksOn, isCheckDue, storageKey } from '#backups/check-schedule.ts';
+import type { ReadyBackup } from '#backups/plan-backups.ts';
+import { BACKUP } from '#backups/resources.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { fnv1a32 } from '#core/object/hash.ts';

@@ -1,15 +1,9 @@
-import { resolveBackupClass } from '#api/backups/backup-class.ts';
-import { annotatedParameters, type Parameters } from '#api/backups/parameters.ts';
-import { planSettings } from '#api/backups/plan-settings.ts';
-import {
-  APPLICATION_GROUP,
-  type Application,
-  applicationOf,
-  looseReference,
-} from '#api/backups/reference.ts';
-import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#api/backups/resources.ts';
-import { databasesBeyondSecret, POSTGRES_DATABASE } from '#api/backups/target/cloudnative-pg.ts';
-import { backupRulesOf } from '#api/references/declaration.ts';
+import { resolveBackupClass } from '#backups/backup-class.ts';
+import { annotatedParameters, type Parameters } from '#backups/parameters.ts';
+import { planSettings } from '#backups/plan-settings.ts';
+import { APPLICATION_GROUP, type Application, applicationOf, looseReference } from '#backups/reference.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
+import { databasesBeyondSecret, POSTGRES_DATABASE } from '#backups/target/cloudnative-pg.ts';
 import {
   type BackupCaveat,
   type BackupRules,
@@ -23,6 +17,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
+import { backupRulesOf } from '#operators/references/declaration.ts';
 
 /** Whether the object has the labels that Cozystack sets on the objects of this application. */
 function belongsTo(

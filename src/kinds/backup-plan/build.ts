@@ -1,5 +1,5 @@
-import { applicationOf } from '#api/backups/reference.ts';
-import { BACKUP_JOB } from '#api/backups/resources.ts';
+import { applicationOf } from '#backups/reference.ts';
+import { BACKUP_JOB } from '#backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';

@@ -1,8 +1,10 @@
-import { absentBackupReferents } from '#api/backups/absent.ts';
-import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#api/backups/name-limits.ts';
-import { restoreBlocker } from '#api/backups/open-restores.ts';
-import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
-import { APPLICATION_GROUP, applicationOf, TypedReference } from '#api/backups/reference.ts';
+import { nameWarnings } from '#api/metadata-findings.ts';
+import { zodFindings } from '#api/zod-findings.ts';
+import { absentBackupReferents } from '#backups/absent.ts';
+import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#backups/name-limits.ts';
+import { restoreBlocker } from '#backups/open-restores.ts';
+import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#backups/plan-settings.ts';
+import { APPLICATION_GROUP, applicationOf, TypedReference } from '#backups/reference.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -10,9 +12,7 @@ import {
   JOB_BACKUP_STRATEGY,
   PLAN,
   RESTORE_JOB,
-} from '#api/backups/resources.ts';
-import { nameWarnings } from '#api/metadata-findings.ts';
-import { zodFindings } from '#api/zod-findings.ts';
+} from '#backups/resources.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
 import { LAST_SCHEDULE_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';

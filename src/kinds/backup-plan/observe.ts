@@ -1,4 +1,4 @@
-import { orderPhase, orderPhaseText } from '#api/backups/order-phase.ts';
+import { orderPhase, orderPhaseText } from '#backups/order-phase.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
-import { backupsOfPlan, type ReadyBackup } from '#api/backups/plan-backups.ts';
-import type { PlanSettings } from '#api/backups/plan-settings.ts';
-import { sizeCollapses } from '#api/backups/size-collapse.ts';
-import { type VerifySchedule, verificationDueAt } from '#api/backups/verify-schedule.ts';
+import { backupsOfPlan, type ReadyBackup } from '#backups/plan-backups.ts';
+import type { PlanSettings } from '#backups/plan-settings.ts';
+import { sizeCollapses } from '#backups/size-collapse.ts';
+import { type VerifySchedule, verificationDueAt } from '#backups/verify-schedule.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type {
   BackupProblem,

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { TypedReference } from '#api/backups/reference.ts';
+import { TypedReference } from '#backups/reference.ts';
 
 /** Accepts any strings. `timingOf` validates them. */
 export const PlanSchedule = z.object({ type: z.optional(z.string()), cron: z.optional(z.string()) });

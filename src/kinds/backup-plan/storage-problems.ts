@@ -1,6 +1,6 @@
-import { lossText } from '#api/backups/artifact-state.ts';
-import { checkHistory, checksOn, hasCheckTemplate, storageKey } from '#api/backups/check-schedule.ts';
-import type { ReadyBackup } from '#api/backups/plan-backups.ts';
+import { lossText } from '#backups/artifact-state.ts';
+import { checkHistory, checksOn, hasCheckTemplate, storageKey } from '#backups/check-schedule.ts';
+import type { ReadyBackup } from '#backups/plan-backups.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { BackupProblem } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';

@@ -1,5 +1,5 @@
 /** The types of commonly set fields, from the CRDs and API types of each operator. */
-import type { FieldTypes } from '#api/forecast/record.ts';
+import type { FieldTypes } from '#operators/forecast/record.ts';
 
 function typed(type: FieldTypes[string], parent: string, names: string): FieldTypes {
   return Object.fromEntries(names.split(' ').map((name) => [`${parent}.${name}`, type]));

@@ -1,5 +1,5 @@
-import { readPath } from '#api/forecast/paths.ts';
-import type { ForecastRecord } from '#api/forecast/record.ts';
+import { readPath } from '#operators/forecast/paths.ts';
+import type { ForecastRecord } from '#operators/forecast/record.ts';
 import { CLOUD_NATIVE_PG_BACKUP } from './backups/cloud-native-pg.ts';
 import { K8UP_BACKUP } from './backups/k8up.ts';
 import { LONGHORN_BACKUP } from './backups/longhorn.ts';

@@ -1,12 +1,12 @@
-import { resourceOf } from '#api/forecast/open-record.ts';
-import { readPath } from '#api/forecast/paths.ts';
-import type { ForecastRecord } from '#api/forecast/record.ts';
 import type { ForecastSchedule } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseDuration } from '#core/time/duration.ts';
+import { resourceOf } from '#operators/forecast/open-record.ts';
+import { readPath } from '#operators/forecast/paths.ts';
+import type { ForecastRecord } from '#operators/forecast/record.ts';
 
 const COMMON = {
   operator: 'Kopiur',

@@ -1,8 +1,8 @@
-import { fieldsAt, readPath, timeAt } from '#api/forecast/paths.ts';
 import type { ForecastSchedule } from '#core/kind/forecast-kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { plural } from '#core/text/plural.ts';
+import { fieldsAt, readPath, timeAt } from '#operators/forecast/paths.ts';
 
 export const VOLUME = resourceType('longhorn.io', 'v1beta2', 'Volume', 'volumes');
 const MOST_NAMED = 3;

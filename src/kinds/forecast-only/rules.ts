@@ -1,6 +1,4 @@
 import { createHash } from 'node:crypto';
-import { TRANSLATORS } from '#api/forecast/dialects.ts';
-import { readPath } from '#api/forecast/paths.ts';
 import type { ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -9,6 +7,8 @@ import { splitWords } from '#core/slot/blanks.ts';
 import { quote } from '#core/slot/problem.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
+import { TRANSLATORS } from '#operators/forecast/dialects.ts';
+import { readPath } from '#operators/forecast/paths.ts';
 
 type Rule = (schedule: ForecastSchedule) => ForecastSchedule;
 

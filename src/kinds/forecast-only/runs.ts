@@ -1,4 +1,4 @@
-import type { RunSettings } from '#api/forecast/record.ts';
+import type { RunSettings } from '#operators/forecast/record.ts';
 
 const CONDITIONS = 'status.conditions[]';
 

@@ -1,8 +1,4 @@
-import { fieldsAt, matchesAnyTest, readPath } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
-import { backupRulesOf } from '#api/references/declaration.ts';
-import { orDefault } from '#api/references/keep-rule.ts';
-import type { ReferenceRule } from '#api/references/resolve.ts';
 import {
   type BackupCaveat,
   type BackupRecord,
@@ -17,6 +13,10 @@ import {
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { fieldsAt, matchesAnyTest, readPath } from '#operators/forecast/paths.ts';
+import { backupRulesOf } from '#operators/references/declaration.ts';
+import { orDefault } from '#operators/references/keep-rule.ts';
+import type { ReferenceRule } from '#operators/references/resolve.ts';
 import { snapshotTargetsOf } from './fan-out.ts';
 import { readRun } from './observe.ts';
 import { findRepository, type Policy, type PolicyRepository, whyPolicyUnusable } from './policy.ts';

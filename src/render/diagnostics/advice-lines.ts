@@ -1,4 +1,4 @@
-import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
+import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 
 /** Returns the unescaped `why` and `fix` lines. */
 export function adviceLines({ why, fix }: Pick<DiagnosticDocument, 'why' | 'fix'>): readonly string[] {

@@ -1,10 +1,10 @@
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { compareDiagnostics, type Diagnostic, SEVERITIES, type Severity } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Place } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { adviceLines } from './advice-lines.ts';
 import type { PathOf } from './repository-path.ts';
 

@@ -1,9 +1,9 @@
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
 import { compareText, keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { escapeMarkup } from '#render/text/escape-markup.ts';
-import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { adviceLines } from './advice-lines.ts';
 import type { PathOf } from './repository-path.ts';
 

@@ -1,4 +1,5 @@
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
+import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { compareDiagnostics, type Diagnostic, type DiagnosticCode } from '#core/model/diagnostic.ts';
 import { DIAGNOSTIC_HELP } from '#core/model/diagnostic-help.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
@@ -8,7 +9,6 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapeJson } from '#render/text/json.ts';
-import type { DiagnosticDocument } from '#schemas/schema-parts.ts';
 import { adviceLines } from './advice-lines.ts';
 import type { PathOf } from './repository-path.ts';
 

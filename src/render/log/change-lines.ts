@@ -1,12 +1,12 @@
 import type { AppliedChange, ApplyReport } from '#core/change/applied.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
+import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
 import type { LogLevel, LogLine } from './log-line.ts';
 
 type Owner = Pick<

@@ -1,5 +1,5 @@
+import type { LogLineDocument } from '#analysis/telemetry/log-line-schema.ts';
 import { escapeJson } from '#render/text/json.ts';
-import type { LogLineDocument } from '#schemas/log-line-schema.ts';
 
 export type LogLevel = LogLineDocument['level'];
 

@@ -1,10 +1,10 @@
+import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import type { FieldOwners } from '#core/kind/writer.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import { table } from '#render/text/table.ts';
-import type { ObjectDocument } from '#schemas/schema-parts.ts';
 
 /** The previous status owners and the result of `adopt`. `client` and `server` are dry runs. */
 export interface Adoption {

@@ -1,7 +1,7 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
-import type { CoverageDocument } from '#schemas/coverage-schema.ts';
-import { coverageJsonSchema } from '#schemas/coverage-schema.ts';
+import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
+import { coverageJsonSchema } from '#analysis/coverage/coverage-schema.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import {

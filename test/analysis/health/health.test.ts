@@ -1,10 +1,10 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
 import { assessHealth } from '#analysis/health/assess.ts';
+import { statusJsonSchema } from '#analysis/health/status-schema.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { styleOfMark } from '#render/timeline/mark-text.ts';
 import { timelineHtml } from '#render/timeline/timeline-html.ts';
-import { statusJsonSchema } from '#schemas/status-schema.ts';
 import { backupClass } from '#test/drivers/job/support/given.ts';
 import { schedule, snapshot, policy as snapshotPolicy } from '#test/kinds/snapshot-schedule/world.ts';
 import { cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-tick.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { PLAN } from '#api/backups/resources.ts';
 import { applyChangeSet } from '#app/apply/apply.ts';
+import { PLAN } from '#backups/resources.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
+import type { ScheduleDocument } from '#core/change/change-set-schema.ts';
 import { newLockHolderId } from '#store/directory/files/holder.ts';
 import { openDirectoryStore } from '#store/directory/open-directory-store.ts';
 import { cronJob, job, list, policy } from '#test/support/manifests.ts';

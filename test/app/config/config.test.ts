@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
+import type { ScheduleDocument } from '#core/change/change-set-schema.ts';
 import { backupPlan, cronJob, list, policy } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { recordedParameters } from '#api/backups/parameters.ts';
 import { storedBackups } from '#app/import/stored-backups.ts';
+import { recordedParameters } from '#backups/parameters.ts';
 import { instant } from '#core/time/instant.ts';
 
 const applicationRef = { apiGroup: 'apps', kind: 'Deployment', name: 'wiki' };

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { describe, expect, test } from 'vitest';
-import type { ScheduleDocument } from '#schemas/change-set-schema.ts';
+import type { ScheduleDocument } from '#core/change/change-set-schema.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { orderTable } from '#analysis/telemetry/tick-totals.ts';
-import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { BACKUP_JOB } from '#backups/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';

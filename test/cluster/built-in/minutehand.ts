@@ -1,5 +1,5 @@
 import type { AppliedDocument } from '#core/change/applied-document.ts';
-import type { ChangeSetDocument, ScheduleDocument } from '#schemas/change-set-schema.ts';
+import type { ChangeSetDocument, ScheduleDocument } from '#core/change/change-set-schema.ts';
 import { runProcess } from '#test/cluster/world/command-line.ts';
 import type { Start } from './jobs.ts';
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ChangeSetDocument } from '#schemas/change-set-schema.ts';
+import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { NAMESPACE, SHORT_DEADLINE } from './cron-jobs.ts';

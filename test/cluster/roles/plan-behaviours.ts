@@ -1,4 +1,4 @@
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
 import { JOB_BACKUP_STRATEGY } from '#drivers/job/resources.ts';

@@ -1,5 +1,5 @@
-import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json, OwnerReference } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';

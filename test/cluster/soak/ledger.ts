@@ -1,5 +1,5 @@
-import { BACKUP_JOB } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { BACKUP_JOB } from '#backups/resources.ts';
 import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
+import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import {
   incompleteReason,
   isDeferred,

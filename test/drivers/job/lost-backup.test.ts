@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { restorePointOf } from '#api/backups/restore-point.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
+import { BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { BackupCluster, nameOf, statusField } from './support/site.ts';

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { PLAN } from '#api/backups/resources.ts';
+import { PLAN } from '#backups/resources.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';

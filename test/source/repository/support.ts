@@ -1,6 +1,6 @@
 import { stringify } from 'yaml';
+import type { DiffDocument } from '#analysis/diff/diff-schema.ts';
 import type { ForecastDocument } from '#core/forecast/forecast-document.ts';
-import type { DiffDocument } from '#schemas/diff-schema.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

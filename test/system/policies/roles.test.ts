@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
-import { resourceOf } from '#api/forecast/open-record.ts';
 import { JOB, POD } from '#api/resources.ts';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
@@ -11,6 +10,7 @@ import { JOB_DRIVER } from '#drivers/job/index.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
 import { FORECAST_RECORDS } from '#kinds/forecast-only/index.ts';
 import { KINDS } from '#kinds/index.ts';
+import { resourceOf } from '#operators/forecast/open-record.ts';
 import { objectAt, objects, policyFiles, texts } from './read-policies.ts';
 
 const VERBS = ['create', 'delete', 'get', 'handover', 'list', 'patch', 'update'];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { verificationOf } from '#api/backups/verification.ts';
+import { verificationOf } from '#backups/verification.ts';
 import { BackupCluster, nameOf, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { FAULTS } from './support/crash-at-write.ts';

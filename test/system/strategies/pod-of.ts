@@ -1,4 +1,4 @@
-import { resolveTarget } from '#api/backups/target/target.ts';
+import { resolveTarget } from '#backups/target/target.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { renderJobSpec } from '#drivers/job/job.ts';
 import { renderTemplate } from '#drivers/job/templates/template.ts';

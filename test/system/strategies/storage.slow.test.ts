@@ -2,7 +2,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { type ArtifactState, artifactLossInMessage } from '#api/backups/artifact-state.ts';
+import { type ArtifactState, artifactLossInMessage } from '#backups/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';

@@ -1,19 +1,19 @@
-import { DELETING_ANNOTATION } from '#api/backups/annotations.ts';
-import type { Observation } from '#api/backups/artifact-state.ts';
-import { isMarkedDeleting } from '#api/backups/backup-status.ts';
-import { observationIn } from '#api/backups/observed-losses.ts';
-import { backupsIn, isOfSameApplication, type ReadyBackup } from '#api/backups/plan-backups.ts';
-import { BACKUP } from '#api/backups/resources.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
+import { jobPhase } from '#api/job-phase.ts';
+import { JOB } from '#api/resources.ts';
+import { DELETING_ANNOTATION } from '#backups/annotations.ts';
+import type { Observation } from '#backups/artifact-state.ts';
+import { isMarkedDeleting } from '#backups/backup-status.ts';
+import { observationIn } from '#backups/observed-losses.ts';
+import { backupsIn, isOfSameApplication, type ReadyBackup } from '#backups/plan-backups.ts';
+import { BACKUP } from '#backups/resources.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import {
   backupsInUse,
   isPinnedBackup,
   isUnderRetention,
   isUsableBackup,
   replacementsOf,
-} from '#api/backups/retention.ts';
-import { jobPhase } from '#api/job-phase.ts';
-import { JOB } from '#api/resources.ts';
+} from '#backups/retention.ts';
 import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { preconditionOf } from '#core/model/change.ts';

@@ -1,7 +1,7 @@
-import { openOrdersIn } from '#api/backups/open-restores.ts';
-import { planOfRunName } from '#api/backups/plan-backups.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
+import { openOrdersIn } from '#backups/open-restores.ts';
+import { planOfRunName } from '#backups/plan-backups.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { compareText, keyOf } from '#core/object/key.ts';

@@ -1,8 +1,8 @@
-import { mayHaveLeftDamage } from '#api/backups/failed-restores.ts';
-import { isOpenOrder } from '#api/backups/open-restores.ts';
-import { orderPhase } from '#api/backups/order-phase.ts';
-import { planSettings } from '#api/backups/plan-settings.ts';
-import { BACKUP, PLAN, RESTORE_JOB } from '#api/backups/resources.ts';
+import { mayHaveLeftDamage } from '#backups/failed-restores.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { planSettings } from '#backups/plan-settings.ts';
+import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import type { DriverInput, OrderPlan } from '#core/kind/driver.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { textMember } from '#core/object/canonical.ts';

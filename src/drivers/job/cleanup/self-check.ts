@@ -1,8 +1,8 @@
-import { isLost } from '#api/backups/artifact-state.ts';
-import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#api/backups/plan-backups.ts';
-import { type PlanSettings, planSettings } from '#api/backups/plan-settings.ts';
-import { PLAN } from '#api/backups/resources.ts';
-import { isPinnedBackup } from '#api/backups/retention.ts';
+import { isLost } from '#backups/artifact-state.ts';
+import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#backups/plan-backups.ts';
+import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
+import { PLAN } from '#backups/resources.ts';
+import { isPinnedBackup } from '#backups/retention.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,6 +1,6 @@
-import { backupsOfPlan } from '#api/backups/plan-backups.ts';
-import { orphanWarning } from '#api/backups/retention.ts';
-import { sizeCollapses } from '#api/backups/size-collapse.ts';
+import { backupsOfPlan } from '#backups/plan-backups.ts';
+import { orphanWarning } from '#backups/retention.ts';
+import { sizeCollapses } from '#backups/size-collapse.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';

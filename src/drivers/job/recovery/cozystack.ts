@@ -3,8 +3,8 @@ import {
   RESTORE_POLICY,
   usesCozystackStrategy,
   wasFailedByOtherController,
-} from '#api/backups/cozystack.ts';
-import { BACKUP_CLASS } from '#api/backups/resources.ts';
+} from '#backups/cozystack.ts';
+import { BACKUP_CLASS } from '#backups/resources.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { FieldPath } from '#core/object/object.ts';

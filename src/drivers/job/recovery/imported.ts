@@ -1,16 +1,16 @@
-import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#api/backups/annotations.ts';
-import { isJobBackup } from '#api/backups/backup-status.ts';
+import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#backups/annotations.ts';
+import { isJobBackup } from '#backups/backup-status.ts';
 import {
   ALREADY_REQUESTED,
   isConfirmed,
   PREDATES_BACKUP,
   predatesImport,
   RESTORE_IN_DOUBT,
-} from '#api/backups/open-restores.ts';
-import { orderPhase } from '#api/backups/order-phase.ts';
-import { planNameOf } from '#api/backups/plan-backups.ts';
-import { BACKUP, PLAN } from '#api/backups/resources.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
+} from '#backups/open-restores.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { LAST_APPLIED_ANNOTATION, OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';

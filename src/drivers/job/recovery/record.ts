@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { RECORD_ANNOTATION, restoreAnnotation } from '#api/backups/annotations.ts';
-import { isJobBackup, isMarkedDeleting } from '#api/backups/backup-status.ts';
-import { backupNameOf } from '#api/backups/open-restores.ts';
-import { planNameOf } from '#api/backups/plan-backups.ts';
-import { BACKUP } from '#api/backups/resources.ts';
+import { RECORD_ANNOTATION, restoreAnnotation } from '#backups/annotations.ts';
+import { isJobBackup, isMarkedDeleting } from '#backups/backup-status.ts';
+import { backupNameOf } from '#backups/open-restores.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { BACKUP } from '#backups/resources.ts';
 import type { DriverInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
 import { canonicalJson, textMember } from '#core/object/canonical.ts';

@@ -1,7 +1,7 @@
 /** Whether a backup's pod would reach its application. The Secret can name another host, so these are only doubts. */
 
-import { type Engine, engineOf } from '#api/backups/target/engine.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
+import { type Engine, engineOf } from '#backups/target/engine.ts';
 import type { Live } from '#core/kind/driver.ts';
 import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';

@@ -1,11 +1,11 @@
 /** Plans a BackupJob that does not exist yet, with the functions that plan a real one. */
 
-import { mistypedParameters, resolveBackupClass, unmatchedApplication } from '#api/backups/backup-class.ts';
-import { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#api/backups/resources.ts';
 import { pathText } from '#api/issue.ts';
 import { checkJobSpec } from '#api/job-template.ts';
 import { exceededLimit } from '#api/namespace-limits.ts';
+import { mistypedParameters, resolveBackupClass, unmatchedApplication } from '#backups/backup-class.ts';
+import { BackupJobSpec } from '#backups/backup-job.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';

@@ -1,10 +1,10 @@
 /** The conditions that the chart's scripts check in the pod, as far as objects show them beforehand. */
 
-import type { Parameters } from '#api/backups/parameters.ts';
-import { JOB_PARAMETER } from '#api/backups/parameters.ts';
-import type { Engine } from '#api/backups/target/engine.ts';
-import { engineOf, serverImage, serversOf } from '#api/backups/target/engine.ts';
-import { resolveTarget } from '#api/backups/target/target.ts';
+import type { Parameters } from '#backups/parameters.ts';
+import { JOB_PARAMETER } from '#backups/parameters.ts';
+import type { Engine } from '#backups/target/engine.ts';
+import { engineOf, serverImage, serversOf } from '#backups/target/engine.ts';
+import { resolveTarget } from '#backups/target/target.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';

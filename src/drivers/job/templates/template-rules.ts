@@ -1,7 +1,7 @@
-import { type StrategyMode, TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import { type Issue, issueFinding } from '#api/issue.ts';
 import { type JobContext, NAME_LABELS } from '#api/job-name.ts';
 import { checkJobSpec } from '#api/job-template.ts';
+import { type StrategyMode, TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
-import { BackupSpec } from '#api/backups/backup.ts';
-import { resolveBackupClass } from '#api/backups/backup-class.ts';
-import { annotatedParameters, effectiveParameters } from '#api/backups/parameters.ts';
-import { type Application, applicationOf, TypedReference } from '#api/backups/reference.ts';
+import { BackupSpec } from '#backups/backup.ts';
+import { resolveBackupClass } from '#backups/backup-class.ts';
+import { annotatedParameters, effectiveParameters } from '#backups/parameters.ts';
+import { type Application, applicationOf, TypedReference } from '#backups/reference.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -9,8 +9,8 @@ import {
   RESTORE_JOB,
   type StrategyMode,
   TEMPLATE_FIELDS,
-} from '#api/backups/resources.ts';
-import { RestoreJobSpec, RestoreOptions, targetOf } from '#api/backups/restore-job.ts';
+} from '#backups/resources.ts';
+import { RestoreJobSpec, RestoreOptions, targetOf } from '#backups/restore-job.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
 import type { FollowInput } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';

@@ -1,4 +1,4 @@
-import { TEMPLATE_FIELDS } from '#api/backups/resources.ts';
+import { TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { FollowInput, RenderTemplate } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';

@@ -1,8 +1,3 @@
-import { readPath, timeAt } from '#api/forecast/paths.ts';
-import type { BackupDeclaration } from '#api/references/declaration.ts';
-import { orDefault, parseCalendarAge, readKeepRule } from '#api/references/keep-rule.ts';
-import type { OutageRule } from '#api/references/outage.ts';
-import type { ReferenceRule } from '#api/references/resolve.ts';
 import {
   type BackupCaveat,
   type BackupRecord,
@@ -14,6 +9,11 @@ import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { readPath, timeAt } from '#operators/forecast/paths.ts';
+import type { BackupDeclaration } from '#operators/references/declaration.ts';
+import { orDefault, parseCalendarAge, readKeepRule } from '#operators/references/keep-rule.ts';
+import type { OutageRule } from '#operators/references/outage.ts';
+import type { ReferenceRule } from '#operators/references/resolve.ts';
 import { valuesAt } from './cluster-facts.ts';
 
 const BARMAN = 'barman-cloud.cloudnative-pg.io';

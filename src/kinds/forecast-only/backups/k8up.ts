@@ -1,8 +1,4 @@
-import { readPath, timeAt } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
-import type { BackupDeclaration } from '#api/references/declaration.ts';
-import { periodPaths, readKeepRule } from '#api/references/keep-rule.ts';
-import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
 import {
   type BackupCaveat,
@@ -16,6 +12,10 @@ import {
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
+import { readPath, timeAt } from '#operators/forecast/paths.ts';
+import type { BackupDeclaration } from '#operators/references/declaration.ts';
+import { periodPaths, readKeepRule } from '#operators/references/keep-rule.ts';
+import type { ReferenceRule } from '#operators/references/resolve.ts';
 import { findOperator, parseGoBool, valuesAt } from './cluster-facts.ts';
 
 const ANNOTATION = 'k8up.io/backup';

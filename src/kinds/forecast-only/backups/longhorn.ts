@@ -1,6 +1,3 @@
-import { readPath, timeAt } from '#api/forecast/paths.ts';
-import type { BackupDeclaration } from '#api/references/declaration.ts';
-import { orDefault, readKeepRule } from '#api/references/keep-rule.ts';
 import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS, type Storage, storageOf } from '#core/kind/claim-storage.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
@@ -9,6 +6,9 @@ import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isVolumeInJob, VOLUME } from '#kinds/forecast-only/longhorn.ts';
+import { readPath, timeAt } from '#operators/forecast/paths.ts';
+import type { BackupDeclaration } from '#operators/references/declaration.ts';
+import { orDefault, readKeepRule } from '#operators/references/keep-rule.ts';
 import { chartValue, classText } from './cluster-facts.ts';
 
 type Labels = Readonly<Record<string, string>>;

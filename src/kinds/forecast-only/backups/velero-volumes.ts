@@ -1,8 +1,8 @@
-import { readPath } from '#api/forecast/paths.ts';
 import type { BackupCaveat, BackupSource, Inventory, Mount } from '#core/kind/backup-rules.ts';
 import { type Storage, storageOf } from '#core/kind/claim-storage.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
+import { readPath } from '#operators/forecast/paths.ts';
 import { classText, type Operator, type OperatorSetting, parseGoBool } from './cluster-facts.ts';
 
 export const SNAPSHOT_CLASS = resourceType(

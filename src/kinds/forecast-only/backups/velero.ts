@@ -1,9 +1,4 @@
-import { shortened } from '#api/forecast/open-runs.ts';
-import { readPath, timeAt } from '#api/forecast/paths.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
-import type { BackupDeclaration } from '#api/references/declaration.ts';
-import { orDefault, readKeepRule } from '#api/references/keep-rule.ts';
-import type { ReferenceRule } from '#api/references/resolve.ts';
 import { POD } from '#api/resources.ts';
 import {
   type BackupRecord,
@@ -17,6 +12,11 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { VELERO_DEFAULT_TTL } from '#kinds/forecast-only/rules.ts';
+import { shortened } from '#operators/forecast/open-runs.ts';
+import { readPath, timeAt } from '#operators/forecast/paths.ts';
+import type { BackupDeclaration } from '#operators/references/declaration.ts';
+import { orDefault, readKeepRule } from '#operators/references/keep-rule.ts';
+import type { ReferenceRule } from '#operators/references/resolve.ts';
 import { findOperator, valuesAt } from './cluster-facts.ts';
 import {
   methodsOf,

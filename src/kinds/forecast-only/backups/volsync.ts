@@ -1,10 +1,10 @@
-import { readPath } from '#api/forecast/paths.ts';
-import type { BackupDeclaration } from '#api/references/declaration.ts';
-import { orDefault, parseCalendarAge, periodPaths, readKeepRule } from '#api/references/keep-rule.ts';
-import type { ReferenceRule } from '#api/references/resolve.ts';
 import { type BackupCaveat, CLAIM, type KeepRule } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
+import { readPath } from '#operators/forecast/paths.ts';
+import type { BackupDeclaration } from '#operators/references/declaration.ts';
+import { orDefault, parseCalendarAge, periodPaths, readKeepRule } from '#operators/references/keep-rule.ts';
+import type { ReferenceRule } from '#operators/references/resolve.ts';
 
 const VOLUME_SNAPSHOT = resourceType('snapshot.storage.k8s.io', 'v1', 'VolumeSnapshot', 'volumesnapshots');
 

@@ -1,5 +1,5 @@
-import { BACKUP_JOB, PLAN } from '#api/backups/resources.ts';
 import { JOB } from '#api/resources.ts';
+import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';

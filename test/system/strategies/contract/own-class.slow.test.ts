@@ -1,10 +1,10 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { recordedParameters } from '#api/backups/parameters.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
 import { backupDestinationOfPlan } from '#app/import/destinations.ts';
 import { storedBackups } from '#app/import/stored-backups.ts';
+import { recordedParameters } from '#backups/parameters.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
 import { renderTemplate } from '#drivers/job/templates/template.ts';

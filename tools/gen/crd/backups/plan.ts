@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { PLAN } from '#api/backups/resources.ts';
+import { PLAN } from '#backups/resources.ts';
 import { PlanSpec } from '#kinds/backup-plan/schema.ts';
 import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
 import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#tools/gen/crd/fields.ts';

@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import { BackupArtifact, BackupSpec } from '#api/backups/backup.ts';
-import { BackupClassSpec } from '#api/backups/backup-class.ts';
-import { BackupJobSpec } from '#api/backups/backup-job.ts';
-import { LocalReference } from '#api/backups/reference.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#api/backups/resources.ts';
-import { RestoreJobSpec } from '#api/backups/restore-job.ts';
+import { BackupArtifact, BackupSpec } from '#backups/backup.ts';
+import { BackupClassSpec } from '#backups/backup-class.ts';
+import { BackupJobSpec } from '#backups/backup-job.ts';
+import { LocalReference } from '#backups/reference.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
+import { RestoreJobSpec } from '#backups/restore-job.ts';
 import {
   AGE,
   type CustomResource,

@@ -1,15 +1,10 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
+import { coverageRowShape } from '#analysis/coverage/coverage-schema.ts';
 import { DELETION_EFFECTS } from '#analysis/diff/deleted-objects.ts';
 import { GUARD_NAMES, type ObjectChange, type StatusBasis, type Totals } from '#analysis/diff/diff.ts';
-
 import type { FiresNowCause } from '#analysis/diff/fires-now.ts';
-
 import { OUTCOMES } from '#analysis/merge/outcomes.ts';
-
-import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
-import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
-import { coverageRowShape } from './coverage-schema.ts';
 import {
   count,
   type DocumentOf,
@@ -21,7 +16,9 @@ import {
   published,
   time,
   verdict,
-} from './schema-parts.ts';
+} from '#core/change/schema-parts.ts';
+import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
+import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
 
 // These are records so that a missing value is a compile error.
 const CHANGES: Readonly<Record<ObjectChange, true>> = {

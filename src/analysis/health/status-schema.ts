@@ -1,28 +1,8 @@
 import * as z from 'zod/mini';
 import { type Diagnosis, HEALTH_STATES } from '#analysis/health/health.ts';
-import { type HistoryState, SLOT_OUTCOMES } from '#analysis/history/records.ts';
-import { count, type DocumentOf, objectRef, openEnum, published, time } from './schema-parts.ts';
-
-function historySchema() {
-  const slot = z.strictObject({
-    slot: time(),
-    outcome: z.enum(SLOT_OUTCOMES),
-    count: z.optional(count()),
-    lastSlot: z.optional(time()),
-    series: z.optional(z.string()),
-    manual: z.optional(z.boolean()),
-    startedAt: z.nullable(time()),
-    durationSeconds: z.nullable(count()),
-    cause: z.optional(z.string()),
-  });
-  return z.strictObject({
-    since: time(),
-    counts: z.record(z.enum(SLOT_OUTCOMES), count()),
-    successRate: z.nullable(z.number()),
-    usualDurationSeconds: z.nullable(count()),
-    slots: z.array(slot),
-  });
-}
+import { historySchema } from '#analysis/history/history-schema.ts';
+import type { HistoryState } from '#analysis/history/records.ts';
+import { count, type DocumentOf, objectRef, openEnum, published, time } from '#core/change/schema-parts.ts';
 
 function statusSchema() {
   const schedule = z.strictObject({
@@ -68,7 +48,6 @@ export function statusJsonSchema(): object {
 
 /** Null means that a value is not recorded. */
 export type StatusDocument = DocumentOf<typeof statusSchema>;
-export type HistoryDocument = DocumentOf<typeof historySchema>;
 export type HealthDocument = Pick<
   StatusDocument['schedules'][number],
   'health' | 'reason' | 'message' | 'since' | 'cause' | 'logs'

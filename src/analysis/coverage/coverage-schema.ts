@@ -1,7 +1,15 @@
 import * as z from 'zod/mini';
 import { COVERAGE_STATES } from '#analysis/coverage/coverage.ts';
+import {
+  count,
+  type DocumentOf,
+  objectKey,
+  openEnum,
+  place,
+  published,
+  time,
+} from '#core/change/schema-parts.ts';
 import type { Unresolved } from '#core/model/unresolved.ts';
-import { count, type DocumentOf, objectKey, openEnum, place, published, time } from './schema-parts.ts';
 
 function located() {
   return { target: z.optional(z.string()), place: z.optional(place()) };

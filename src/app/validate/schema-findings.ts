@@ -1,5 +1,5 @@
-import { TEMPLATE_FIELDS } from '#api/backups/resources.ts';
 import type { checkSchema } from '#api/openapi/check-schema.ts';
+import { TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';

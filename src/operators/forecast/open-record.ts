@@ -1,5 +1,4 @@
 import { CRON_JOB_TIMER } from '#api/cron-job-timer.ts';
-import { backupRulesOf } from '#api/references/declaration.ts';
 import type {
   ForecastKind,
   ForecastSchedule,
@@ -15,6 +14,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
+import { backupRulesOf } from '#operators/references/declaration.ts';
 import { TRANSLATORS } from './dialects.ts';
 import { fieldFindings } from './field-types.ts';
 import { newRunSource, podSelector } from './open-runs.ts';

@@ -1,9 +1,10 @@
 /** Finds the objects and unrendered charts that can satisfy a reference. */
-import { fieldsAt } from '#api/forecast/paths.ts';
+
 import { type Chart, type Inventory, isChart, isUncertain, keyIn } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { fieldsAt } from '#operators/forecast/paths.ts';
 
 /** Says what satisfies a reference. The patterns are matched against each field, as `label=value`. */
 export interface Target {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { provenanceOf } from '#api/backups/provenance.ts';
+import { provenanceOf } from '#backups/provenance.ts';
 
 const LONG = 'a'.repeat(70);
 

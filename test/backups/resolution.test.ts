@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Resolution, resolveBackupClass } from '#api/backups/backup-class.ts';
-import { applicationOf, type TypedReference } from '#api/backups/reference.ts';
-import { BACKUP_CLASS } from '#api/backups/resources.ts';
+import { type Resolution, resolveBackupClass } from '#backups/backup-class.ts';
+import { applicationOf, type TypedReference } from '#backups/reference.ts';
+import { BACKUP_CLASS } from '#backups/resources.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 

@@ -1,8 +1,8 @@
-import { readPath } from '#api/forecast/paths.ts';
-import type { BackupSettings } from '#api/forecast/record.ts';
 import type { KeepRule } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
+import { readPath } from '#operators/forecast/paths.ts';
+import type { BackupSettings } from '#operators/forecast/record.ts';
 
 type KeepPaths = NonNullable<BackupSettings['retention']>;
 

@@ -1,5 +1,5 @@
-import { shippedFormat } from '#api/backups/formats.ts';
-import type { Parameters } from '#api/backups/parameters.ts';
+import { shippedFormat } from '#backups/formats.ts';
+import type { Parameters } from '#backups/parameters.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
 import { isPostgresCluster } from './cloudnative-pg.ts';

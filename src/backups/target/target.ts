@@ -1,5 +1,5 @@
-import { SHIPPED_FORMATS, shippedFormat } from '#api/backups/formats.ts';
-import type { Parameters } from '#api/backups/parameters.ts';
+import { SHIPPED_FORMATS, shippedFormat } from '#backups/formats.ts';
+import type { Parameters } from '#backups/parameters.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { capacityOf, memoryOf } from './capacity.ts';

@@ -3,12 +3,19 @@ import { HEALTH_STATES } from '#analysis/health/health.ts';
 import { TICK_PHASES } from '#analysis/telemetry/tick-record.ts';
 import { CHANGE_VERBS } from '#analysis/telemetry/tick-totals.ts';
 import { CHANGE_STATES } from '#core/change/applied.ts';
+import {
+  count,
+  type DocumentOf,
+  diagnosticShape,
+  objectRef,
+  published,
+  time,
+} from '#core/change/schema-parts.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import { CHANGE_REASONS } from '#core/model/change.ts';
 import { SEVERITIES } from '#core/model/diagnostic.ts';
 import { REQUEST_VERBS, RESPONSE_CLASSES } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import { count, type DocumentOf, diagnosticShape, objectRef, published, time } from './schema-parts.ts';
 
 function head() {
   return {

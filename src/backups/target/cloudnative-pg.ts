@@ -1,4 +1,4 @@
-import type { Parameters } from '#api/backups/parameters.ts';
+import type { Parameters } from '#backups/parameters.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { memberAt, textAt } from '#core/object/value-at.ts';

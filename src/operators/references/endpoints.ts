@@ -1,5 +1,5 @@
 /** Resolves the URL of backup storage to a Service of the same cluster. */
-import { readPath } from '#api/forecast/paths.ts';
+
 import {
   type BackupReference,
   type Chart,
@@ -10,6 +10,7 @@ import {
 import { textMembers } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { readPath } from '#operators/forecast/paths.ts';
 import { fieldsOf } from './providers.ts';
 
 const SERVICE = { group: '', kind: 'Service' };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { type Application, looseReference } from '#api/backups/reference.ts';
-import { targetOf } from '#api/backups/restore-job.ts';
-import { restorePointOf } from '#api/backups/restore-point.ts';
 import { restoreTargetOf } from '#app/manual/order-conflicts.ts';
+import { type Application, looseReference } from '#backups/reference.ts';
+import { targetOf } from '#backups/restore-job.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { checkReferences } from '#drivers/job/follow.ts';
 import { syntaxProblem } from '#drivers/job/templates/template.ts';

@@ -1,7 +1,5 @@
 /** Turns the declaration of a backup kind, built in or configured, into its rules. */
 
-import { readPath } from '#api/forecast/paths.ts';
-import type { BackupSettings } from '#api/forecast/record.ts';
 import {
   type BackupReference,
   type BackupRules,
@@ -14,6 +12,8 @@ import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { readPath } from '#operators/forecast/paths.ts';
+import type { BackupSettings } from '#operators/forecast/record.ts';
 import { orDefault, readKeepRule } from './keep-rule.ts';
 import { SECRET_GENERATORS, type Target } from './providers.ts';
 import { type ReferenceRule, resolveReferences } from './resolve.ts';

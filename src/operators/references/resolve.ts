@@ -1,6 +1,5 @@
 /** Follows the declared references of a backup schedule. */
-import { fieldsAt, matchesAnyTest, readPath } from '#api/forecast/paths.ts';
-import type { BackupSettings } from '#api/forecast/record.ts';
+
 import { readLabelSelector } from '#api/label-selector.ts';
 import {
   type BackupCaveat,
@@ -16,6 +15,8 @@ import { textMember } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { fieldsAt, matchesAnyTest, readPath } from '#operators/forecast/paths.ts';
+import type { BackupSettings } from '#operators/forecast/record.ts';
 import { endpointReferences, mentionedHosts } from './endpoints.ts';
 import { firstOutage, type OutageRule } from './outage.ts';
 import { candidatesFor, fieldsOf, type Provider, providersOf, type Target } from './providers.ts';

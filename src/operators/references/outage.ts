@@ -1,8 +1,8 @@
-import { fieldsAt, matchesAnyTest, matchMessage } from '#api/forecast/paths.ts';
-import type { FieldTest } from '#api/forecast/record.ts';
 import type { Inventory, Outage } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { fieldsAt, matchesAnyTest, matchMessage } from '#operators/forecast/paths.ts';
+import type { FieldTest } from '#operators/forecast/record.ts';
 
 /** Says how the status of a reference's target reports that it accepts no backups. */
 export interface OutageRule {

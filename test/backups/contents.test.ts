@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contentsOf, lacksDatabase } from '#api/backups/contents.ts';
+import { contentsOf, lacksDatabase } from '#backups/contents.ts';
 
 const read = (name, text) => contentsOf({ metadata: { annotations: { [`minutehand.dev/${name}`]: text } } });
 const postgres = (list) =>
