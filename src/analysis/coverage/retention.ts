@@ -19,7 +19,9 @@ interface Tier {
 }
 
 /** The newest backup is always kept. A period without a backup does not count towards a limit. */
-function tiersOf(rule: KeepRule, interval: number): readonly Tier[] {
+function tiersOf(rule: KeepRule, gap: number): readonly Tier[] {
+  // Jitter, clock changes and long months stretch the gap a little.
+  const interval = PERIODS.find(({ seconds }) => gap >= seconds && gap < seconds * 1.1)?.seconds ?? gap;
   return [
     { step: interval, span: rule.keepSeconds ?? 0 },
     { step: interval, span: interval * (rule.keepLatest || 1) },
@@ -47,11 +49,15 @@ function lossText(step: number, before: number, after: number): string | [] {
 /**
  * Lists the backups that only the old rule keeps, such as `11 months of monthly Backups`.
  * @param gap the time between two backups, if it is known
+ * @param newGap that time after the change. More frequent backups use up a count sooner.
  */
-export function retentionLosses(before: KeepRule, after: KeepRule, gap = HOUR): readonly string[] {
-  // Jitter, clock changes and long months stretch the gap a little.
-  const interval = PERIODS.find(({ seconds }) => gap >= seconds && gap < seconds * 1.1)?.seconds ?? gap;
-  const [old, fresh] = [tiersOf(before, interval), tiersOf(after, interval)];
+export function retentionLosses(
+  before: KeepRule,
+  after: KeepRule,
+  gap = HOUR,
+  newGap = gap,
+): readonly string[] {
+  const [old, fresh] = [tiersOf(before, gap), tiersOf(after, newGap * 1.5 <= gap ? newGap : gap)];
   if (before.keepSeconds === Number.POSITIVE_INFINITY) {
     const reach = reachOf(fresh, Number.POSITIVE_INFINITY);
     return reach < before.keepSeconds ? [`all Backups older than ${spanText(reach)}`] : [];

@@ -1,5 +1,6 @@
-import type { BackupSchedule, Coverage } from '#analysis/coverage/coverage.ts';
+import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { retentionLosses } from '#analysis/coverage/retention.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
 import type { DeletedObject } from './deleted-objects.ts';
@@ -16,20 +17,24 @@ export function shortenedRetention(
   );
   const schedules = new Map(base.schedules.map((one) => [keyId(one.key), one]));
   const oldKeys = new Map(changed.map(({ key, renamedFrom }) => [keyId(key), renamedFrom]));
-  // A rule can move to another object, such as a renamed schedule or the ObjectStore of a Cluster.
-  const onlyRuleOf = ({ key, keeps }: BackupSchedule): BackupSchedule['keeps'] => {
-    const old = schedules.get(keyId(oldKeys.get(keyId(key)) ?? key))?.keeps;
-    return old?.length === 1 && keeps?.length === 1 ? old : undefined;
-  };
-  const found = head.schedules.flatMap((schedule) =>
-    (schedule.keeps ?? []).flatMap(({ key, place, rule }): DeletedObject | [] => {
-      const old = rules.get(keyId(key)) ?? onlyRuleOf(schedule)?.[0];
-      const losses = old ? retentionLosses(old.rule, rule, old.gapSeconds) : [];
+  const found = head.schedules.flatMap(({ key: schedule, keeps = [] }) => {
+    const former = schedules.get(keyId(oldKeys.get(keyId(schedule)) ?? schedule))?.keeps ?? [];
+    // A rule can move to another object, such as a renamed schedule or the ObjectStore of a Cluster.
+    const moved = former.length === 1 && keeps.length === 1 ? former[0] : undefined;
+    return keeps.flatMap(({ key, place, rule, gapSeconds }): DeletedObject | [] => {
+      const old = rules.get(keyId(key)) ?? moved;
+      const oldGap = former[0]?.gapSeconds;
+      const losses = old
+        ? retentionLosses(old.rule, rule, oldGap ?? old.gapSeconds, oldGap && gapSeconds)
+        : [];
       if (losses.length === 0) return [];
       const message = `its retention no longer keeps ${listed(losses)}`;
-      const fix = 'restore the old retention, or copy the Backups that you need before you merge';
+      const remedy = sameValue(old?.rule, rule)
+        ? 'raise its counts for the more frequent schedule'
+        : 'restore the old retention';
+      const fix = `${remedy}, or copy the Backups that you need before you merge`;
       return { key, place, effect: 'shortens-retention', isCertain: true, message, fix };
-    }),
-  );
+    });
+  });
   return [...new Map(found.map((one) => [keyId(one.key), one])).values()];
 }

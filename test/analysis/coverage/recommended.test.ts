@@ -86,6 +86,16 @@ test.each<[string, string, Objects, Objects]>([
   expect((await check(head, base)).guards).toEqual([]);
 });
 
+test('a daily backup that becomes hourly and still keeps 7 fails, and the remedy is a higher count', async () => {
+  const [daily, hourly] = [longhorn({ retain: 7 }), longhorn({ retain: 7, cron: '0 * * * *' })];
+  expect(await check([daily], [hourly], 'shortens-retention')).toMatchObject({
+    guards: ['shortens-retention'],
+    deletions: [
+      { message: expect.stringContaining('6 days'), fix: expect.stringContaining('raise its counts') },
+    ],
+  });
+});
+
 test('a shorter retention of a declared kind fails', async () => {
   const backups = { references: [{ role: 'source', path: 'spec.claim' }], retention: { age: 'spec.keep' } };
   const kind = { group: 'example.com', version: 'v1', kind: 'Dump', plural: 'dumps' };

@@ -27,3 +27,14 @@ test.each<[KeepRule, KeepRule, number, readonly string[]]>([
 ])('a change from %j to %j, with a backup every %i s, loses %j', (before, after, gap, losses) => {
   expect(retentionLosses(before, after, gap)).toEqual(losses);
 });
+
+test.each<[KeepRule, number, number, readonly string[]]>([
+  [{ keepLatest: 7 }, DAY, HOUR, ['6 days of daily Backups']],
+  [{ keepLatest: 1 }, DAY, HOUR, []],
+  [{ keepDaily: 7 }, DAY, HOUR, []],
+  [{ keepSeconds: 7 * DAY }, DAY, HOUR, []],
+  [{ keepLatest: 24 }, HOUR, DAY, []],
+  [{ keepLatest: 100 }, 6.5 * HOUR, 6 * HOUR, []],
+])('with %j, a backup every %i s and then every %i s loses %j', (rule, gap, newGap, losses) => {
+  expect(retentionLosses(rule, rule, gap, newGap)).toEqual(losses);
+});
