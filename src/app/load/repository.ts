@@ -270,6 +270,15 @@ export function targetsWith(
   return found.length > 0 ? found : targets.slice(0, 1);
 }
 
+/** Turns a discovered chart into an unresolved input, because it is not known which of its environments is meant. */
+function asUnresolved({ name, objects, unresolved }: Target): Target {
+  const message = `${name} is one of several environments; select it with --target`;
+  const { file = name, line = 1 } = objects[0]?.placeOf?.([]) ?? {};
+  const content = Object.fromEntries(objects.map(({ rendered }) => [keyText(rendered.key), rendered.value]));
+  const input = { id: name, lineage: [name], reason: 'not-rendered', message, file, line, content } as const;
+  return { ...EMPTY_TARGET, name, unresolved: [...unresolved, input], diagnostics: [toDiagnostic(input)] };
+}
+
 /** Joins targets for a command that looks at one cluster. Throws if they cannot be the same cluster. */
 export function mergeTargets(targets: readonly Target[]): Target {
   if (targets.length < 2) return targets[0] ?? EMPTY_TARGET;
@@ -282,6 +291,10 @@ export function mergeTargets(targets: readonly Target[]): Target {
   const collide = copies.some(([first, ...others]) =>
     others.some((one) => one.isSchedule || !sameValue(one.object.spec, first?.object.spec)),
   );
+  // A chart that no one named must not keep a command from working on the other manifests.
+  const { charts, others } = Object.groupBy(targets, ({ isGuess }) => (isGuess ? 'charts' : 'others'));
+  if (collide && charts && others?.some(({ objects }) => objects.some(({ isSchedule }) => isSchedule)))
+    return mergeTargets([...others, ...charts.map(asUnresolved)]);
   if (collide)
     throw new MinutehandError(
       'InvalidOptions',
@@ -312,5 +325,6 @@ export async function loadOneTarget(
   focus: string | undefined,
 ): Promise<RenderedSource> {
   const { targets, unresolved, diagnostics } = await loadRepository(ports, source, settings, options);
-  return toSource(mergeTargets(targetsWith(targets, focus, options)), diagnostics, unresolved.length === 0);
+  const target = mergeTargets(targetsWith(targets, focus, options));
+  return toSource(target, diagnostics, unresolved.length + target.unresolved.length === 0);
 }

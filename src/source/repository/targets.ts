@@ -39,6 +39,8 @@ export interface Target {
   readonly name: string;
   /** The names that its entry points would have as separate targets. */
   readonly aliases: readonly string[];
+  /** It consists of a chart whose values files were chosen by their layout. */
+  readonly isGuess?: boolean;
   readonly objects: readonly TargetObject[];
   readonly collected: () => readonly Collected[];
   /** In a diff, the collected objects that are left out because the other side could not render them. */
@@ -336,6 +338,7 @@ function toTarget(
   );
   return {
     name,
+    isGuess: shares.every(({ root }) => root.isGuess),
     objects,
     unevaluated,
     collected: () => collected,
