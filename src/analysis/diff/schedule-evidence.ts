@@ -13,6 +13,8 @@ import {
 import { type LeafEdit, withLines } from './content-edits.ts';
 
 const SCHEDULE_KEY = /(?:cron|schedule)s?(?:Expression|Spec)?(?:\]\.value)?$/i;
+/** The value of a dependency that is named like a schedule, such as `node-cron`. */
+const VERSION = /^[\^~<>=v ]*\d+\.\d/;
 const SCHEDULE_KIND = /Cron[A-Z]|Schedule|^(?:ReplicationSource|RecurringJob|Plan|EtcdDefragPolicy)$/;
 /** Words that name scheduled work in Helm values and in file names. */
 const SCHEDULE_WORD = /(?<![a-z])cron|[a-z]Cron|[sS]chedule(?![rR])|[bB]ackup|volsync|kopiur|k8up|velero/;
@@ -28,7 +30,8 @@ const POD_SETTING =
 function marksSchedule({ label, value }: JsonLeaf): boolean {
   if (looksLikeCron(value)) return true;
   // An application's own setting only counts if it is a cron expression.
-  if (typeof value !== 'string' || value === '' || /\.env[.[]/.test(label)) return false;
+  if (typeof value !== 'string' || value === '' || VERSION.test(value) || /\.env[.[]/.test(label))
+    return false;
   if (/(?:^|\.)kind$/.test(label)) return SCHEDULE_KIND.test(value);
   return SCHEDULE_KEY.test(label) || (/(?:^|\.)type$/.test(label) && /^cronjob$/i.test(value));
 }

@@ -39,7 +39,7 @@ function looksLikeSchedule(
 }
 
 /** Whether a build that read this file could change a schedule through it. */
-function canFeedBuild(file: string, { checkout, workspace }: WalkContext): boolean {
+function canFeedBuild(file: string, hasUnfollowed: boolean, { checkout, workspace }: WalkContext): boolean {
   if (/(?:^|\/)\.argocd-source[^/]*$|(?:^|\/)\.sourceignore$/.test(file)) return true;
   if (/(?:^|\/)\.|\.(?:md|png|jpe?g|svg|gif)$/.test(file)) return false;
   if (isKustomizationFile(file) || chartOf(file, checkout) !== undefined) return true;
@@ -47,8 +47,9 @@ function canFeedBuild(file: string, { checkout, workspace }: WalkContext): boole
   const stated = text.includes('apiVersion') ? kindsMentionedIn(text) : [];
   if (stated.length > 0)
     return /\bbuiltin\b/.test(text) || stated.some((kind) => canAffectSchedules(kind, text, workspace));
-  // Patches, values and generator inputs have no kind.
-  return CONFIGURATION.test(file) || ancestors(file).some((one) => findKustomizationFile(one, checkout));
+  // Patches, values and generator inputs have no kind. Next to an application's source, JSON is rarely one of them.
+  const isInput = file.endsWith('.json') ? hasUnfollowed || mentionsCron(text) : CONFIGURATION.test(file);
+  return isInput || ancestors(file).some((one) => findKustomizationFile(one, checkout));
 }
 
 /** Whether the unresolved input could refer to files of this repository that were not read. */
@@ -104,14 +105,15 @@ export function findUnrenderedFiles(
   const mayBeDeployed = mayDeployUnrenderedFiles(roots);
   const isUndiscovered = (file: string): boolean =>
     !roots.some((root) => rendersOrDeploysFile(root, file)) && FLUX.test(checkout.text(file));
-  const isIncomplete =
+  const hasUnfollowed =
     unresolvedRenders.some(hidesFiles) ||
     roots.some(({ otherRepositories }) => otherRepositories.size > 0) ||
-    (!isScoped && (mayBeDeployed || manifestFiles(context).some(isUndiscovered)));
+    (!isScoped && manifestFiles(context).some(isUndiscovered));
+  const isIncomplete = hasUnfollowed || (!isScoped && mayBeDeployed);
   const listsSchedules = !isScoped || unresolvedRenders.some(({ reason }) => reason === 'generator');
   const files = unread.filter(
     (file) =>
-      (isIncomplete && canFeedBuild(file, context) && isFileChanged(file, workspace)) ||
+      (isIncomplete && isFileChanged(file, workspace) && canFeedBuild(file, hasUnfollowed, context)) ||
       (listsSchedules && looksLikeSchedule(file, mayBeDeployed, context)),
   );
   // A chart that is never rendered counts as a whole.

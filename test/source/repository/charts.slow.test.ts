@@ -1,6 +1,8 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
-import { diff, type Files, next } from './support.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { diff, type Files, NOW, next } from './support.ts';
 
 const JOB = cronJob('digest', '{{ .Values.digest.schedule }}');
 
@@ -87,6 +89,40 @@ describe('discovery', () => {
   it('new keys that the chart does not know leave a values file a target', async () => {
     const base = { ...chart(), 'prod.yaml': at(1) };
     expect((await diff(base, { 'prod.yaml': `${at(1)}a: 1\nb: 2\n` })).found).toEqual([]);
+  });
+
+  it('with a values file that git-crypt has encrypted, an edit is shown for the defaults', async () => {
+    const base = chart({ 'values.yaml': at(1), 'values-prod.yaml': '\0GITCRYPT\0a' });
+    expect((await diff(base, { 'chart/values.yaml': at(2) })).found).toEqual(['changed digest']);
+    const edit = { 'chart/values-prod.yaml': '\0GITCRYPT\0b' };
+    expect((await diff(base, edit)).found).toEqual(['changed not-rendered']);
+  });
+
+  it.each([
+    ['package.json', '{"dependencies": {"node-cron": "^3.0.1"}}', []],
+    ['pnpm-lock.yaml', 'dependencies: {node-cron: 3.0.1}', [{ touchesSchedule: false }]],
+    ['jobs.json', '{"cron": "0 4 * * *"}', [{ touchesSchedule: true }]],
+  ])('next to a chart, an edit of %s to %s has the unresolved entries %j', async (file, text, want) => {
+    expect((await diff({ ...PROD, [file]: '{}' }, { [file]: text })).unresolved).toMatchObject(want);
+  });
+
+  describe('two environments with the same CronJob, next to a plain manifest', () => {
+    const FILES = { ...PROD, 'chart/values-dev.yaml': at(2), 'job.yaml': cronJob('plain', '0 2 * * *') };
+
+    it('plan without --target reads the manifest, and says how to select an environment', async () => {
+      const cwd = await temporaryFolder(FILES);
+      const { code, stdout, stderr } = await runMinutehand(['plan', '--repo', '.', '-o', 'json', ...NOW], {
+        cwd,
+      });
+      expect([code, JSON.parse(stdout).schedules]).toMatchObject([0, [{ name: 'plain' }]]);
+      expect(stdout + stderr).toContain('chart/values-dev.yaml is one of several environments');
+    });
+
+    it('diff with --state lists an edit of an environment as unresolved', async () => {
+      const state = await temporaryFolder({});
+      const { unresolved } = await diff(FILES, { 'chart/values-prod.yaml': at(4) }, '--state', state);
+      expect(unresolved).toMatchObject([{ change: 'changed', touchesSchedule: true }]);
+    });
   });
 
   describe('without Helm', () => {

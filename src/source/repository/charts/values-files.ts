@@ -23,6 +23,8 @@ const SHARED =
   /(?:^|\/)(?:(?:base|common|shared)\/[^/]+|(?:values[-._])?(?:base|common|shared|global|defaults?|values)(?:[-._]values)?\.ya?ml)$/;
 /** The share of its top-level keys that a chart must know to own a file outside its directory. */
 const MIN_KNOWN = 0.6;
+/** The start of a file that git-crypt has encrypted. */
+const GIT_CRYPT = '\0GITCRYPT\0';
 
 function topLevelKeys(text: string): readonly string[] {
   return text.match(/(?<=^["']?)\w[\w.-]*(?=["']?:(?:\s|$))/gm) ?? [];
@@ -119,6 +121,7 @@ export function environmentsOf(chart: string, context: Context): readonly (reado
   // Secrets and other overrides are only applied on top of an environment.
   const isOverride = (file: string, name = posix.basename(file)): boolean =>
     name.includes('secret') ||
+    context.workspace.sides.some(({ text }) => text(file).startsWith(GIT_CRYPT)) ||
     (posix.dirname(file) === chart &&
       !name.includes('values') &&
       !SHARED.test(name) &&
