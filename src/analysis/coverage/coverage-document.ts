@@ -1,27 +1,18 @@
 import { toKeyDocument } from '#core/change/key-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
-import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 import { awaitsAnnotation, type CoverageReport, type CoverageRow, countCoverage } from './coverage.ts';
 import type { CoverageDocument, CoverageRowDocument } from './coverage-schema.ts';
 
-function located({
-  target,
-  place,
-}: Pick<CoverageRow, 'target' | 'place'>): Pick<CoverageRowDocument, 'target' | 'place'> {
-  return { ...(target !== undefined && { target }), ...(place && { place }) };
-}
-
-function timeText(at: Instant | undefined): string | null {
-  return at === undefined ? null : formatInstant(at);
-}
-
 export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageRowDocument {
-  const { key, volume, claims, state, reason, message, lastSuccess } = row;
+  const { key, volume, target, place, claims, state, reason, message, lastSuccess } = row;
   const possible = awaitsAnnotation(row) ? row.jobs : undefined;
-  return {
+  return omitUndefined({
     ...toKeyDocument(key),
-    ...(volume !== undefined && { volume }),
-    ...located(row),
+    volume,
+    target,
+    place,
     claims,
     coverage: state,
     reason,
@@ -33,14 +24,14 @@ export function toCoverageRowDocument(row: CoverageRow, now: Instant): CoverageR
         protects: obstacle ? 'no' : doubt ? 'unknown' : 'yes',
         ...(text && { message: maskText(text, newMask()) }),
         longestGapSeconds: gapSeconds ?? null,
-        lastSuccess: timeText(at),
-      };
+        lastSuccess: formatOrNull(at),
+      } as const;
     }),
     longestGapSeconds: row.gapSeconds ?? null,
     maxGapSeconds: row.maxGapSeconds ?? null,
-    lastSuccess: timeText(lastSuccess),
+    lastSuccess: formatOrNull(lastSuccess),
     lastSuccessAgeSeconds: lastSuccess === undefined ? null : now - lastSuccess,
-  };
+  });
 }
 
 export function toCoverageDocument(report: CoverageReport): CoverageDocument {
@@ -51,14 +42,11 @@ export function toCoverageDocument(report: CoverageReport): CoverageDocument {
     complete,
     counts: countCoverage(rows),
     data: rows.map((row) => toCoverageRowDocument(row, now)),
-    missingSources: missingSources.map((one) => ({
-      schedule: toKeyDocument(one.schedule),
-      source: toKeyDocument(one.source),
-      ...located(one),
-    })),
-    unresolved: unresolved.map(({ object, ...rest }) => ({
-      ...rest,
-      ...(object && { object: toKeyDocument(object) }),
-    })),
+    missingSources: missingSources.map(({ schedule, source, target, place }) =>
+      omitUndefined({ schedule: toKeyDocument(schedule), source: toKeyDocument(source), target, place }),
+    ),
+    unresolved: unresolved.map(({ object, ...rest }) =>
+      omitUndefined({ ...rest, object: object && toKeyDocument(object) }),
+    ),
   };
 }

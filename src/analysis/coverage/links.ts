@@ -1,5 +1,7 @@
 import {
   type BackupReference,
+  type BackupRules,
+  type BackupSource,
   CLAIM,
   type Inventory,
   isChart,
@@ -7,12 +9,11 @@ import {
   mayEqual,
 } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
-import { incompleteReason, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
+import { incompleteReason, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { CoverageReason } from './coverage.ts';
-import { withInclusion } from './inclusion.ts';
 import type { BackupLink } from './schedules.ts';
 import { canDeployToNamespace, type UnrenderedInput } from './unrendered.ts';
 
@@ -53,6 +54,29 @@ function misplacement(
   return homes.length === 0 || homes.some((home) => !home || home === metadata.namespace)
     ? undefined
     : `${backups.operator} is installed in the namespace ${homes[0]}`;
+}
+
+/** Adds to each source the last success that included it, if the cluster has any record of the schedule's runs. */
+function withInclusion(
+  sources: readonly BackupSource[],
+  { records }: BackupRules,
+  schedule: KubeObject,
+  inventory: Inventory,
+): readonly BackupSource[] {
+  if (records === undefined || !inventory.isLive) return sources;
+  const newestFirst = inventory
+    .list(records.type, schedule.metadata.namespace ?? '')
+    .map((record) => records.read(record, schedule, inventory))
+    .filter((record) => record !== undefined)
+    .sort((a, b) => b.at - a.at);
+  if (newestFirst.length === 0) return sources;
+  return sources.map((source) => {
+    const type = inventory.dataTypes.find((one) => typeId(one) === typeId(source.key));
+    const data = type && inventory.find(type, source.key.namespace, source.key.name);
+    return data && source.doubt === undefined
+      ? { ...source, includedAt: newestFirst.find(({ includes }) => includes(data))?.at ?? null }
+      : source;
+  });
 }
 
 /** Finds the sources and references of every backup schedule. */

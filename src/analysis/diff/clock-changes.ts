@@ -22,15 +22,6 @@ export function clockChanges(
   const fresh = notesOf(after, window);
   return [...new Set([...old.keys(), ...fresh.keys()])]
     .sort((a, b) => a - b)
-    .flatMap((at): readonly ClockChange[] => {
-      const [one, other] = [old.get(at), fresh.get(at)];
-      if (sameValue(one, other)) return [];
-      return [
-        {
-          at,
-          ...(one === undefined ? {} : { before: one.what }),
-          ...(other === undefined ? {} : { after: other.what }),
-        },
-      ];
-    });
+    .filter((at) => !sameValue(old.get(at), fresh.get(at)))
+    .map((at) => ({ at, before: old.get(at)?.what, after: fresh.get(at)?.what }));
 }

@@ -1,20 +1,20 @@
 import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { BaseKind, ManifestCapability } from '#core/kind/kind.ts';
-import { comparePlaces, type Diagnostic } from '#core/model/diagnostic.ts';
+import { comparePlaces } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
 import { isLeftRunning, isPostponed } from '#core/model/undeployed.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { ACKNOWLEDGE_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { Json, SourcedObject } from '#core/object/object.ts';
+import type { Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { clockChanges } from './clock-changes.ts';
 import { declaredDiffs, type FieldDiffRules } from './declared-fields.ts';
 import type { ObjectChange, ScheduleDiff, Timetable } from './diff.ts';
-import { type FiringChanges, firingChanges } from './firing-changes.ts';
+import { firingChanges } from './firing-changes.ts';
 import type { FiringsFinder, Window } from './firings.ts';
-import { type Lookup, type Presence, problemChanges } from './lookup.ts';
+import { type Lookup, problemChanges } from './lookup.ts';
 import { type DiffedSchedule, type MergeEffects, mergeEffects } from './merge-effects.ts';
 import { runsPerFiring } from './starts.ts';
 
@@ -31,31 +31,15 @@ export interface DiffContext {
 
 export type ComparedKind = BaseKind & Partial<ManifestCapability>;
 
-const NO_CHANGES: FiringChanges = { before: 0, after: 0, added: [], removed: [], moved: [], days: [] };
 const NO_EFFECTS: MergeEffects = { cancels: [], prunes: [] };
-const NO_DEFAULTS: Readonly<Record<string, Json>> = {};
-
-export function placeOf(source: SourcedObject | undefined): Pick<ScheduleDiff, 'place'> {
-  const place = source?.placeOf?.([]);
-  return place === undefined ? {} : { place };
-}
 
 /** Locates a changed line, because review tools only show annotations within the diff. */
-function changedAt(
-  source: SourcedObject | undefined,
-  fields: readonly FieldDiff[],
-): Pick<ScheduleDiff, 'changedAt'> {
-  const places = fields
+function firstEdit(source: SourcedObject | undefined, fields: readonly FieldDiff[]): Place | undefined {
+  return fields
     .map(({ path }) => pointerKeys(path))
     .filter(([root]) => root === 'spec')
-    .flatMap((keys) => source?.placeOf?.(keys.map((key) => (/^\d+$/.test(key) ? Number(key) : key))) ?? []);
-  const [first] = places.toSorted(comparePlaces);
-  return first === undefined ? {} : { changedAt: first };
-}
-
-function brokenPlace(broken: readonly Diagnostic[]): Pick<ScheduleDiff, 'place'> {
-  const place = broken.find((one) => one.place !== undefined)?.place;
-  return place === undefined ? {} : { place };
+    .flatMap((keys) => source?.placeOf?.(keys.map((key) => (/^\d+$/.test(key) ? Number(key) : key))) ?? [])
+    .sort(comparePlaces)[0];
 }
 
 function changeOf(isBefore: boolean, isAfter: boolean, fields: readonly FieldDiff[]): ObjectChange {
@@ -99,16 +83,10 @@ function acknowledgedBy(source: SourcedObject | undefined): readonly string[] {
     .filter((word) => word !== '');
 }
 
-export function hasDifferences({
-  fields,
-  firings,
-  merge,
-  clockChanges: clocks,
-  ...rest
-}: ScheduleDiff): boolean {
+export function hasDifferences({ firings, merge, ...rest }: ScheduleDiff): boolean {
   return (
     rest.change !== 'affected' ||
-    fields.length + clocks.length + rest.broken.length + rest.mended.length > 0 ||
+    rest.fields.length + rest.clockChanges.length + rest.broken.length + rest.mended.length > 0 ||
     firings.added.length + firings.removed.length + firings.moved.length > 0 ||
     merge.cancels.length + merge.prunes.length > 0 ||
     [merge.firesNow, merge.noLongerFires, merge.holds, merge.releases].some(
@@ -128,14 +106,8 @@ function editsOf(
   const kind = kinds.find(({ resource }) => typeId(resource) === typeId(type));
   if (kind === undefined) return { fields: [], broken: [], mended: [] };
   const [old, fresh] = [before, after].map(({ sources }) => sources.get(id)?.object);
-  const fields = declaredDiffs(old, fresh, { ...rules, defaults: kind.defaults ?? NO_DEFAULTS });
+  const fields = declaredDiffs(old, fresh, { ...rules, defaults: kind.defaults ?? {} });
   return { fields, ...problemChanges(id, before, after) };
-}
-
-/** Returns why the schedule cannot be compared, if its state on one side is unknown. */
-function unknownReason(before: Presence, after: Presence): ScheduleDiff['unknown'] {
-  const unknownSide = [after, before].find((one) => one === 'unreadable' || one === 'unselected');
-  return unknownSide === 'unreadable' || unknownSide === 'unselected' ? unknownSide : undefined;
 }
 
 type Effects = Pick<ScheduleDiff, 'runsBefore' | 'runsAfter' | 'firings' | 'merge' | 'clockChanges'>;
@@ -143,7 +115,7 @@ type Effects = Pick<ScheduleDiff, 'runsBefore' | 'runsAfter' | 'firings' | 'merg
 const NO_CHANGE: Effects = {
   runsBefore: 0,
   runsAfter: 0,
-  firings: NO_CHANGES,
+  firings: firingChanges([], []),
   merge: NO_EFFECTS,
   clockChanges: [],
 };
@@ -151,13 +123,8 @@ const NO_CHANGE: Effects = {
 function effectsOf(
   old: DiffedSchedule | undefined,
   fresh: DiffedSchedule | undefined,
-  {
-    unknown,
-    firingsOf,
-    window,
-  }: Pick<DiffContext, 'firingsOf' | 'window'> & { readonly unknown: ScheduleDiff['unknown'] },
+  { firingsOf, window }: DiffContext,
 ): Effects {
-  if (unknown !== undefined) return NO_CHANGE;
   const before = firingsOf(old);
   const after = firingsOf(fresh);
   return {
@@ -202,36 +169,36 @@ function placesOf(
   old: SourcedObject | undefined,
   fresh: SourcedObject | undefined,
 ): Pick<ScheduleDiff, 'place' | 'changedAt'> {
-  const own = unknown === 'unreadable' ? brokenPlace([...broken, ...mended]) : placeOf(fresh ?? old);
-  const { changedAt: edited } = changedAt(fresh, fields);
-  if (edited === undefined) return own;
+  const own =
+    unknown === 'unreadable'
+      ? [...broken, ...mended].find((one) => one.place)?.place
+      : (fresh ?? old)?.placeOf?.([]);
+  const changedAt = firstEdit(fresh, fields);
   // A rendered schedule is often edited in a patch or values file, not in its manifest.
-  return { ...own, changedAt: edited, ...(own.place && own.place.file !== edited.file && { place: edited }) };
+  return { place: own && changedAt && own.file !== changedAt.file ? changedAt : own, changedAt };
 }
 
 /** Returns undefined if nothing differs. */
 export function compareSchedule(id: string, context: DiffContext): ScheduleDiff | undefined {
-  const { before, after, window, firingsOf, kinds } = context;
+  const { before, after, kinds } = context;
   const [old, fresh] = [before.sides.get(id), after.sides.get(id)];
   const [oldSource, source] = [before.sources.get(id), after.sources.get(id)];
   const named = (fresh ?? old)?.changes ?? unseenName(source ?? oldSource, kinds);
   if (named === undefined) return undefined;
   const { type, key } = named;
-  const unknown = unknownReason(before.presenceOf(id), after.presenceOf(id));
+  const [was, is] = [before.presenceOf(id), after.presenceOf(id)];
+  const unknown = [is, was].find((one) => one === 'unreadable' || one === 'unselected');
   const { fields, ...found } = editsOf(id, type, context);
   const outcome = context.outcomes?.get(id);
   const compared: ScheduleDiff = {
     type,
     key,
-    change:
-      unknown === undefined
-        ? changeOf(before.presenceOf(id) === 'there', after.presenceOf(id) === 'there', fields)
-        : 'changed',
-    ...(unknown === undefined ? {} : { unknown }),
-    ...(old === undefined ? {} : { before: old.changes.verdict }),
-    ...(fresh === undefined ? {} : { after: fresh.changes.verdict }),
+    change: unknown === undefined ? changeOf(was === 'there', is === 'there', fields) : 'changed',
+    unknown,
+    before: old?.changes.verdict,
+    after: fresh?.changes.verdict,
     timetables: { before: timetableOf(old), after: timetableOf(fresh) },
-    ...effectsOf(old, outcome?.isRejected && old ? old : fresh, { unknown, firingsOf, window }),
+    ...(unknown ? NO_CHANGE : effectsOf(old, outcome?.isRejected && old ? old : fresh, context)),
     ...found,
     neverFires: unknown === undefined && hasNoFutureSlot(fresh) && !hasNoFutureSlot(old),
     fields,

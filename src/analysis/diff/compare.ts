@@ -1,33 +1,20 @@
 import { newMask } from '#core/change/mask.ts';
 import type { DeleteChange } from '#core/model/change.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
 import { compareKeys, compareText, keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
-import {
-  type ComparedKind,
-  compareSchedule,
-  type DiffContext,
-  hasDifferences,
-  placeOf,
-} from './compare-schedule.ts';
+import { type ComparedKind, compareSchedule, type DiffContext, hasDifferences } from './compare-schedule.ts';
 import { declaredDiffs, type ValueEquivalence } from './declared-fields.ts';
-import type { Diff, ReferentDiff, ScheduleDiff, StatusBasis } from './diff.ts';
+import type { Diff, ObjectChange, ReferentDiff, ScheduleDiff, StatusBasis } from './diff.ts';
 import { dayChanges } from './firing-changes.ts';
 import { firingsFinder, type Window } from './firings.ts';
-import {
-  type ComparedSide,
-  indexDiffSide,
-  type Lookup,
-  type ProblemChanges,
-  problemChanges,
-} from './lookup.ts';
+import { type ComparedSide, indexDiffSide, type Lookup, problemChanges } from './lookup.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 import { type PeakChange, peakChanges } from './peaks.ts';
 import { withRenames } from './renames.ts';
 import { type StartTotals, totalStarts } from './starts.ts';
-import { countTotals } from './totals.ts';
 
 interface TargetSides {
   readonly base: ComparedSide;
@@ -52,8 +39,6 @@ export interface CompareInput {
   readonly unresolved: Diff['unresolved'];
 }
 
-const NO_RUNS: readonly ObjectKey[] = [];
-
 /** Returns the runs that retention deletes only because of the change, by policy id. */
 function retentionPrunes(base: ComparedSide, head: ComparedSide): ReadonlyMap<string, readonly ObjectKey[]> {
   const deletesOf = ({ reconciliation }: ComparedSide): readonly DeleteChange[] =>
@@ -72,45 +57,31 @@ function changeOf(id: string, { before, after }: DiffContext): ReferentDiff['cha
   return after.mayHold(id) ? 'changed' : 'removed';
 }
 
-/** Compares an object that is neither a schedule nor a referent. Only its new and fixed problems are reported. */
-function compareUnrelated(
-  id: string,
-  source: SourcedObject,
-  found: ProblemChanges,
-  context: DiffContext,
-): ReferentDiff | undefined {
-  if (found.broken.length + found.mended.length === 0) return undefined;
-  const { apiVersion } = source.object;
-  const type = { group: groupOf(apiVersion), version: versionOf(apiVersion) };
-  const change = changeOf(id, context);
-  return {
-    type,
-    key: keyOf(source.object),
-    change,
-    ...placeOf(source),
-    ...found,
-    fields: [],
-    prunes: NO_RUNS,
-  };
-}
-
+/** @param type undefined for an object that is no referent, of which only the new and fixed problems are reported */
 function compareReferent(
   id: string,
   type: ReferentDiff['type'] | undefined,
   context: DiffContext,
-  prunes: readonly ObjectKey[],
+  prunes: readonly ObjectKey[] = [],
 ): ReferentDiff | undefined {
   const [old, fresh] = [context.before.sources.get(id), context.after.sources.get(id)];
   const side = fresh ?? old;
   if (side === undefined) return undefined;
   const found = problemChanges(id, context.before, context.after);
-  if (type === undefined) return compareUnrelated(id, side, found, context);
-  const fields = declaredDiffs(old?.object, fresh?.object, { ...context.rules, defaults: {} });
+  const fields = type ? declaredDiffs(old?.object, fresh?.object, { ...context.rules, defaults: {} }) : [];
   const isEdited = fields.length + found.broken.length + found.mended.length > 0;
-  const isSame = old !== undefined && fresh !== undefined && !isEdited;
+  const isSame = !isEdited && (type === undefined || (old !== undefined && fresh !== undefined));
   if (isSame && prunes.length === 0) return undefined;
-  const change = isSame ? 'affected' : changeOf(id, context);
-  return { type, key: keyOf(side.object), change, ...placeOf(side), ...found, fields, prunes };
+  const { apiVersion } = side.object;
+  return {
+    type: type ?? { group: groupOf(apiVersion), version: versionOf(apiVersion) },
+    key: keyOf(side.object),
+    change: isSame ? 'affected' : changeOf(id, context),
+    place: side.placeOf?.([]),
+    ...found,
+    fields,
+    prunes,
+  };
 }
 
 function referentsOf(input: CompareInput & TargetSides, context: DiffContext): readonly ReferentDiff[] {
@@ -123,13 +94,12 @@ function referentsOf(input: CompareInput & TargetSides, context: DiffContext): r
     .flatMap((side) => side.configurations ?? [])
     .map(({ object }) => keyId(keyOf(object)));
   return [...ids].sort(compareText).flatMap((id) => {
-    if (configurations.includes(id))
-      return compareReferent(id, { group: '', version: 'v1' }, context, NO_RUNS) ?? [];
+    if (configurations.includes(id)) return compareReferent(id, { group: '', version: 'v1' }, context) ?? [];
     const object = (after.sources.get(id) ?? before.sources.get(id))?.object;
     const type = object === undefined ? undefined : byId.get(typeId(keyOf(object)));
     if (type === undefined ? before.sides.has(id) || after.sides.has(id) : schedules.has(typeId(type)))
       return [];
-    return compareReferent(id, type, context, prunes.get(id) ?? NO_RUNS) ?? [];
+    return compareReferent(id, type, context, type && prunes.get(id)) ?? [];
   });
 }
 
@@ -159,10 +129,6 @@ function unattributedProblems({ before, after }: DiffContext): readonly Diagnost
     sides.has(id) || sources.has(id) || unseen.has(id);
   const ids = [...after.problems.keys()].filter((id) => !isShown(before, id) && !isShown(after, id));
   return ids.sort(compareText).flatMap((id) => problemChanges(id, before, after).broken);
-}
-
-function byName(a: ScheduleDiff, b: ScheduleDiff): number {
-  return compareKeys(a.key, b.key);
 }
 
 const VERSION_FIELD = /\/(?:image|labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version))$/;
@@ -205,7 +171,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
     totalStarts(sidesOf(own, other), context.firingsOf, window);
   const [before, after] = [starts(context.before, context.after), starts(context.after, context.before)];
   return {
-    schedules: [...seen, ...listed(unseenSchedules(context))].sort(byName),
+    schedules: [...seen, ...listed(unseenSchedules(context))].sort((a, b) => compareKeys(a.key, b.key)),
     referents: listed(referentsOf({ ...input, ...sides }, context)),
     loose: [...unattributedProblems(context), ...(sides.merge?.rejections ?? [])],
     unchanged: ids.length - seen.length,
@@ -232,15 +198,24 @@ function joinPeaks(peaks: readonly PeakChange[]): readonly PeakChange[] {
   return [...overall.slice(0, 1), ...peaks.filter(({ lane }) => lane !== undefined)];
 }
 
+function sum<T>(items: readonly T[], of: (item: T) => number): number {
+  return items.reduce((total, item) => total + of(item), 0);
+}
+
+function countChanges(schedules: readonly ScheduleDiff[]): Record<ObjectChange, number> {
+  const counts = { added: 0, removed: 0, changed: 0, affected: 0 };
+  for (const { change } of schedules) counts[change] += 1;
+  return counts;
+}
+
 /** Compares the base and the head: the first tick after the merge, and the firings in the window. */
 export function compareSides(input: CompareInput): Diff {
   const { window, basis, targets, unresolved } = input;
   const parts = targets.map((sides) => compareTarget(sides, input));
-  const sum = (of: (part: (typeof parts)[number]) => number): number =>
-    parts.reduce((total, part) => total + of(part), 0);
   const schedules = parts.flatMap((part) => part.schedules);
   const referents = parts.flatMap((part) => part.referents);
   const loose = parts.flatMap((part) => part.loose);
+  const invalid = [...schedules, ...referents].filter(({ broken }) => broken.some(isError));
   return {
     formatVersion: 1,
     now: window.now,
@@ -248,14 +223,21 @@ export function compareSides(input: CompareInput): Diff {
     basis,
     base: targets[0]?.base.name ?? '',
     head: targets[0]?.head.name ?? '',
-    totals: countTotals({
-      schedules,
-      referents,
-      loose,
-      unchanged: sum((part) => part.unchanged),
-      before: sum((part) => part.before.total),
-      after: sum((part) => part.after.total),
-    }),
+    totals: {
+      ...countChanges(schedules),
+      unchanged: sum(parts, (part) => part.unchanged),
+      firingsBefore: sum(parts, (part) => part.before.total),
+      firingsAfter: sum(parts, (part) => part.after.total),
+      firingsAdded: sum(schedules, ({ firings }) => firings.added.length),
+      firingsRemoved: sum(schedules, ({ firings }) => firings.removed.length),
+      firingsMoved: sum(schedules, ({ firings }) => firings.moved.length),
+      firesNow: sum(schedules, ({ merge }) => (merge.firesNow ? 1 : 0)),
+      cancels: sum(schedules, ({ merge }) => merge.cancels.length),
+      prunes:
+        sum(schedules, ({ merge }) => merge.prunes.length) + sum(referents, ({ prunes }) => prunes.length),
+      invalid: invalid.length + loose.filter(isError).length,
+      neverFires: sum(schedules, ({ neverFires }) => Number(neverFires)),
+    },
     days: dayChanges(
       startsPerDay(parts.map((part) => part.before)),
       startsPerDay(parts.map((part) => part.after)),

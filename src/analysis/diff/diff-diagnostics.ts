@@ -8,9 +8,10 @@ import {
 import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { type Acknowledgement, isGuardName, trailersFor } from './acknowledgement.ts';
-import type { Diff, GuardName, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
+import type { Diff, GuardName, ScheduleDiff, Tripped } from './diff.ts';
 import type { FiresNow } from './fires-now.ts';
 import { firingSentence } from './firing-sentence.ts';
 import { isAcknowledged, stopsFiring } from './guard.ts';
@@ -18,12 +19,8 @@ import { isLikelyMistake } from './likely-mistakes.ts';
 import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
 
 /** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
-type Subject = Pick<ReferentDiff, 'key' | 'change' | 'place'> &
-  Partial<Pick<ScheduleDiff, 'changedAt' | 'acknowledged'>>;
-
-function acknowledgeHint({ key }: Subject, guard: GuardName): string {
-  return `if this is intended, add the commit trailer "${trailersFor(guard, [key]).join('')}"`;
-}
+type Subject = Pick<ScheduleDiff, 'key' | 'place' | 'changedAt'> &
+  Partial<Pick<ScheduleDiff, 'acknowledged'>>;
 
 function named(keys: readonly ObjectKey[]): string {
   const [first] = keys;
@@ -81,15 +78,14 @@ function effectsOf(one: ScheduleDiff, trips: TripTest): readonly GuardFinding[] 
   return found;
 }
 
-function whereOf({ changedAt, place }: Subject): Pick<Diagnostic, 'place'> {
-  const where = changedAt ?? place;
-  return where === undefined ? {} : { place: where };
-}
-
-function toDiagnostic(one: Subject, found: GuardFinding, severity: Severity): Diagnostic {
-  const { code, guard, what } = found;
-  const fix = severity === 'note' ? {} : { fix: acknowledgeHint(one, guard) };
-  return { code, severity, object: one.key, ...whereOf(one), what, ...fix };
+function toDiagnostic(
+  { key, changedAt, place }: Subject,
+  { code, guard, what }: GuardFinding,
+  severity: Severity,
+): Diagnostic {
+  const hint = `if this is intended, add the commit trailer "${trailersFor(guard, [key]).join('')}"`;
+  const fix = severity === 'note' ? undefined : hint;
+  return omitUndefined({ code, severity, object: key, place: changedAt ?? place, what, fix });
 }
 
 /** Converts a change's problems and effects to diagnostics. Those that trip a guard are errors. */
@@ -110,17 +106,16 @@ export function diffDiagnostics(
     .filter(({ prunes }) => prunes.length > 0)
     .flatMap((one) => toDiagnostics(one, [prunedBy(one.prunes)]));
   const data = (comparison.coverage ?? []).map((one): Diagnostic => {
-    const subject = { key: one.key, change: 'changed', ...(one.place && { place: one.place }) } as const;
     const guard = one.change === 'left-behind' ? one.change : 'unprotected';
     const found = { code: 'Unprotected', guard, what: coverageSentence(one) } as const;
-    const diagnostic = toDiagnostic(subject, found, severityOf(subject, found));
+    const diagnostic = toDiagnostic(one, found, severityOf(one, found));
     const fix = `add a backup, or the annotation ${BACKUP_ANNOTATION}: exempt`;
     return isLoss(one) || guard === 'left-behind'
       ? diagnostic
       : { ...diagnostic, severity: 'warning', ...(one.change === 'new' && { fix }) };
   });
   const deleted = (comparison.deletions ?? []).map(({ key, place, effect, message, fix }): Diagnostic => {
-    const subject = { key, change: 'changed', ...(place && { place }) } as const;
+    const subject = { key, place };
     const guard = isGuardName(effect) ? effect : 'loses-data';
     const found = { code: 'ObjectDeleted', guard, what: message } as const;
     const isHarmless = effect === 'resets-schedule' || (effect === 'releases-volume' && !trips(guard, key));
@@ -171,7 +166,8 @@ function noticeOf(one: ScheduleDiff): readonly Diagnostic[] {
   const what =
     one.undeployed?.message ?? renamed ?? (one.change === 'removed' ? undefined : firingSentence(one));
   if (what === undefined) return [];
-  return [{ code: 'FiringsChanged', severity: 'note', object: one.key, ...whereOf(one), what }];
+  const place = one.changedAt ?? one.place;
+  return [omitUndefined({ code: 'FiringsChanged', severity: 'note', object: one.key, place, what })];
 }
 
 export function diffNotices({ schedules }: Diff): readonly Diagnostic[] {

@@ -1,9 +1,6 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
 import { coverageRowShape } from '#analysis/coverage/coverage-schema.ts';
-import { DELETION_EFFECTS } from '#analysis/diff/deleted-objects.ts';
-import { GUARD_NAMES, type ObjectChange, type StatusBasis, type Totals } from '#analysis/diff/diff.ts';
-import type { FiresNowCause } from '#analysis/diff/fires-now.ts';
 import { OUTCOMES } from '#analysis/merge/outcomes.ts';
 import {
   count,
@@ -19,45 +16,9 @@ import {
 } from '#core/change/schema-parts.ts';
 import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
-
-// These are records so that a missing value is a compile error.
-const CHANGES: Readonly<Record<ObjectChange, true>> = {
-  added: true,
-  removed: true,
-  changed: true,
-  affected: true,
-};
-const BASES: Readonly<Record<StatusBasis, true>> = { recorded: true, declared: true, assumed: true };
-const CAUSES: Readonly<Record<FiresNowCause, true>> = {
-  added: true,
-  unsuspended: true,
-  deadline: true,
-  released: true,
-  zone: true,
-  expression: true,
-  other: true,
-};
-const TOTALS: Readonly<Record<keyof Totals, true>> = {
-  added: true,
-  removed: true,
-  changed: true,
-  affected: true,
-  unchanged: true,
-  firingsBefore: true,
-  firingsAfter: true,
-  firingsAdded: true,
-  firingsRemoved: true,
-  firingsMoved: true,
-  firesNow: true,
-  cancels: true,
-  prunes: true,
-  invalid: true,
-  neverFires: true,
-};
-
-function keysOf<Key extends string>(record: Readonly<Record<Key, true>>) {
-  return z.enum(Object.keys(record) as Key[]);
-}
+import { DELETION_EFFECTS } from './deleted-objects.ts';
+import { GUARD_NAMES, OBJECT_CHANGES, STATUS_BASES, TOTAL_NAMES } from './diff.ts';
+import { FIRES_NOW_CAUSES } from './fires-now.ts';
 
 /** A field that is always written, but that the output of earlier releases lacks. */
 function addedLater<T>(schema: z.ZodMiniType<T>): z.ZodMiniType<T> {
@@ -84,7 +45,7 @@ function merge() {
   const firesNow = z.strictObject({
     slot: time(),
     lateSeconds: count(),
-    cause: keysOf(CAUSES),
+    cause: z.enum(FIRES_NOW_CAUSES),
     runs: z.array(objectKey()),
     extra: addedLater(z.boolean()),
     startsBy: z.optional(time()),
@@ -121,7 +82,7 @@ function unresolved() {
 function diffSchema() {
   const common = {
     ...objectRef(),
-    change: keysOf(CHANGES),
+    change: z.enum(OBJECT_CHANGES),
     place: z.optional(place()),
     target: z.optional(z.string()),
     broken: z.array(diagnostic()),
@@ -153,10 +114,10 @@ function diffSchema() {
     formatVersion: z.literal(1),
     now: time(),
     until: time(),
-    basis: keysOf(BASES),
+    basis: z.enum(STATUS_BASES),
     base: z.string(),
     head: z.string(),
-    totals: z.record(keysOf(TOTALS), count()),
+    totals: z.record(z.enum(TOTAL_NAMES), count()),
     days: days(),
     peaks: z.array(z.strictObject({ lane: z.optional(objectKey()), before: peak, after: peak })),
     schedules: z.array(schedule),

@@ -14,14 +14,15 @@ import type { PeakChange } from './peaks.ts';
 import type { UnresolvedChange } from './unresolved-changes.ts';
 
 /** `affected`: the schedule is unchanged, but a changed referent alters its behaviour. */
-export type ObjectChange = 'added' | 'removed' | 'changed' | 'affected';
+export const OBJECT_CHANGES = ['added', 'removed', 'changed', 'affected'] as const;
+export type ObjectChange = (typeof OBJECT_CHANGES)[number];
 
 /** A clock change that affects the base and the head differently. */
 export interface ClockChange {
   readonly at: Instant;
   /** The effect on the base, if any. */
-  readonly before?: string;
-  readonly after?: string;
+  readonly before: string | undefined;
+  readonly after: string | undefined;
 }
 
 /** The declared timing of a schedule on one side. */
@@ -52,18 +53,15 @@ export interface ScheduleDiff {
   /** The API server rejects the edit, so the schedule goes on as it is. */
   readonly isRejected?: boolean;
   /** Set if one side could not be evaluated. No effects are reported then. */
-  readonly unknown?: 'unreadable' | 'unselected';
+  readonly unknown: 'unreadable' | 'unselected' | undefined;
   /** The position in the head, or else in the base. */
-  readonly place?: Place;
+  readonly place?: Place | undefined;
   /** The position in the head of the first changed spec field. */
-  readonly changedAt?: Place;
-  readonly before?: Verdict;
-  readonly after?: Verdict;
+  readonly changedAt?: Place | undefined;
+  readonly before: Verdict | undefined;
+  readonly after: Verdict | undefined;
   /** Undefined for a side on which the schedule is absent or cannot be read. */
-  readonly timetables: {
-    readonly before: Timetable | undefined;
-    readonly after: Timetable | undefined;
-  };
+  readonly timetables: Readonly<Record<'before' | 'after', Timetable | undefined>>;
   /** The number of runs that the next firing starts. */
   readonly runsBefore: number;
   readonly runsAfter: number;
@@ -86,7 +84,7 @@ export interface ReferentDiff {
   readonly target?: string;
   readonly key: ObjectKey;
   readonly change: ObjectChange;
-  readonly place?: Place;
+  readonly place: Place | undefined;
   readonly broken: readonly Diagnostic[];
   readonly mended: readonly Diagnostic[];
   readonly fields: readonly FieldDiff[];
@@ -94,32 +92,30 @@ export interface ReferentDiff {
   readonly prunes: readonly ObjectKey[];
 }
 
-export interface Totals {
-  readonly added: number;
-  readonly removed: number;
-  readonly changed: number;
-  readonly affected: number;
-  readonly unchanged: number;
-  readonly firingsBefore: number;
-  readonly firingsAfter: number;
-  readonly firingsAdded: number;
-  readonly firingsRemoved: number;
-  readonly firingsMoved: number;
-  readonly firesNow: number;
-  readonly cancels: number;
-  readonly prunes: number;
-  readonly invalid: number;
-  readonly neverFires: number;
-}
+export const TOTAL_NAMES = [
+  ...OBJECT_CHANGES,
+  'unchanged',
+  'firingsBefore',
+  'firingsAfter',
+  'firingsAdded',
+  'firingsRemoved',
+  'firingsMoved',
+  'firesNow',
+  'cancels',
+  'prunes',
+  'invalid',
+  'neverFires',
+] as const;
+export type Totals = Readonly<Record<(typeof TOTAL_NAMES)[number], number>>;
 
-/** The source of the run history. */
-export type StatusBasis =
-  /** Recorded statuses. */
-  | 'recorded'
-  /** Statuses and runs in the manifests. The rest is assumed. */
-  | 'declared'
-  /** No history. Each schedule is assumed to have run every slot, or to have missed the last if suspended. */
-  | 'assumed';
+/**
+ * The source of the run history.
+ * - `recorded`: recorded statuses.
+ * - `declared`: statuses and runs in the manifests. The rest is assumed.
+ * - `assumed`: each schedule is assumed to have run every slot, or to have missed the last if suspended.
+ */
+export const STATUS_BASES = ['recorded', 'declared', 'assumed'] as const;
+export type StatusBasis = (typeof STATUS_BASES)[number];
 
 export interface Tripped {
   readonly guard: Guard;

@@ -2,10 +2,17 @@ import type { EditTimer } from '#core/kind/kind-rules.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 
-/** The reason why merging makes a slot due. */
-export type FiresNowCause =
-  /** `added`: a new schedule has runOnCreate or a slot that is already due. */
-  'added' | 'unsuspended' | 'deadline' | 'released' | 'zone' | 'expression' | 'other';
+/** Why merging makes a slot due. `added`: a new schedule has runOnCreate or a slot that is already due. */
+export const FIRES_NOW_CAUSES = [
+  'added',
+  'unsuspended',
+  'deadline',
+  'released',
+  'zone',
+  'expression',
+  'other',
+] as const;
+export type FiresNowCause = (typeof FIRES_NOW_CAUSES)[number];
 
 /** A slot that is due because of the change. Its run starts at once, unless `startsBy` or `lapsesAt` is set. */
 export interface FiresNow {

@@ -1,5 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import {
   type FieldOwnership,
   fieldOwnershipOf,
@@ -13,32 +14,15 @@ import {
 } from './field-ownership.ts';
 
 /** Adds the live object's uid, creation time and status to a manifest. */
-export function withLiveState(manifest: KubeObject, live: KubeObject): KubeObject {
-  const {
-    uid,
-    resourceVersion,
-    generation,
-    creationTimestamp,
-    deletionTimestamp,
-    managedFields,
-    finalizers,
-  } = live.metadata;
-  const known = {
-    uid,
-    resourceVersion,
-    generation,
-    creationTimestamp,
-    deletionTimestamp,
-    managedFields,
-    finalizers,
+export function withLiveState({ status: _status, ...declared }: KubeObject, live: KubeObject): KubeObject {
+  const { uid, resourceVersion, generation, creationTimestamp, deletionTimestamp } = live.metadata;
+  const { managedFields, finalizers } = live.metadata;
+  const metadata = {
+    ...declared.metadata,
+    ...omitUndefined({ uid, resourceVersion, generation, creationTimestamp, deletionTimestamp }),
+    ...omitUndefined({ managedFields, finalizers }),
   };
-  const defined = Object.fromEntries(Object.entries(known).filter(([, value]) => value !== undefined));
-  const { status: _status, ...declared } = manifest;
-  return {
-    ...declared,
-    metadata: { ...manifest.metadata, ...defined },
-    ...(live.status === undefined ? {} : { status: live.status }),
-  };
+  return { ...declared, metadata, ...omitUndefined({ status: live.status }) };
 }
 
 /** Whether two values are equivalent, for example after defaulting. */

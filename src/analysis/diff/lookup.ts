@@ -55,29 +55,15 @@ const IGNORED: Verdict = {
   detail: "Minutehand's configuration leaves it out",
 };
 
-const NONE: readonly Diagnostic[] = [];
-
 /** These diagnostics are attributed to the object that the user intended. */
 const MISNAMED: readonly DiagnosticCode[] = ['UnknownKind', 'ObsoleteVersion'];
 
-function meantBy({ code, object }: Diagnostic, unusable: readonly ObjectKey[]): ObjectKey | undefined {
-  if (object === undefined || !MISNAMED.includes(code)) return undefined;
+function withMeantObject(diagnostic: Diagnostic, unusable: readonly ObjectKey[]): Diagnostic {
+  const { code, object } = diagnostic;
+  if (object === undefined || !MISNAMED.includes(code)) return diagnostic;
   const { name, namespace } = object;
-  return unusable.find((key) => key.name === name && key.namespace === (namespace || 'default'));
-}
-
-function problemsOf(diagnostics: readonly Diagnostic[], unusable: readonly ObjectKey[]): Lookup['problems'] {
-  const found = new Map<string, Diagnostic[]>();
-  for (const one of diagnostics) {
-    const meant = meantBy(one, unusable);
-    const diagnostic = meant === undefined ? one : { ...one, object: meant };
-    if (diagnostic.severity === 'note') continue;
-    const id = diagnostic.object === undefined ? '' : keyId(diagnostic.object);
-    const siblings = found.get(id);
-    if (siblings === undefined) found.set(id, [diagnostic]);
-    else siblings.push(diagnostic);
-  }
-  return found;
+  const meant = unusable.find((key) => key.name === name && key.namespace === (namespace || 'default'));
+  return { ...diagnostic, object: meant ?? object };
 }
 
 export function indexDiffSide(side: ComparedSide): Lookup {
@@ -99,6 +85,9 @@ export function indexDiffSide(side: ComparedSide): Lookup {
   const byId = new Map(
     [...sources, ...(side.configurations ?? [])].map((source) => [keyId(keyOf(source.object)), source]),
   );
+  const problems = diagnostics
+    .filter(({ severity }) => severity !== 'note')
+    .map((one) => withMeantObject(one, unusable));
   const illegible = new Set(unusable.map(keyId));
   const unseen = new Set(side.unseen.map(keyId));
   return {
@@ -113,7 +102,7 @@ export function indexDiffSide(side: ComparedSide): Lookup {
       return illegible.has(id) || !complete ? 'unreadable' : 'gone';
     },
     mayHold: (id) => byId.has(id) || illegible.has(id) || !complete,
-    problems: problemsOf(diagnostics, unusable),
+    problems: Map.groupBy(problems, ({ object }) => (object ? keyId(object) : '')),
   };
 }
 
@@ -134,7 +123,7 @@ export function problemsNotIn(
   found: readonly Diagnostic[],
   known: readonly Diagnostic[],
 ): readonly Diagnostic[] {
-  if (found.length === 0) return NONE;
+  if (found.length === 0) return [];
   const remaining = Map.groupBy(known, problemId);
   // Problems without an object are counted, so that an old one cannot hide a new one in another file.
   return found.filter((one) => {
@@ -144,7 +133,7 @@ export function problemsNotIn(
 }
 
 export function problemChanges(id: string, before: Lookup, after: Lookup): ProblemChanges {
-  const old = before.problems.get(id) ?? NONE;
-  const fresh = after.problems.get(id) ?? NONE;
+  const old = before.problems.get(id) ?? [];
+  const fresh = after.problems.get(id) ?? [];
   return { broken: problemsNotIn(fresh, old), mended: problemsNotIn(old, fresh) };
 }

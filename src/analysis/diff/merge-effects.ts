@@ -1,10 +1,10 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
-import type { DeleteChange } from '#core/model/change.ts';
 import { effectiveVerdict, nextSlotOfVerdict, type Verdict } from '#core/model/verdict.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { isFinished } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { forecastCatchUp } from './catch-up.ts';
@@ -34,13 +34,10 @@ function verdictOn({ changes }: DiffedSchedule): Verdict {
   return effectiveVerdict(changes.verdict);
 }
 
-function isDelete(change: { readonly verb: string }): change is DeleteChange {
-  return change.verb === 'delete';
-}
-
-function deletesOf(side: DiffedSchedule | undefined, isCancel: boolean): readonly DeleteChange[] {
-  const deletes = side?.changes.changes.filter(isDelete) ?? [];
-  return deletes.filter(({ reason }) => (reason === 'Replaced') === isCancel);
+function deletesOf(side: DiffedSchedule | undefined, isCancel: boolean): readonly ObjectKey[] {
+  return (side?.changes.changes ?? [])
+    .filter((change) => change.verb === 'delete' && (change.reason === 'Replaced') === isCancel)
+    .map(({ key }) => key);
 }
 
 function without(keys: readonly ObjectKey[], others: readonly ObjectKey[]): readonly ObjectKey[] {
@@ -56,20 +53,13 @@ function garbageCollectedRuns({ entry }: DiffedSchedule, isDone: boolean): reado
     .map(({ object }) => keyOf(object));
 }
 
-function resolvedTiming(
-  side: DiffedSchedule | undefined,
-): { readonly expression: string; readonly zone: string } | undefined {
-  const timing = timingOf(side?.entry?.decision);
-  return timing === undefined ? undefined : { expression: timing.resolved, zone: timing.zone.name };
-}
-
 function causeOf(before: DiffedSchedule | undefined, after: DiffedSchedule): FiresNowCause {
   if (before === undefined) return 'added';
   if (before.entry?.schedule.suspended === true) return 'unsuspended';
-  const old = resolvedTiming(before);
-  const fresh = resolvedTiming(after);
-  if (old?.zone !== fresh?.zone) return 'zone';
-  if (old?.expression !== fresh?.expression) return 'expression';
+  const old = timingOf(before.entry?.decision);
+  const fresh = timingOf(after.entry?.decision);
+  if (old?.zone.name !== fresh?.zone.name) return 'zone';
+  if (old?.resolved !== fresh?.resolved) return 'expression';
   if (verdictOn(before).code === 'held') return 'released';
   return asDecidedEntry(before.entry)?.schedule.deadlineSeconds ===
     asDecidedEntry(after.entry)?.schedule.deadlineSeconds
@@ -138,23 +128,19 @@ export function mergeEffects(
   after: DiffedSchedule | undefined,
   now: Instant,
 ): MergeEffects {
-  const keysOf = (deletes: readonly DeleteChange[]): readonly ObjectKey[] => deletes.map(({ key }) => key);
   const pruned = (side: DiffedSchedule | undefined): readonly ObjectKey[] => [
-    ...keysOf(deletesOf(side, false)),
+    ...deletesOf(side, false),
     ...(asDecidedEntry(side?.entry)?.schedule.forecastRetention?.([]).deletedExisting ?? []),
   ];
   const isGone = before !== undefined && after === undefined;
   const going = (isDone: boolean): readonly ObjectKey[] =>
     isGone ? garbageCollectedRuns(before, isDone) : [];
-  const fires = after === undefined ? undefined : firesNow(before, after, now);
-  const stopped = stoppedSlot(before, after);
   const [heldBefore, heldAfter] = [heldSlot(before), heldSlot(after)];
-  return {
-    ...(fires === undefined ? {} : { firesNow: fires }),
-    ...(stopped === undefined ? {} : { noLongerFires: stopped }),
-    cancels: [...without(keysOf(deletesOf(after, true)), keysOf(deletesOf(before, true))), ...going(false)],
+  return omitUndefined({
+    firesNow: after && firesNow(before, after, now),
+    noLongerFires: stoppedSlot(before, after),
+    cancels: [...without(deletesOf(after, true), deletesOf(before, true)), ...going(false)],
     prunes: [...without(pruned(after), pruned(before)), ...going(true)],
-    ...(heldAfter === undefined || heldAfter === heldBefore ? {} : { holds: heldAfter }),
-    ...(heldBefore === undefined || heldBefore === heldAfter ? {} : { releases: heldBefore }),
-  };
+    ...(heldAfter !== heldBefore && { holds: heldAfter, releases: heldBefore }),
+  });
 }

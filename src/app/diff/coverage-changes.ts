@@ -18,13 +18,12 @@ import { isSelected } from '#app/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/load/session.ts';
 import { diagnosticError } from '#app/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
-import type { Observed } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
-import { idOf } from './live-state.ts';
+import { idOf, sourcesOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
@@ -44,10 +43,6 @@ type RowReader = (
 type Rows = readonly [base: Coverage, head: Coverage];
 
 const NO_DATA: Coverage = { schedules: [], rows: [], missingSources: [], unresolved: [] };
-
-function sourcesOf(observed: Observed): readonly SourcedObject[] {
-  return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
-}
 
 function repositoryRows(
   sides: Sides,

@@ -12,14 +12,7 @@ import { type Listing, listingOf, type Observed, typeId } from '#core/model/obse
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
-import {
-  idOf,
-  indexLiveObjects,
-  keysOfMalformedObjects,
-  overlayLive,
-  sourcedObjectIds,
-  withAssumedStatus,
-} from './live-state.ts';
+import { idOf, overlayLive, sourcesOf, withAssumedStatus } from './live-state.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
 import { type ConfiguredSide, configurationsOf } from './side-settings.ts';
 
@@ -31,7 +24,8 @@ function absentReferents({ reconciliation }: Tick): readonly Diagnostic[] {
 }
 
 function buildComparedSide(
-  { side, other }: { readonly side: ConfiguredSide; readonly other: SideInput },
+  side: ConfiguredSide,
+  other: SideInput,
   tick: Tick,
   sources: readonly SourcedObject[],
 ): ComparedSide {
@@ -43,7 +37,7 @@ function buildComparedSide(
     sources,
     isIgnored,
     configurations: configurationsOf(side, other),
-    unusable: keysOfMalformedObjects(input),
+    unusable: input.unusable.map(({ key }) => ({ ...key, namespace: key.namespace || 'default' })),
     unseen: unseenKeys(sources, scheduleKinds(read), tick, selection),
     complete: isSideComplete(side, other),
     diagnostics: stripRevisionFromMessages(
@@ -139,8 +133,7 @@ async function overManifests(
   const sideOf = async (side: ConfiguredSide): Promise<[ComparedSide, Tick]> => {
     const { input } = side;
     const decided = await decide(withAssumedStatus(input.objects, assumed), side, undefined);
-    const sides = { side, other: side === base ? head : base };
-    return [buildComparedSide(sides, decided, input.objects), decided];
+    return [buildComparedSide(side, side === base ? head : base, decided, input.objects), decided];
   };
   const [old, before] = await sideOf(base);
   const [fresh, after] = await sideOf(head);
@@ -160,11 +153,11 @@ async function overLive(
   observed: Observed,
 ): Promise<DecidedSides> {
   const { request } = head;
-  const live = indexLiveObjects(observed);
+  const live = new Map(sourcesOf(observed).map((source) => [idOf(source), source]));
   const kinds = scheduleKinds(request.read);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
   const isSchedule = ({ object }: SourcedObject): boolean => schedules.has(typeId(keyOf(object)));
-  const [inBase, inHead] = [sourcedObjectIds(base.input.objects), sourcedObjectIds(head.input.objects)];
+  const [inBase, inHead] = [new Set(base.input.objects.map(idOf)), new Set(head.input.objects.map(idOf))];
   const isCluster = base.source.kind === 'cluster';
   const mode = isCluster ? 'applied' : 'declared';
   const isGone = (source: SourcedObject): boolean =>
@@ -172,13 +165,8 @@ async function overLive(
   const merged = {
     base: isCluster
       ? [...live.values()]
-      : overlayLive({
-          declared: base.input.objects,
-          live,
-          mode,
-          isKept: (source) => !inHead.has(idOf(source)),
-        }),
-    head: overlayLive({ declared: head.input.objects, live, mode, isKept: (source) => !isGone(source) }),
+      : overlayLive(base.input.objects, live, mode, (source) => !inHead.has(idOf(source))),
+    head: overlayLive(head.input.objects, live, mode, (source) => !isGone(source)),
   };
   const before = await decide(merged.base, base, observed);
   const after = await decide(merged.head, head, observed);
@@ -186,8 +174,8 @@ async function overLive(
   const old = isCluster ? merged.base.filter(isCompared) : base.input.objects;
   const fresh = isCluster ? merged.head.filter(isCompared) : head.input.objects;
   return [
-    buildComparedSide({ side: base, other: head }, before, old),
-    buildComparedSide({ side: head, other: base }, after, fresh),
+    buildComparedSide(base, head, before, old),
+    buildComparedSide(head, base, after, fresh),
     [before, after],
   ];
 }

@@ -24,7 +24,6 @@ import { EVENT, isOfType, type ResourceType } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
 import { changedUnevaluatedInputs, type PlainManifests } from '#source/unevaluated.ts';
 import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
-import { addedOrChangedObjects, type ChangedObject } from './changed-objects.ts';
 import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
@@ -36,7 +35,13 @@ import { type DiffOptions, type DiffRequest, loadDiffRequest } from './request.t
 import { sameMeaning } from './same-meaning.ts';
 import { hasFailedReads, revisionOf, type SideInput, type SideSource } from './side.ts';
 import { type ConfiguredSide, configureSides } from './side-settings.ts';
-import { unevaluatedProblems, withRuleViolations, withValidation } from './validate-changes.ts';
+import {
+  addedOrChangedObjects,
+  type ChangedObject,
+  unevaluatedProblems,
+  withRuleViolations,
+  withValidation,
+} from './validate-changes.ts';
 
 export interface DiffResult extends UseCaseResult<ReturnType<typeof toDiffDocument>> {
   readonly comparison: Diff;

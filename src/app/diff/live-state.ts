@@ -4,7 +4,7 @@ import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import type { Input } from '#app/load/input.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import type { SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 
 /** Defaults the namespace of namespaced objects, and removes it from cluster-scoped ones. */
@@ -25,41 +25,31 @@ export function idOf({ object }: SourcedObject): string {
   return keyId(keyOf(object));
 }
 
-/** Indexes the objects of a cluster or capture by `keyId`. */
-export function indexLiveObjects(observed: Observed): ReadonlyMap<string, SourcedObject> {
-  const found = new Map<string, SourcedObject>();
-  for (const listing of observed.values())
-    if (listing.state === 'read') for (const source of listing.objects) found.set(idOf(source), source);
-  return found;
+export function sourcesOf(observed: Observed): readonly SourcedObject[] {
+  return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
 }
 
-/** Whether a manifest replaces the live object's spec, or is applied on top of it. */
-export type MergeMode = 'declared' | 'applied';
-
-export interface OverlayRequest {
-  readonly declared: readonly SourcedObject[];
-  readonly live: ReadonlyMap<string, SourcedObject>;
-  readonly mode: MergeMode;
-  /** Whether an undeclared live object exists on this side. */
-  readonly isKept: (source: SourcedObject) => boolean;
-}
-
-function mergeWithLive({ mode, live }: OverlayRequest, source: SourcedObject): SourcedObject {
-  const known = live.get(idOf(source));
-  if (known === undefined) return source;
-  const object =
-    mode === 'declared'
-      ? withLiveState(source.object, known.object)
-      : simulateApply(known.object, source.object, equalsIgnoringDefaults);
-  return { ...source, object };
-}
-
-/** Merges the manifests with their live state, and adds the undeclared live objects. */
-export function overlayLive(request: OverlayRequest): readonly SourcedObject[] {
-  const { declared, live, isKept } = request;
+/**
+ * Merges the manifests with their live state, and adds the undeclared live objects that exist on this side.
+ * @param mode whether a manifest replaces the live object's spec, or is applied on top of it
+ */
+export function overlayLive(
+  declared: readonly SourcedObject[],
+  live: ReadonlyMap<string, SourcedObject>,
+  mode: 'declared' | 'applied',
+  isKept: (source: SourcedObject) => boolean,
+): readonly SourcedObject[] {
   const ids = new Set(declared.map(idOf));
-  const rest = [...live].filter(([id, source]) => !ids.has(id) && isKept(source)).map(([, source]) => source);
-  return [...declared.map((source) => mergeWithLive(request, source)), ...rest];
+  const merged = declared.map((source) => {
+    const known = live.get(idOf(source));
+    if (known === undefined) return source;
+    const object =
+      mode === 'declared'
+        ? withLiveState(source.object, known.object)
+        : simulateApply(known.object, source.object, equalsIgnoringDefaults);
+    return { ...source, object };
+  });
+  return [...merged, ...[...live.values()].filter((source) => !ids.has(idOf(source)) && isKept(source))];
 }
 
 /** Adds the assumed status and creation time to manifests. */
@@ -77,12 +67,4 @@ export function withAssumedStatus(
       object: { ...object, metadata: { ...object.metadata, creationTimestamp }, status: found.status },
     };
   });
-}
-
-export function sourcedObjectIds(sources: readonly SourcedObject[]): ReadonlySet<string> {
-  return new Set(sources.map(idOf));
-}
-
-export function keysOfMalformedObjects({ unusable }: Input): readonly ObjectKey[] {
-  return unusable.map(({ key }) => ({ ...key, namespace: key.namespace || 'default' }));
 }

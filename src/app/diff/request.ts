@@ -4,16 +4,27 @@ import { expandGuards } from '#analysis/diff/guard.ts';
 import { openCapture } from '#app/capture/read-capture.ts';
 import { readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
+import { findInstallation } from '#app/load/cluster-installation.ts';
+import type { Installation } from '#app/load/installation.ts';
+import { usableFor } from '#app/load/installed-settings.ts';
 import { type Selection, selectionOf } from '#app/load/select.ts';
-import { type DirectoryStoreRef, resolveNow, type StoreRef } from '#app/load/session.ts';
-import type { Optional } from '#app/options.ts';
+import {
+  type ClusterStoreRef,
+  connectCluster,
+  type DirectoryStoreRef,
+  resolveNow,
+  type StoreRef,
+} from '#app/load/session.ts';
+import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { invalidOptions } from '#app/result.ts';
+import { diagnosticError, invalidOptions } from '#app/result.ts';
+import { observeForecastKinds } from '#app/tick/read-forecast-kinds.ts';
 import { listTypes } from '#app/tick/staged-read.ts';
 import type { ValidateOptions } from '#app/validate/validate.ts';
 import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
+import type { Observed } from '#core/model/observed.ts';
+import { unreadLists } from '#core/reconcile/unread-lists.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type Live, readCluster } from './read-live.ts';
 import type { SideSource } from './side.ts';
 
 /** Where the status and runs of the schedules come from. */
@@ -47,6 +58,37 @@ export interface DiffRequest {
   readonly statuses: StatusSource | undefined;
   readonly state: string | undefined;
   readonly readLive: () => Promise<Live | undefined>;
+}
+
+/** The cluster or capture that supplies the statuses. */
+interface Live {
+  readonly observed: Observed;
+  readonly installation?: Installation;
+}
+
+async function readCluster(
+  ports: Ports,
+  ref: ClusterStoreRef,
+  options: CommonOptions,
+  { config, kinds, drivers, forecastKinds }: TickSettings,
+): Promise<Live> {
+  const store = await connectCluster(ports, ref, options, config);
+  try {
+    const observed = await listTypes(store, typesOf(kinds, drivers));
+    if ([...observed.values()].every(({ state }) => state === 'unreadable'))
+      throw diagnosticError('Unavailable', [
+        ...store.diagnostics(),
+        ...unreadLists(observed, kinds, drivers),
+      ]);
+    const optional = await observeForecastKinds(store, forecastKinds, observed);
+    return {
+      // A kind that is not installed yet is compared from its manifests.
+      observed: new Map([...observed, ...[...optional].filter(([, { state }]) => state !== 'absent')]),
+      installation: usableFor(await findInstallation(ports, store, options.namespace), 'forecast'),
+    };
+  } finally {
+    await store.close();
+  }
 }
 
 export async function loadDiffRequest(

@@ -1,5 +1,6 @@
 import { type ComparedSide, problemsNotIn } from '#analysis/diff/lookup.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
+import { isSelected } from '#app/load/select.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { buildCheckContext } from '#app/validate/check-context.ts';
 import { checkObject, checkUpdate } from '#app/validate/check-object.ts';
@@ -7,12 +8,57 @@ import type { Driver } from '#core/kind/driver.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { type Diagnostic, type DiagnosticCode, diagnosticsByObject } from '#core/model/diagnostic.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
-import type { SourcedObject } from '#core/object/object.ts';
-import { addedOrChangedObjects, type ChangedObject } from './changed-objects.ts';
+import type { Json, SourcedObject } from '#core/object/object.ts';
+import { isOfType } from '#core/object/resource.ts';
 import { idOf } from './live-state.ts';
 import type { TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
+
+/** An added or changed object, with its previous version. */
+export interface ChangedObject {
+  readonly source: SourcedObject;
+  readonly old: SourcedObject | undefined;
+}
+
+function isSame({ object: a }: SourcedObject, { object: b }: SourcedObject): boolean {
+  const { status: _status, metadata: metaA, ...restA } = a;
+  const { status: _other, metadata: metaB, ...restB } = b;
+  const declared = ({ labels, annotations, ownerReferences, finalizers }: typeof metaA): Json =>
+    ({
+      labels: labels ?? {},
+      annotations: annotations ?? {},
+      ownerReferences: ownerReferences ?? [],
+      finalizers: finalizers ?? [],
+    }) as unknown as Json;
+  return sameValue(restA, restB) && sameValue(declared(metaA), declared(metaB));
+}
+
+/** The label selector applies to orders only. Namespaces apply to all namespaced objects. */
+function isInScope({ object }: SourcedObject, { selection, ports }: DiffRequest): boolean {
+  const { namespace } = object.metadata;
+  const isOrder = ports.drivers.flatMap(({ orders }) => orders).some((type) => isOfType(object, type));
+  const { namespaces, selector } = selection;
+  return isSelected(object, {
+    namespaces: namespace === undefined ? undefined : namespaces,
+    selector: isOrder ? selector : undefined,
+  });
+}
+
+/** The selected objects that the head adds or changes. */
+export function addedOrChangedObjects(
+  base: Pick<ComparedSide, 'sources'>,
+  head: Pick<ComparedSide, 'sources'>,
+  request: DiffRequest,
+): readonly ChangedObject[] {
+  const before = new Map(base.sources.map((source) => [idOf(source), source]));
+  return head.sources.flatMap((source) => {
+    const old = before.get(idOf(source));
+    const isLeft = (old !== undefined && isSame(source, old)) || !isInScope(source, request);
+    return isLeft ? [] : [{ source, old }];
+  });
+}
 
 function identity({ code, object, path = [], what }: Diagnostic): string {
   return [code, object === undefined ? '' : keyId(object), path.join('.'), what].join('\n');

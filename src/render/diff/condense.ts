@@ -21,7 +21,7 @@ function withRenamesJoined(diff: Diff): Diff {
     return {
       ...one,
       change: 'changed',
-      ...(before && { before }),
+      before,
       ...(undeployed && { undeployed }),
       runsBefore,
       timetables: { ...one.timetables, before: old.timetables.before },

@@ -25,12 +25,8 @@ export function createSourceLocator(checkout: Checkout): SourceLocator {
     let next = 1;
     return splitDocuments(checkout.text(file), Number.POSITIVE_INFINITY).map(({ text }) => {
       const lines = text.split('\n');
-      const line =
-        next +
-        Math.max(
-          0,
-          lines.findIndex((one) => /^[\w"]/.test(one)),
-        );
+      const first = lines.findIndex((one) => /^[\w"]/.test(one));
+      const line = next + Math.max(0, first);
       next += lines.length - 1;
       return {
         kind: /^kind: *["']?(\w+)/m.exec(text)?.[1] ?? '',
