@@ -25,9 +25,13 @@ const STAND_INS = [
 ];
 
 const page = readFileSync('docs/guides/installation.md', 'utf8');
-const section = ['With kustomize', 'Create a schedule', 'Operate it', 'Uninstall the overlays']
-  .map((heading) => sectionOf(page, heading))
-  .join('\n');
+const overlays = readFileSync('docs/guides/kustomize.md', 'utf8');
+const section = [
+  sectionOf(overlays, 'Install'),
+  sectionOf(page, 'Create a schedule'),
+  sectionOf(page, 'Operate it'),
+  sectionOf(overlays, 'Uninstall'),
+].join('\n');
 const blocks = blocksOf(section);
 const shell = blocks.filter(({ language }) => language === 'sh').map(({ text }) => text);
 const shown = blocks.filter(({ language }) => language === 'text').map(({ text }) => text);
