@@ -10,7 +10,7 @@ const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 
 const UNIT = [
   'test/{core,api,backups,kinds,render}/**/*.test.ts',
   'test/analysis/!(simulation)/*.test.ts',
-  'test/drivers/job/**/!(template-limits).test.ts',
+  'test/drivers/job/**/*.test.ts',
 ];
 
 const ROOT = new URL('..', import.meta.url).pathname;

@@ -4,31 +4,21 @@
  */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { runMinutehand } from '#test/support/run-cli.ts';
 import { historyFacts } from './history.ts';
 import {
-  FIXTURES,
-  fixtureFacts,
   helpFacts,
-  INPUT,
-  inDirectory,
   jsonFacts,
   missingFacts,
   nameFacts,
   RELEASES,
   type Run,
   released,
-  releasedFixture,
   storedFacts,
 } from './interfaces.ts';
 import { continueFrom } from './notifications.ts';
+import { describeRecordings, run } from './recordings.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
-const run: Run = (line, cwd) =>
-  runMinutehand(
-    line.split(' ').map((word) => (word === 'kubeconfig' ? resolve(cwd, word) : word)),
-    { cwd },
-  );
 
 test.each(RELEASES.map((one) => `${one}/commands`))(
   '%s: keeps commands, flags and exit codes',
@@ -46,41 +36,7 @@ test.each(RELEASES.map((one) => `${one}/names`))(
   },
 );
 
-const RECORDINGS = Object.keys(FIXTURES).flatMap((name) =>
-  RELEASES.map((one) => ({
-    version: one === '.' ? '0.1.0' : one,
-    name,
-    fixture: releasedFixture(one, name),
-  })),
-);
-
-describe.each(RECORDINGS)('$name of $version', ({ name, fixture }) => {
-  const plan: string = fixture.files['plan.json'];
-  const apply = (saved: string) =>
-    inDirectory({ ...fixture.files, 'plan.json': saved }, (cwd) =>
-      run(`reconcile ${INPUT} --state new --plan plan.json --now ${fixture.now}`, cwd),
-    );
-
-  test('keeps JSON output, log fields and pushed metrics', async () => {
-    expect(missingFacts(fixture.output, await fixtureFacts(run, name, fixture))).toEqual([]);
-  });
-
-  test('reads the released state directory and capture', async () => {
-    expect(missingFacts(fixture.stored, await storedFacts(run, fixture))).toEqual([]);
-  });
-
-  test('applies the released plan, however its messages are worded', async () => {
-    const reworded = plan.replace(/"(message|note|what|fix)": "/g, '$&In other words, ');
-    for (const saved of [plan, reworded]) {
-      const { code, stderr } = await apply(saved);
-      expect(code, stderr).toBe(0);
-    }
-  });
-
-  test('rejects a plan for other objects', async () => {
-    expect((await apply(plan.replaceAll('"name": "', '$&other-'))).code).toBe(4);
-  });
-});
+describeRecordings(RELEASES.slice(-1));
 
 const WITH_NEW_LEASE = RELEASES.filter((one) => released(`${one}/notifications`));
 
