@@ -53,9 +53,8 @@ function delayedStart(
   { oldNext, newNext, deadlineSeconds = Number.POSITIVE_INFINITY }: Circumstances,
 ): Pick<FiresNow, 'startsBy' | 'lapsesAt'> {
   const end = Math.min(newNext ?? Number.POSITIVE_INFINITY, slot + deadlineSeconds);
-  const resync = instant(slot + lateSeconds + resyncSeconds);
-  const startsBy = [oldNext, resync].find((time) => time !== undefined && time < end);
-  return startsBy === undefined ? { lapsesAt: instant(end) } : { startsBy };
+  const wakes = Math.min(oldNext ?? Number.POSITIVE_INFINITY, slot + lateSeconds + resyncSeconds);
+  return wakes < end ? { startsBy: instant(wakes) } : { lapsesAt: instant(end) };
 }
 
 /** Works out when the run of a due slot starts, and whether it is an extra run. */

@@ -62,6 +62,7 @@ describe('a change at 13:00', () => {
       job(THREE, { timeZone: 'America/Chicago' }),
     ],
     ['a daily CronJob becomes hourly', 'possible until 2026-12-26T13:30:00Z', job(THREE), job('30 * * * *')],
+    ['a weekly CronJob moves later', 'extra by 2026-12-27T13:00:00Z', job('0 3 * * 4'), job('0 5 * * 4')],
     ['a monthly CronJob becomes weekly', 'extra by 2026-12-27T13:00:00Z', job('0 3 1 * *'), job('0 3 * * 4')],
     [
       'a CronJob with a short deadline moves later',
