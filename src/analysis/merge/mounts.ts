@@ -108,9 +108,9 @@ function problemOf(
   const former = namesIn(base, workload.cluster, key);
   const isRemoved = removed.includes(name) && former.includes(name);
   const nearest = nearestName(name, declared, 5);
-  // Operators create many Secrets, so a new name counts only if it looks misspelled.
+  // Operators create many Secrets, and a chart or overlay may be one part of a cluster. There, only a typo counts.
   const belongsInGit =
-    kind === CLAIM
+    kind === CLAIM && workload.parent
       ? !GENERATED_CLAIM.test(name) && base.all.some((one) => one.key.kind === CLAIM)
       : nearest !== undefined;
   const isNew = belongsInGit && !former.includes(name) && !wasUsed(key, base);
@@ -126,7 +126,7 @@ export function missingMounts(input: MountInput): readonly Problem[] {
   const { base, head } = input;
   const removed = removedNames(input);
   const problems = head.all
-    .filter(({ key, parent }) => parent && WORKLOADS.includes(key.kind))
+    .filter(({ key }) => WORKLOADS.includes(key.kind))
     .filter((one) => !hasSameContent(base.get(one), one) || removed.some((name) => one.text.includes(name)))
     .filter((one) => base.get(one) || !input.wasHidden(one))
     .flatMap((one) => mountsOf(one).flatMap((mount) => problemOf(one, mount, removed, input)));

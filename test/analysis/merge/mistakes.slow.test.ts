@@ -270,3 +270,17 @@ test('the Markdown report says that a failed build cannot be acknowledged', asyn
   );
   expect(stdout).toContain('cannot be acknowledged');
 });
+
+test.each([
+  ['a misspelled claim', 'wiki-dumsp', ['likely-mistake']],
+  ['a claim that may be declared elsewhere', 'archive', []],
+])('without Flux or Argo CD, a CronJob that mounts %s matches %j', async (_, name, guards) => {
+  const job = (claimName: string) => {
+    const template = {
+      spec: { ...pod().spec, volumes: [{ name: 'v', persistentVolumeClaim: { claimName } }] },
+    };
+    const spec = { schedule: '0 1 * * *', jobTemplate: { spec: { template } } };
+    return app(claim('wiki-dumps') + manifest('batch/v1', 'CronJob', 'dump', { spec }));
+  };
+  expect((await recommended(job('wiki-dumps'), job(name))).guards).toEqual(guards);
+});
