@@ -45,11 +45,14 @@ export function mountingJobs(mounts: readonly Mount[], charts: readonly string[]
   const preferring = (all: readonly Mount[], test: (one: Mount) => boolean): readonly Mount[] =>
     all.some(test) ? all.filter(test) : all;
   const writers = preferring(mounts.filter(isWorkload), ({ isReadOnly }) => !isReadOnly);
+  // A claim that no workload uses is often where the job puts its dumps.
+  const otherwise =
+    writers.length + charts.length > 0 ? '' : ', or with exempt if the backups are stored on it';
   return mounts
     .filter(({ pod }) => pod.kind === CRON_JOB.kind)
     .map(({ pod: { metadata }, subPath }) => ({
       schedule: keyIn(CRON_JOB, metadata.namespace, metadata.name),
-      doubt: `it mounts the claim; if it is a backup, annotate the claim with ${BACKUP_ANNOTATION}: cronjob/${metadata.name}`,
+      doubt: `it mounts the claim; if it is a backup, annotate the claim with ${BACKUP_ANNOTATION}: cronjob/${metadata.name}${otherwise}`,
       serves: [...mountIds(preferring(writers, (one) => one.subPath === subPath)), ...charts],
     }));
 }
