@@ -204,6 +204,7 @@ function charts() {
   const release = z.strictObject({
     path: described('Directory of the chart, relative to the root of the repository'),
     values: texts('Values files, relative to the root of the repository. Later files take precedence.'),
+    set: texts("Arguments for Helm's --set, such as image.tag=ci"),
     releaseName: z.optional(described("Name of the release (default: the chart's name)")),
     namespace: z.optional(described('Namespace of the release (default: default)')),
   });
@@ -211,7 +212,7 @@ function charts() {
     .array(release)
     .check(
       z.describe(
-        'Releases of local charts, each with path, values, releaseName and namespace (default: discovered)',
+        'Releases of local charts, each with path, values, set, releaseName and namespace (default: discovered)',
       ),
     );
 }

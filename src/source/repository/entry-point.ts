@@ -16,6 +16,8 @@ export interface EntryPoint {
   readonly mayLackValues?: boolean;
   /** It is a chart whose values files were chosen by their layout. */
   readonly isGuess?: boolean;
+  /** It is a chart with only its defaults, in place of environments that do not render. */
+  readonly isFallback?: boolean;
 }
 
 export type RenderedEntryPoint = EntryPoint & WalkResult;

@@ -11,11 +11,11 @@ import {
   readKustomizationFile,
 } from './builders/kustomization-file.ts';
 import { kustomize } from './builders/kustomize.ts';
-import { clusterChartEntry, discoverCharts } from './charts/chart-entries.ts';
+import { clusterChartEntry, discoverCharts, fallbackCharts } from './charts/chart-entries.ts';
 import { environmentsOf } from './charts/values-files.ts';
 import { ancestors, type Checkout, chartOf, isTestData, isWithin, joinPaths } from './checkout.ts';
 import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
-import type { EntryPoint, RenderedEntryPoint } from './entry-point.ts';
+import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
 import { catchUnresolvable } from './errors.ts';
 import { at, memoized, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
@@ -338,7 +338,11 @@ async function addCharts(
       root,
       charts.filter(({ chart }) => chart !== root.chart && chart !== '.'),
     );
-  return [...known, ...charts.filter((root) => !isDependency(root))];
+  const own = charts.filter((root) => !isDependency(root));
+  const fallbacks = (await walkAll(fallbackCharts(own, context), context)).filter((root) =>
+    context.workspace.once(`fallback renders ${root.name}`, () => !isFailed(root)),
+  );
+  return [...known, ...own, ...fallbacks];
 }
 
 /**

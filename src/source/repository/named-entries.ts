@@ -73,13 +73,14 @@ export function configuredCharts(
   context: WalkContext,
 ): readonly EntryPoint[] {
   const entries = releases.map((release) => ({ release, entry: chartEntry(release, context) }));
-  return entries.flatMap(({ release: { path, values = [], namespace, releaseName }, entry }) => {
+  return entries.flatMap(({ release, entry }) => {
+    const { path, values = [], namespace, releaseName } = release;
     const { checkout } = context;
     if (!checkout.has(joinPaths(path, 'Chart.yaml')) || !checkout.has(entry.file)) return [];
     const present = values.filter((file) => checkout.has(joinPaths('.', file)));
     const isUnique = entries.every((other) => other.entry === entry || other.entry.name !== entry.name);
     const name = isUnique ? entry.name : posix.join(namespace ?? '', releaseName ?? path, entry.name);
-    return { ...chartEntry({ path, values: present, namespace, releaseName }, context), name };
+    return { ...chartEntry({ ...release, values: present }, context), name };
   });
 }
 

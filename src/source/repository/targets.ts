@@ -220,6 +220,8 @@ function locate(
   return { file: shown(file), line, column };
 }
 
+const PIPELINE_ADVICE = 'if the pipeline passes more values, add them to the repository.charts setting';
+
 function toUnresolved(
   item: UnresolvedRender,
   { file: root, mayLackValues, isGuess }: RenderedEntryPoint,
@@ -250,7 +252,7 @@ function toUnresolved(
   return {
     id,
     reason,
-    message,
+    message: lacksValues && isGuess ? `${message}; ${PIPELINE_ADVICE}` : message,
     content,
     file,
     line,

@@ -18,6 +18,7 @@ export interface UnrenderedFile extends UnresolvedInput {
 }
 
 const CONFIGURATION = /\.(?:ya?ml|json|jsonnet|libsonnet|gotmpl|cue|j2)$/;
+const TEST_CODE = /(?:^|\/)test_[^/]+$|[._](?:test|spec)\.\w+$/;
 
 function looksLikeSchedule(
   file: string,
@@ -42,6 +43,7 @@ function looksLikeSchedule(
 function canFeedBuild(file: string, hasUnfollowed: boolean, { checkout, workspace }: WalkContext): boolean {
   if (/(?:^|\/)\.argocd-source[^/]*$|(?:^|\/)\.sourceignore$/.test(file)) return true;
   if (/(?:^|\/)\.|\.(?:md|png|jpe?g|svg|gif)$/.test(file)) return false;
+  if (TEST_CODE.test(file) && !CONFIGURATION.test(file)) return false;
   if (isKustomizationFile(file) || chartOf(file, checkout) !== undefined) return true;
   const text = checkout.text(file);
   const stated = text.includes('apiVersion') ? kindsMentionedIn(text) : [];

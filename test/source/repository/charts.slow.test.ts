@@ -101,6 +101,7 @@ describe('discovery', () => {
   it.each([
     ['package.json', '{"dependencies": {"node-cron": "^3.0.1"}}', []],
     ['pnpm-lock.yaml', 'dependencies: {node-cron: 3.0.1}', [{ touchesSchedule: false }]],
+    ['test_chart.py', 'TEXT = """\napiVersion: batch/v1\nkind: CronJob\nschedule: 0 4 * * *', []],
     ['jobs.json', '{"cron": "0 4 * * *"}', [{ touchesSchedule: true }]],
   ])('next to a chart, an edit of %s to %s has the unresolved entries %j', async (file, text, want) => {
     expect((await diff({ ...PROD, [file]: '{}' }, { [file]: text })).unresolved).toMatchObject(want);
@@ -182,6 +183,34 @@ describe('values and dependencies that only the pipeline has', () => {
   ])('if the chart fails on both sides, %s is unresolved', async (_, edits, touchesSchedule) => {
     const { unresolved, broken } = await diff(FAILING, edits);
     expect([broken, unresolved[0]]).toMatchObject([[], { reason: 'unknown-values', touchesSchedule }]);
+  });
+
+  describe('production needs a value that only --set supplies', () => {
+    const NEEDS_DIGEST = chart({
+      'values.yaml': at(1),
+      'values-prod.yaml': 'production: true',
+      'templates/check.yaml': '{{ if and .Values.production (not .Values.sha) }}{{ fail "no sha" }}{{ end }}',
+    });
+
+    it('next lists the defaults, and says where to add the value', async () => {
+      expect(await next(NEEDS_DIGEST)).toMatchObject({
+        found: ['default/digest 01:00', 'unknown-values'],
+        unresolved: [{ message: expect.stringMatching(/no sha.*repository\.charts/) }],
+      });
+    });
+
+    it.each([
+      ['a broken template', '{{ .Values.none.enabled }}', 'invalid'],
+      ['a removed CronJob', '', 'stops'],
+    ])('%s matches a guard', async (_, text, guard) => {
+      expect((await diff(NEEDS_DIGEST, { 'chart/templates/job.yaml': text })).guards).toContain(guard);
+    });
+
+    it('with set in repository.charts, production renders', async () => {
+      const config = 'repository: {charts: [{path: chart, values: [chart/values-prod.yaml], set: [sha=a]}]}';
+      const { found } = await next({ ...NEEDS_DIGEST, 'c.yaml': config }, '--config', 'c.yaml');
+      expect(found).toEqual(['default/digest 01:00']);
+    });
   });
 
   it('a change that repairs a chart with an unavailable dependency touches no schedule', async () => {

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { readInputFile, renderChart } from '#source/repository/builders/helm.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import type { RenderedDocument, RenderResult } from '#source/repository/documents.ts';
-import type { EntryPoint } from '#source/repository/entry-point.ts';
+import { type EntryPoint, isFailed, type RenderedEntryPoint } from '#source/repository/entry-point.ts';
 import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
 import type { RenderStep, Scope } from '#source/repository/rendered-object.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
@@ -21,13 +21,14 @@ function isMisnamed({ kind, text }: RenderedDocument, release: string): boolean 
 }
 
 export function chartEntry(release: ChartRelease, context: WalkContext): EntryPoint {
-  const { releaseName, namespace = '' } = release;
+  const { releaseName, namespace = '', set = [] } = release;
+  const flags = set.map((value) => `--set=${value}`);
   const [chart = '.', ...files] = [release.path, ...(release.values ?? [])].map((one) => joinPaths('.', one));
   const manifest = joinPaths(chart, 'Chart.yaml');
   const renderAs = async (name: string, scope: Scope): Promise<RenderResult> => {
     const texts = files.map((file) => readInputFile('.', file, scope));
     const values = [...texts, JSON.stringify(pipelineValues(chart, files, scope))];
-    return renderChart({ chart, name, namespace, values, mayLackTemplates: true }, scope);
+    return renderChart({ chart, name, namespace, values, flags, mayLackTemplates: true }, scope);
   };
   const guessName = async (scope: Scope): Promise<string> => {
     const [, name = SHORT_RELEASE_NAME] =
@@ -40,7 +41,8 @@ export function chartEntry(release: ChartRelease, context: WalkContext): EntryPo
     try {
       // The base of a diff decides the name for both sides.
       const name =
-        releaseName ?? (await scope.workspace.once(`release ${chart} ${files}`, () => guessName(scope)));
+        releaseName ??
+        (await scope.workspace.once(`release ${chart} ${files} ${set}`, () => guessName(scope)));
       return { ...(await renderAs(name, scope)), namespace };
     } finally {
       for (const file of ignoredByHelm(chart, context)) if (!files.includes(file)) scope.inputs.delete(file);
@@ -64,6 +66,25 @@ function withOptionalHelm(render: RenderStep): RenderStep {
     });
 }
 
+function guessedEntry(release: ChartRelease, context: WalkContext): EntryPoint {
+  const entry = chartEntry(release, context);
+  return { ...entry, render: withOptionalHelm(entry.render), mayLackValues: true, isGuess: true };
+}
+
+/** The defaults of the charts of which no environment renders, so that edits of their templates are still evaluated. */
+export function fallbackCharts(
+  roots: readonly RenderedEntryPoint[],
+  context: WalkContext,
+): readonly EntryPoint[] {
+  return (
+    [...Map.groupBy(roots, ({ chart = '.' }) => chart)]
+      .filter(([path, own]) => !own.some(({ name }) => name === path))
+      // The base of a diff decides for both sides.
+      .filter(([path, own]) => context.workspace.once(`fallback ${path}`, () => own.every(isFailed)))
+      .map(([path]) => ({ ...guessedEntry({ path }, context), isFallback: true }))
+  );
+}
+
 /** The charts that a pipeline may install. The defaults are an environment too, unless production has a file. */
 export function discoverCharts(context: WalkContext): readonly EntryPoint[] {
   return chartsIn(context.checkout)
@@ -74,13 +95,7 @@ export function discoverCharts(context: WalkContext): readonly EntryPoint[] {
         .flatMap((checkout) => environmentsOf(path, { ...context, checkout }).flat())
         .some((file) => PRODUCTION.test(posix.relative(path, file)));
       return [...(hasProduction ? [] : [[]]), ...environments].map((values) =>
-        chartEntry({ path, values }, context),
+        guessedEntry({ path, values }, context),
       );
-    })
-    .map((entry) => ({
-      ...entry,
-      render: withOptionalHelm(entry.render),
-      mayLackValues: true,
-      isGuess: true,
-    }));
+    });
 }

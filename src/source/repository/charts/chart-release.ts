@@ -3,6 +3,8 @@ export interface ChartRelease {
   readonly path: string;
   /** Paths from the root of the repository. Later files take precedence. */
   readonly values?: readonly string[] | undefined;
+  /** Arguments for Helm's `--set`. */
+  readonly set?: readonly string[] | undefined;
   /** Default: the name of the chart. */
   readonly releaseName?: string | undefined;
   readonly namespace?: string | undefined;

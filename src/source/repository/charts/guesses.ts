@@ -24,7 +24,7 @@ export function withoutWrongGuesses(versions: readonly RenderedVersion[]): reado
     const isNeeded =
       !root.mayLackValues ||
       namesEnvironment(posix.relative(root.chart ?? '.', root.name)) ||
-      !working.some(({ chart }) => chart === root.chart);
+      !working.some(({ chart, isFallback }) => chart === root.chart && !isFallback);
     return isNeeded ? root : [];
   };
   return versions.map((one, index) => ({
