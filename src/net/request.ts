@@ -1,6 +1,7 @@
 import { type ClientRequest, type IncomingMessage, request as sendHttp } from 'node:http';
 import { request as sendHttps } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
+import tls, { type SecureContext } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { type Environment, ProxyError, proxyAgent, proxyFromEnvironment } from './proxy.ts';
 
@@ -77,4 +78,12 @@ export async function requestOnce(
     retryAfter: response.headers['retry-after'],
     body: Buffer.concat(chunks),
   };
+}
+
+/** Trusts what kubectl trusts: any certificate in `ca`, even an intermediate one, or else the system's store. */
+export function secureContextOf(options: ConnectionOptions): SecureContext {
+  if (options.rejectUnauthorized === false) return tls.createSecureContext(options);
+  // Node 23.8 and 23.9 lack getCACertificates.
+  const ca = options.ca ?? tls.getCACertificates?.('default').concat(tls.getCACertificates('system'));
+  return tls.createSecureContext({ ...options, ca, allowPartialTrustChain: true });
 }

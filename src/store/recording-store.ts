@@ -4,17 +4,12 @@ import { typeId } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Store } from './port.ts';
 
-export interface Recorder<S extends Store> {
-  readonly store: S;
-  readonly recording: () => RecordedReads;
-}
-
 function inOrder<T>(answers: ReadonlyMap<string, T>): readonly T[] {
   return [...answers].sort(([a], [b]) => compareText(a, b)).map(([, answer]) => answer);
 }
 
 /** Wraps a store and records the results of `list`, `find` and `listLabelled`. */
-export function recordingStore<S extends Store>(store: S): Recorder<S> {
+export function recordingStore<S extends Store>(store: S): { store: S; recording: () => RecordedReads } {
   const lists = new Map<string, CapturedList>();
   const found = new Map<string, CapturedObject>();
   const labelled = new Map<string, CapturedSearch>();

@@ -54,13 +54,8 @@ export function replayStore(capture: Capture, description: string): ReplayStore 
       },
     listLabelled: async (reference) => {
       const { type, namespace, labels } = reference;
-      const { group, kind } = type;
-      return (
-        labelled.get(labelledId({ group, kind, namespace, labels })) ?? {
-          state: 'unreadable',
-          reason: notCaptured(`these ${type.plural} are`),
-        }
-      );
+      const listing = labelled.get(labelledId({ group: type.group, kind: type.kind, namespace, labels }));
+      return listing ?? { state: 'unreadable', reason: notCaptured(`these ${type.plural} are`) };
     },
     create: rejectWrite,
     applyStatus: rejectWrite,

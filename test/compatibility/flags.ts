@@ -5,8 +5,7 @@ import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
 import { CLAIM, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { EVENT } from '#core/object/resource.ts';
-import { LEASE } from '#store/cluster/lease/lease.ts';
+import { EVENT, LEASE } from '#core/object/resource.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import {

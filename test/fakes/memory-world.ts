@@ -11,11 +11,10 @@ import type {
 import { controllerOf } from '#core/object/owner.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { withAnnotations } from '#store/directory/annotations.ts';
+import { nameProblem } from '#store/directory/change-object.ts';
 import { derivedUid } from '#store/directory/digest.ts';
-import { nameProblem } from '#store/directory/files/name-problem.ts';
 import { applyOwnedStatus } from '#store/directory/owned-status.ts';
 import type { FailureKind, WriteResult } from '#store/port.ts';
 import { frozenCopy } from '#test/fakes/frozen-copy.ts';

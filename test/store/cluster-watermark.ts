@@ -1,4 +1,4 @@
-import type { StartInterval } from '#store/cluster/lease/hold-lease.ts';
+import type { StartInterval } from '#store/cluster/lease/lease-lock.ts';
 import type { ClusterOptions, ClusterStore } from '#store/cluster/open-cluster-store.ts';
 import type { LeaseFixture } from '#test/store/watermark-contract.ts';
 

@@ -1,6 +1,5 @@
 import { typesOf } from '#core/kind/types-of.ts';
-import { EVENT, resourceType } from '#core/object/resource.ts';
-import { LEASE } from '#store/cluster/lease/lease.ts';
+import { EVENT, LEASE, resourceType } from '#core/object/resource.ts';
 import { TEMPLATE } from './manifests.ts';
 import { REGISTRY } from './registry.ts';
 

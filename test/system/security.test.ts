@@ -33,7 +33,7 @@ describe('the source files', () => {
 
   test('start programs in only two files, and never with an implicit shell', () => {
     expect(filesWith(PROGRAMS)).toEqual(
-      expect.arrayContaining(['src/source/run-program.ts', 'src/store/cluster/auth/run-plugin.ts']),
+      expect.arrayContaining(['src/source/run-program.ts', 'src/store/cluster/auth/exec-credential.ts']),
     );
     expect(filesWith(PROGRAMS)).toHaveLength(2);
     expect(filesWith(/\bshell: true|\bexecSync\(/)).toEqual([]);

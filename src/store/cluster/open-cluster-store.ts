@@ -2,6 +2,7 @@ import type { Precondition } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Listing, typeId } from '#core/model/observed.ts';
 import { countResponses, type Requests } from '#core/model/requests.ts';
+import { compareText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import type { LeaseLock, Store, WriteResult } from '#store/port.ts';
@@ -11,24 +12,15 @@ import { MAX_CONNECTIONS } from './http/http.ts';
 import { createListCache } from './http/list-cache.ts';
 import { isGroupAbsent, isTypeAbsent } from './http/served-kind.ts';
 import type { NamespaceScope, Session } from './http/session.ts';
-import type { StartInterval } from './lease/hold-lease.ts';
-import { createLeaseLock, type LeaseOptions } from './lease/lease-lock.ts';
-import { findObject } from './read/find-object.ts';
-import { getObject } from './read/get-object.ts';
-import {
-  type IncompleteList,
-  incompleteListErrors,
-  updateUnreadableNamespaces,
-} from './read/incomplete-lists.ts';
+import { createLeaseLock, type LeaseOptions, type StartInterval } from './lease/lease-lock.ts';
+import { findObject, getObject } from './read/get-object.ts';
+import { type IncompleteList, incompleteListErrors, updateUnreadableNamespaces } from './read/list-errors.ts';
 import { listType } from './read/list-type.ts';
-import { annotateObject } from './write/annotate-object.ts';
-import { applyStatus } from './write/apply-status.ts';
+import { applyStatus, takeStatusOwnership } from './write/apply-status.ts';
+import { annotateObject, removeFinalizers, setSpecField } from './write/change-fields.ts';
 import { createObject } from './write/create-object.ts';
 import { deleteObject } from './write/delete-object.ts';
-import { mergePatch } from './write/merge-patch.ts';
-import { removeFinalizers } from './write/remove-finalizers.ts';
-import { setSpecField } from './write/set-spec-field.ts';
-import { takeStatusOwnership } from './write/take-status.ts';
+import { mergePatch } from './write/patch-object.ts';
 
 export interface ClusterOptions {
   readonly connection: Connection;
@@ -36,9 +28,9 @@ export interface ClusterOptions {
   /** List in the context's namespace if listing cluster-wide is forbidden. */
   readonly contextFallback?: boolean | undefined;
   /** The request timeout. Defaults to 10 s. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** The total retry time per tick. Defaults to 20 s. */
-  readonly retryBudgetMs?: number;
+  readonly retryBudgetMs?: number | undefined;
   /** Server-side dry run. */
   readonly dryRun?: boolean;
   /** `Strict` rejects unknown fields. Use it with Minutehand's own CRDs. */
@@ -51,7 +43,7 @@ export interface ClusterOptions {
   /** Stops new requests and retries. Writes in flight complete. */
   readonly stop?: AbortSignal;
   /** Called when a list has more than one page, maybe several times. */
-  readonly onLargeList?: () => void;
+  readonly onLargeList?: (() => void) | undefined;
   readonly onUnanswered?: ((server: string, reason: string) => void) | undefined;
 }
 
@@ -74,9 +66,8 @@ export interface ClusterStore extends Store {
 }
 
 /** The default timeout of one request. */
-export const TIMEOUT_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 const RETRY_BUDGET_MS = 20_000;
-const WRITES_AT_ONCE = MAX_CONNECTIONS;
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
@@ -115,12 +106,10 @@ function throttledNotes(requests: Requests): readonly Diagnostic[] {
 
 /** One note covers all types, because a missing operator means several missing CRDs. */
 function absentNote(types: readonly ResourceType[]): Diagnostic {
-  const groups = new Map<string, string[]>();
-  for (const type of types) {
-    const version = apiVersionOf(type);
-    groups.set(version, [...(groups.get(version) ?? []), type.plural].sort());
-  }
-  const parts = [...groups].sort().map(([version, plurals]) => `${plurals.join(', ')} (${version})`);
+  const sorted = types.toSorted((a, b) => compareText(a.plural, b.plural));
+  const parts = [...Map.groupBy(sorted, apiVersionOf)]
+    .sort(([a], [b]) => compareText(a, b))
+    .map(([version, some]) => `${some.map(({ plural }) => plural).join(', ')} (${version})`);
   const [its, it] = types.length === 1 ? ['its CRD', 'it'] : ['their CRDs', 'them'];
   return {
     code: 'KindAbsent',
@@ -134,7 +123,7 @@ function absentNote(types: readonly ResourceType[]): Diagnostic {
 export function openClusterStore(options: ClusterOptions): ClusterStore {
   const { connection, clock, onLargeList } = options;
   const reach: NamespaceScope = { namespaces: [], fallback: [], ...options.reach };
-  const { server } = connection;
+
   const found = new Map<string, Diagnostic>();
   const absent = new Map<string, ResourceType>();
   const incomplete = new Map<string, IncompleteList>();
@@ -171,8 +160,9 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     discovered: new Map(),
     statusSchemas: new Map(),
   };
+  const common = { server: connection.server, onLargeList, lastResort };
   const list: Store['list'] = async (type, narrowing) => {
-    const listing = await listType(client, { type, reach, server, narrowing, onLargeList, lastResort });
+    const listing = await listType(client, { ...common, type, reach, narrowing });
     if (listing.state !== 'unreadable' || listing.fault?.denied !== true) return listing;
     const isAbsent = narrowing?.optional
       ? await isTypeAbsent(session, type)
@@ -182,7 +172,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
   return {
     description: connection.description,
     contextNamespace: connection.namespace,
-    writesAtOnce: WRITES_AT_ONCE,
+    writesAtOnce: MAX_CONNECTIONS,
     diagnostics: () => [
       ...found.values(),
       ...incompleteListErrors([...incomplete.values()]),
@@ -213,15 +203,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     listLabelled: async ({ type, namespace, labels, compact }) => {
       const own = namespace === '' ? reach : { namespaces: [namespace], fallback: [] };
       const narrowing = compact && { compact };
-      const listing = await listType(client, {
-        type,
-        reach: own,
-        server,
-        labels,
-        narrowing,
-        onLargeList,
-        lastResort,
-      });
+      const listing = await listType(client, { ...common, type, reach: own, labels, narrowing });
       // Cache the objects for later writes.
       if (namespace === '') seen.note(type, listing);
       return listing;
@@ -230,16 +212,16 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     applyStatus: (type, key, precondition, fields, annotations, force) =>
       applyStatus(session, { type, key, precondition, fields, annotations, force }),
     annotate: (type, key, precondition, annotations) =>
-      annotateObject(session, { type, key, precondition, annotations }),
+      annotateObject(session, { type, key, precondition }, annotations),
     removeFinalizers: (type, key, precondition, finalizers) =>
-      removeFinalizers(session, { type, key, precondition, finalizers }),
+      removeFinalizers(session, { type, key, precondition }, finalizers),
     setSpecField: (type, key, precondition, path, value) =>
-      setSpecField(session, { type, key, precondition, path, value }),
-    mergePatch: (type, key, uid, patch) => mergePatch(session, { type, key, uid, patch }),
+      setSpecField(session, { type, key, precondition }, path, value),
+    mergePatch: (type, key, uid, patch) => mergePatch(session, { type, key }, uid, patch),
     delete: (type, key, precondition, propagation) =>
-      deleteObject(session, type, key, precondition, propagation),
+      deleteObject(session, { type, key, precondition }, propagation),
     takeStatus: (type, key, precondition, fields) =>
-      takeStatusOwnership(session, { type, key, precondition, fields }),
+      takeStatusOwnership(session, { type, key, precondition }, fields),
     openLease: (lease) => createLeaseLock(session, { ...lease, clock, repeat: options.repeat }),
     close: async () => client.close(),
   };

@@ -1,30 +1,20 @@
-import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { ProxyError } from '#net/proxy.ts';
+import { type Environment, ProxyError } from '#net/proxy.ts';
 import { connect } from './auth/connect.ts';
 import type { KubeconfigRequest } from './auth/kubeconfig-files.ts';
 import { ConnectionError } from './http/connection.ts';
 import type { NamespaceScope } from './http/session.ts';
-import {
-  type ClusterOptions,
-  type ClusterStore,
-  openClusterStore,
-  TIMEOUT_MS,
-} from './open-cluster-store.ts';
+import { type ClusterOptions, type ClusterStore, openClusterStore } from './open-cluster-store.ts';
 
-export interface OpenClusterOptions extends KubeconfigRequest, NamespaceScope {
-  readonly timeoutMs?: number | undefined;
-  readonly retryBudgetMs?: number | undefined;
-  readonly dryRun: boolean;
-  readonly onUnanswered?: ClusterOptions['onUnanswered'];
-  readonly contextFallback?: boolean | undefined;
-}
+export type OpenClusterOptions = KubeconfigRequest &
+  NamespaceScope &
+  Pick<ClusterOptions, 'timeoutMs' | 'retryBudgetMs' | 'dryRun' | 'onUnanswered' | 'contextFallback'>;
 
 /** The default wait for credentials when there is no terminal. */
 const LOGIN_TIMEOUT_MS = 60_000;
 
 interface Surroundings extends Pick<ClusterOptions, 'clock' | 'stop' | 'onLargeList'> {
   readonly onPrompt?: (text: string) => void;
-  readonly env: Readonly<Record<string, string | undefined>>;
+  readonly env: Environment;
 }
 
 export type OpenedCluster =
@@ -42,39 +32,16 @@ export async function openCluster(
   options: OpenClusterOptions,
   { env, clock, stop = new AbortController().signal, onLargeList, onPrompt }: Surroundings,
 ): Promise<OpenedCluster> {
-  const {
-    namespaces,
-    fallback,
-    timeoutMs = TIMEOUT_MS,
-    retryBudgetMs,
-    dryRun,
-    onUnanswered,
-    contextFallback,
-    ...wanted
-  } = options;
+  const { kubeconfig, context, cluster, user, as, namespaces, fallback, ...settings } = options;
+  const timeoutMs = settings.timeoutMs ?? LOGIN_TIMEOUT_MS;
   try {
-    const connection = await connect(wanted, {
-      env,
-      timeoutMs: options.timeoutMs ?? LOGIN_TIMEOUT_MS,
-      clock,
-      stop,
-      onPrompt,
-    });
-    const store = openClusterStore(
-      omitUndefined({
-        connection,
-        reach: { namespaces, fallback },
-        timeoutMs,
-        retryBudgetMs,
-        dryRun,
-        contextFallback,
-        onUnanswered,
-        clock,
-        stop,
-        onLargeList,
-      }),
-    );
-    return { ok: true, store };
+    const wanted = { kubeconfig, context, cluster, user, as };
+    const connection = await connect(wanted, { env, timeoutMs, clock, stop, onPrompt });
+    const reach = { namespaces, fallback };
+    return {
+      ok: true,
+      store: openClusterStore({ ...settings, connection, reach, clock, stop, onLargeList }),
+    };
   } catch (error) {
     if (error instanceof ConnectionError || error instanceof ProxyError) {
       return { ok: false, message: error.message, stopped: stop.aborted };

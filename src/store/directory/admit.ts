@@ -1,5 +1,6 @@
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject, Metadata, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { type Annotated, applyAnnotationOverrides, dropStaleOverrides } from './annotations.ts';
 import { derivedUid } from './digest.ts';
@@ -15,10 +16,7 @@ export interface MergedManifest {
   readonly annotated?: Annotated | undefined;
 }
 
-interface Recorded {
-  readonly object: KubeObject;
-  readonly annotated?: Annotated | undefined;
-}
+type StoredObject = Pick<MergedManifest, 'object' | 'annotated'>;
 
 /** The placeholder resourceVersion of an object that is not stored yet. It is never written. */
 const UNRECORDED = '0';
@@ -50,26 +48,6 @@ function admitNew(manifest: KubeObject, key: ObjectKey, now: Instant): MergedMan
   return { object: { ...manifest, metadata }, pending: true, recorded: false };
 }
 
-interface Declared {
-  readonly labels: Metadata['labels'];
-  readonly annotations: Metadata['annotations'];
-}
-
-/** Takes labels and annotations from the manifest, and all other metadata from the stored object. */
-function mergedMetadata(
-  { labels, annotations }: Declared,
-  recorded: Metadata,
-  specChanged: boolean,
-): Metadata {
-  const { labels: _labels, annotations: _annotations, ...kept } = recorded;
-  return {
-    ...kept,
-    ...(labels === undefined ? {} : { labels }),
-    ...(annotations === undefined ? {} : { annotations }),
-    generation: (recorded.generation ?? 0) + (specChanged ? 1 : 0),
-  };
-}
-
 /** Compares the manifest's fields other than the spec. */
 function sameDeclaration(a: KubeObject, b: KubeObject): boolean {
   return (
@@ -79,17 +57,19 @@ function sameDeclaration(a: KubeObject, b: KubeObject): boolean {
   );
 }
 
-function admitKnown(manifest: KubeObject, { object: recorded, annotated: before }: Recorded): MergedManifest {
+function admitKnown(
+  manifest: KubeObject,
+  { object: recorded, annotated: before }: StoredObject,
+): MergedManifest {
   const specChanged = !sameValue(manifest.spec, recorded.spec);
   const { status: _ignored, ...declared } = manifest;
   const { labels, annotations: given } = manifest.metadata;
   const annotated = dropStaleOverrides(before, given);
   const annotations = applyAnnotationOverrides(given, recorded.metadata.annotations, annotated);
-  const object: KubeObject = {
-    ...declared,
-    metadata: mergedMetadata({ labels, annotations }, recorded.metadata, specChanged),
-    ...(recorded.status === undefined ? {} : { status: recorded.status }),
-  };
+  const { labels: _labels, annotations: _annotations, ...kept } = recorded.metadata;
+  const generation = (kept.generation ?? 0) + (specChanged ? 1 : 0);
+  const metadata = { ...kept, ...omitUndefined({ labels, annotations }), generation };
+  const object: KubeObject = { ...declared, metadata, ...omitUndefined({ status: recorded.status }) };
   const pending = specChanged || !sameDeclaration(object, recorded) || !sameValue(annotated, before);
   return { object, pending, recorded: true, annotated };
 }
@@ -101,7 +81,7 @@ function admitKnown(manifest: KubeObject, { object: recorded, annotated: before 
  */
 export function mergeManifestWithState(
   manifest: KubeObject,
-  recorded: Recorded | undefined,
+  recorded: StoredObject | undefined,
   key: ObjectKey,
   now: Instant,
 ): MergedManifest {

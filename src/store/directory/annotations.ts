@@ -10,7 +10,13 @@ function textOf(annotations: Annotations, name: string): string | null {
   return annotations !== undefined && Object.hasOwn(annotations, name) ? (annotations[name] ?? null) : null;
 }
 
-function fromValues(values: ReadonlyMap<string, string>): Annotations {
+/** A null value removes its annotation. */
+function updated(before: Annotations, changes: readonly (readonly [string, string | null])[]): Annotations {
+  const values = new Map(Object.entries(before ?? {}));
+  for (const [name, value] of changes) {
+    if (value === null) values.delete(name);
+    else values.set(name, value);
+  }
   return values.size === 0 ? undefined : Object.fromEntries(values);
 }
 
@@ -19,12 +25,7 @@ export function withAnnotations(object: KubeObject, changes: Annotated): KubeObj
   const { annotations: before, ...metadata } = object.metadata;
   const entries = Object.entries(changes);
   if (entries.every(([name, value]) => textOf(before, name) === value)) return undefined;
-  const values = new Map(Object.entries(before ?? {}));
-  for (const [name, value] of entries) {
-    if (value === null) values.delete(name);
-    else values.set(name, value);
-  }
-  const annotations = fromValues(values);
+  const annotations = updated(before, entries);
   return { ...object, metadata: annotations === undefined ? metadata : { ...metadata, annotations } };
 }
 
@@ -53,11 +54,6 @@ export function applyAnnotationOverrides(
   annotated: Annotated | undefined,
 ): Annotations {
   if (annotated === undefined) return declared;
-  const values = new Map(Object.entries(declared ?? {}));
-  for (const name of Object.keys(annotated)) {
-    const value = textOf(recorded, name);
-    if (value === null) values.delete(name);
-    else values.set(name, value);
-  }
-  return fromValues(values);
+  const overrides = Object.keys(annotated).map((name) => [name, textOf(recorded, name)] as const);
+  return updated(declared, overrides);
 }

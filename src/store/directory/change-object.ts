@@ -1,19 +1,50 @@
 import type { Precondition } from '#core/model/change.ts';
 import { keyText } from '#core/object/key.ts';
-import type { Json, JsonObject, KubeObject, Metadata, ObjectKey } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { uidForKey } from './admit.ts';
 import { type Annotated, findAnnotationOverrides, withAnnotations } from './annotations.ts';
-import { nameProblem } from './files/name-problem.ts';
+import { StoreFailure } from './files/file-error.ts';
 import { isReservedAnnotation, type StateRecord } from './files/state-object.ts';
-import { StoreFailure } from './files/store-failure.ts';
-import { pathOf, readCurrentObject } from './find-object.ts';
+import { objectPath } from './files/state-path.ts';
+import { readCurrentObject } from './find-object.ts';
+import { damageText } from './incomplete.ts';
 import { applyOwnedStatus } from './owned-status.ts';
 import { indexByOwner, removeObject } from './remove-object.ts';
 import type { ResolvedObject } from './resolve.ts';
-import { requireWriter, type Session } from './session.ts';
+import { absolutePath, requireWriter, type Session, writeRecord } from './session.ts';
+
+const MAX_NAME = 253;
+const MAX_NAMESPACE = 63;
+// biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are what is looked for
+const FORBIDDEN = /[/%\u0000-\u001f\u007f]/;
+
+/** Checks the API server's path segment rules, which apply to all kinds. */
+function segmentProblem(what: string, text: string, max: number): string | undefined {
+  if (text === '') return `The ${what} is empty.`;
+  if (text.length > max)
+    return `The ${what} ${text.slice(0, 20)}… has ${text.length} characters; the maximum is ${max}.`;
+  if (text === '.' || text === '..') return `The ${what} "${text}" is not allowed.`;
+  if (FORBIDDEN.test(text))
+    return `The ${what} ${JSON.stringify(text)} contains a slash, a percent sign or a control character.`;
+  return undefined;
+}
+
+/** Returns the reason why the object cannot be created as this type, if any. */
+export function nameProblem(type: ResourceType, object: KubeObject): string | undefined {
+  const { name, namespace = '' } = object.metadata;
+  if (object.kind !== type.kind || object.apiVersion !== apiVersionOf(type)) {
+    return `The object is a ${object.apiVersion} ${object.kind}, not a ${apiVersionOf(type)} ${type.kind}.`;
+  }
+  if (!type.namespaced && namespace !== '')
+    return `${type.kind} is cluster-scoped, but the object has namespace "${namespace}".`;
+  const problem = segmentProblem('name', name, MAX_NAME);
+  if (problem !== undefined || namespace === '') return problem;
+  return segmentProblem('namespace', namespace, MAX_NAMESPACE);
+}
 
 /** Describes the object that has this name, or returns undefined if the name is free. */
 function takenBy(session: Session, key: ObjectKey, found: ResolvedObject): string | undefined {
@@ -21,7 +52,7 @@ function takenBy(session: Session, key: ObjectKey, found: ResolvedObject): strin
     case 'present':
       return `uid ${found.object.metadata.uid ?? 'unknown'}`;
     case 'damaged':
-      return `a state file that cannot be used, ${pathOf(session, key)}: ${found.reason}`;
+      return `a state file that cannot be used, ${absolutePath(session, objectPath(key))}: ${found.reason}`;
     case 'hidden':
       return session.complete ? undefined : 'an object that may be defined in an unreadable manifest';
     case 'missing':
@@ -34,19 +65,16 @@ function newObject(session: Session, object: KubeObject, key: ObjectKey, version
   const { status: _status, ...rest } = object;
   const { labels, annotations, ownerReferences, finalizers } = object.metadata;
   const creationTimestamp = formatInstant(session.now);
-  const metadata: Metadata = {
-    name: key.name,
-    ...(key.namespace === '' ? {} : { namespace: key.namespace }),
-    ...(labels === undefined ? {} : { labels }),
-    ...(annotations === undefined ? {} : { annotations }),
-    ...(ownerReferences === undefined ? {} : { ownerReferences }),
-    ...(finalizers === undefined ? {} : { finalizers }),
-    // Include the version, so that an object re-created within a second gets a new uid.
-    uid: uidForKey(key, creationTimestamp, [String(version)]),
-    generation: 1,
-    creationTimestamp,
-  };
-  return { ...rest, metadata };
+  // Include the version, so that an object re-created within a second gets a new uid.
+  const uid = uidForKey(key, creationTimestamp, [String(version)]);
+  const given = omitUndefined({
+    namespace: key.namespace || undefined,
+    labels,
+    annotations,
+    ownerReferences,
+    finalizers,
+  });
+  return { ...rest, metadata: { name: key.name, ...given, uid, generation: 1, creationTimestamp } };
 }
 
 /** Emulates POST: rejects an existing name, drops the status and sets the server's fields. */
@@ -63,10 +91,7 @@ export async function createObject(
   const taken = takenBy(session, key, await readCurrentObject(session, key));
   if (taken !== undefined) throw new StoreFailure('exists', `${keyText(key)} already exists (${taken}).`);
   const body = newObject(session, object, key, await writer.nextVersion());
-  const [written] = await writer.put([
-    { object: { ...body, apiVersion: apiVersionOf(type) }, origin: 'store' },
-  ]);
-  if (written === undefined) throw new StoreFailure('transient', `${keyText(key)} was not written.`);
+  const written = await writeRecord(session, { object: body, origin: 'store' });
   if (session.dependents !== undefined) indexByOwner(session.dependents, written);
   return written;
 }
@@ -80,10 +105,7 @@ async function readTarget(
   requireWriter(session);
   const found = await readCurrentObject(session, key);
   if (found.state === 'damaged')
-    throw new StoreFailure(
-      'invalid',
-      `The state file ${pathOf(session, key)} cannot be used: ${found.reason}.`,
-    );
+    throw new StoreFailure('invalid', damageText(session, objectPath(key), found));
   if (found.state !== 'present') throw new StoreFailure('gone', `${keyText(key)} does not exist any more.`);
   const { uid, resourceVersion } = found.object.metadata;
   if (uid !== precondition.uid) {
@@ -93,11 +115,6 @@ async function readTarget(
   if (resourceVersion === precondition.resourceVersion) return found;
   const versions = `resourceVersion ${resourceVersion ?? 'unknown'}, not ${precondition.resourceVersion}`;
   throw new StoreFailure('conflict', `${keyText(key)} has been modified: ${versions}.`);
-}
-
-async function write(session: Session, record: StateRecord): Promise<KubeObject> {
-  const [written] = await requireWriter(session).put([record]);
-  return written ?? record.object;
 }
 
 interface StatusFields {
@@ -115,31 +132,21 @@ export async function applyStatus(
 ): Promise<KubeObject> {
   const found = await readTarget(session, key, precondition);
   const applied = applyOwnedStatus(found.object, fields, annotations, force);
-  switch (applied.state) {
-    case 'conflict':
-      throw new StoreFailure(
-        'fieldConflict',
-        `${applied.field} of ${keyText(key)} is owned by the field manager "${applied.manager}".`,
-      );
-    case 'unchanged':
-      return found.object;
-    case 'applied': {
-      const record = { ...found, object: applied.object };
-      const isAnnotated = applied.object.metadata.annotations !== found.object.metadata.annotations;
-      const annotated = isAnnotated ? overridesOf(session, key, record) : record.annotated;
-      return write(session, { ...record, annotated });
-    }
+  if (applied.state === 'unchanged') return found.object;
+  if (applied.state === 'conflict') {
+    const what = `${applied.field} of ${keyText(key)} is owned by the field manager "${applied.manager}".`;
+    throw new StoreFailure('fieldConflict', what);
   }
+  const record = { ...found, object: applied.object };
+  const isAnnotated = applied.object.metadata.annotations !== found.object.metadata.annotations;
+  return writeRecord(session, isAnnotated ? withOverrides(session, key, record) : record);
 }
 
 /** Records which annotations override the manifest, so that they survive the next read. */
-function overridesOf(
-  session: Session,
-  key: ObjectKey,
-  { origin, object }: StateRecord,
-): Annotated | undefined {
-  const declared = session.manifests.at(key)?.object.metadata.annotations;
-  return origin === 'manifest' ? findAnnotationOverrides(declared, object.metadata.annotations) : undefined;
+function withOverrides({ manifests }: Session, key: ObjectKey, record: StateRecord): StateRecord {
+  if (record.origin !== 'manifest') return record;
+  const declared = manifests.at(key)?.object.metadata.annotations;
+  return { ...record, annotated: findAnnotationOverrides(declared, record.object.metadata.annotations) };
 }
 
 /** Emulates a JSON Patch of annotations. Writes nothing if nothing changes. */
@@ -156,7 +163,7 @@ export async function annotateObject(
   const found = await readTarget(session, key, precondition);
   const object = withAnnotations(found.object, annotations);
   if (object === undefined) return found.object;
-  return write(session, { ...found, object, annotated: overridesOf(session, key, { ...found, object }) });
+  return writeRecord(session, withOverrides(session, key, { ...found, object }));
 }
 
 /** Deletes with preconditions and background propagation. */
@@ -184,7 +191,7 @@ export async function removeFinalizers(
     metadata: left.length === 0 ? metadata : { ...metadata, finalizers: left },
   };
   const isDeleted = left.length === 0 && metadata.deletionTimestamp !== undefined;
-  return isDeleted ? removeObject(session, { ...found, object }) : write(session, { ...found, object });
+  return isDeleted ? removeObject(session, { ...found, object }) : writeRecord(session, { ...found, object });
 }
 
 /** Rejects objects that come from a manifest, because the next tick would revert the change. */
@@ -196,14 +203,10 @@ export async function setSpecField(
 ): Promise<KubeObject> {
   const found = await readTarget(session, key, precondition);
   const changed = withSpecField(found.object, path, value);
-  switch (changed.state) {
-    case 'unchanged':
-      return found.object;
-    case 'noHolder':
-      throw new StoreFailure('invalid', `${keyText(key)} has no ${changed.holder}.`);
-    case 'set':
-      if (found.origin === 'manifest')
-        throw new StoreFailure('invalid', `${keyText(key)} is defined by a manifest; change its spec there.`);
-      return write(session, { ...found, object: changed.object });
-  }
+  if (changed.state === 'unchanged') return found.object;
+  if (changed.state === 'noHolder')
+    throw new StoreFailure('invalid', `${keyText(key)} has no ${changed.holder}.`);
+  if (found.origin === 'manifest')
+    throw new StoreFailure('invalid', `${keyText(key)} is defined by a manifest; change its spec there.`);
+  return writeRecord(session, { ...found, object: changed.object });
 }

@@ -1,20 +1,16 @@
-import { join } from 'node:path';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ReadResult } from '#store/port.ts';
+import { fileFailure, StoreFailure } from './files/file-error.ts';
 import { objectPath } from './files/state-path.ts';
-import { fileFailure, StoreFailure } from './files/store-failure.ts';
+import { damageText } from './incomplete.ts';
 import { type ResolvedObject, resolveObject } from './resolve.ts';
-import { readObjectSources, type Session } from './session.ts';
-
-export function pathOf(session: Session, key: ObjectKey): string {
-  return join(session.place?.root ?? '', objectPath(key));
-}
+import { absolutePath, readObjectSources, type Session } from './session.ts';
 
 /** Reads the current object. Throws `StoreFailure` if its file is unreadable. */
 export async function readCurrentObject(session: Session, key: ObjectKey): Promise<ResolvedObject> {
   const found = resolveObject(await readObjectSources(session, key), session.now);
   if (found.state !== 'damaged' || found.code === undefined) return found;
-  throw fileFailure(pathOf(session, key), 'read', found.code);
+  throw fileFailure(absolutePath(session, objectPath(key)), 'read', found.code);
 }
 
 function toReadResult(session: Session, key: ObjectKey, found: ResolvedObject): ReadResult {
@@ -27,10 +23,7 @@ function toReadResult(session: Session, key: ObjectKey, found: ResolvedObject): 
       // The object's manifest may be among the unreadable ones.
       return session.complete ? { state: 'missing' } : { state: 'found', object: found.object };
     case 'damaged':
-      return {
-        state: 'failed',
-        message: `The state file ${pathOf(session, key)} cannot be used: ${found.reason}.`,
-      };
+      return { state: 'failed', message: damageText(session, objectPath(key), found) };
   }
 }
 

@@ -1,47 +1,69 @@
-import { join } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
-import type { ObjectKey, Place } from '#core/object/object.ts';
-import { EVENT, type ResourceType } from '#core/object/resource.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { controllerOf } from '#core/object/owner.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
-import { damageAdvice, isSafeToSkip } from './files/damage-advice.ts';
+import { declaredUid } from '#store/directory/admit.ts';
+import type { ObjectSources } from '#store/directory/resolve.ts';
+import { StoreFailure } from './files/file-error.ts';
 import type { ObjectEntry, UnreadableDirectory } from './files/read-entries.ts';
-import type { StateFileContent } from './files/state-object.ts';
-import { directoryOf, kindDirectory, namespaceOfDirectory } from './files/state-path.ts';
-import { displayPath } from './files/state-place.ts';
-import { StoreFailure } from './files/store-failure.ts';
-import type { Session } from './session.ts';
+import type { DamagedFile } from './files/state-object.ts';
+import { directoryOf, EVENTS_DIRECTORY, namespaceOfDirectory } from './files/state-path.ts';
+import { absolutePath, displayPath, type Session } from './session.ts';
 
-type Damaged = Extract<StateFileContent, { state: 'damaged' }>;
+const BACKUP = 'Restore the file from a backup.';
+
+const NO_UID =
+  `${BACKUP} Without one, stop or delete the unfinished runs of the object before you remove the file: removing it ` +
+  'discards the uid, so the schedule no longer recognises those runs and may start a concurrent one.';
+const OWN_UID =
+  `${BACKUP} Without one, check its runs before you remove the file: the uid in the manifest keeps them ` +
+  'linked to it, but the recorded status is lost, and a slot whose run is gone may be run again.';
+const RUN =
+  `${BACKUP} Without one, make sure that the run has ended before you remove the file: removing it makes the run unknown, ` +
+  'so it no longer blocks other runs, and its slot may be run again if it was not recorded.';
+const NO_MANIFEST =
+  `${RUN} If the file belongs to a schedule whose manifest was removed, its unfinished ` +
+  'runs lose their owner.';
+const EVENT_ONLY = `${BACKUP} Without one, remove the file: only this event is lost.`;
+
+/**
+ * A manifest object without a controller is a schedule or a referent and can be skipped on its own. Any other
+ * object may be a run, and overlooking a run could start it twice.
+ */
+export function isSafeToSkip(known: ObjectSources): boolean {
+  return known.declared !== undefined && controllerOf(known.declared.manifest) === undefined;
+}
+
+/** Explains how to repair a damaged state file and what removing it would lose. */
+function damageAdvice(path: string, known: ObjectSources): string {
+  if (path.startsWith(`${EVENTS_DIRECTORY}/`)) return EVENT_ONLY;
+  if (known.declared === undefined) return NO_MANIFEST;
+  if (!isSafeToSkip(known)) return RUN;
+  return declaredUid(known.declared.manifest, known.declared.key) === undefined ? NO_UID : OWN_UID;
+}
 
 /** Namespaces with an unreadable object, each with the first reason. */
 export type Incomplete = Map<string, string>;
-
-const EVENTS = kindDirectory(EVENT.group, EVENT.kind);
 
 function note(incomplete: Incomplete, namespace: string, reason: string): void {
   if (!incomplete.has(namespace)) incomplete.set(namespace, reason);
 }
 
-function damage(session: Session, path: string, found: Damaged): string {
-  const file = join(session.place?.root ?? '', found.file ?? path);
-  return `The state file ${file} cannot be used: ${found.reason}.`;
+export function damageText(session: Session, path: string, found: DamagedFile): string {
+  return `The state file ${absolutePath(session, found.file ?? path)} cannot be used: ${found.reason}.`;
 }
 
-/** @param isText whether the diagnostic can show an excerpt of the file */
-function placeOf(session: Session, path: string, isText: boolean): { readonly place?: Place } {
-  return isText ? { place: { file: displayPath(session, path), line: 1, column: 1 } } : {};
-}
-
-function damageDiagnostic(session: Session, { path, known }: ObjectEntry, found: Damaged): Diagnostic {
+function damageDiagnostic(session: Session, { path, known }: ObjectEntry, found: DamagedFile): Diagnostic {
   const key = known.declared?.key;
-  const isEvent = path.startsWith(`${EVENTS}/`);
+  const isEvent = path.startsWith(`${EVENTS_DIRECTORY}/`);
   return {
     code: 'StateDamaged',
     severity: isEvent ? 'warning' : 'error',
     ...(key === undefined ? {} : { object: key }),
-    ...placeOf(session, path, found.isText === true),
-    what: damage(session, path, found),
+    ...(found.isText && { place: { file: displayPath(session, path), line: 1, column: 1 } }),
+    what: damageText(session, path, found),
     why: `the stored state of ${key === undefined ? 'the object' : keyText(key)} is unknown, so nothing is done ${isSafeToSkip(known) ? 'for it' : 'that depends on it'}`,
     fix: damageAdvice(path, known),
   };
@@ -60,12 +82,17 @@ function namespaceOf(type: ResourceType, path: string): string | undefined {
 export function reportDamagedFile(
   session: Session,
   type: ResourceType,
-  { entry, found }: { readonly entry: ObjectEntry; readonly found: Damaged },
+  entry: ObjectEntry,
+  found: DamagedFile,
   incomplete: Incomplete,
 ): void {
   const { path, known } = entry;
   if (!isSafeToSkip(known)) {
-    const failure = new StoreFailure('transient', damage(session, path, found), damageAdvice(path, known));
+    const failure = new StoreFailure(
+      'transient',
+      damageText(session, path, found),
+      damageAdvice(path, known),
+    );
     const namespace = known.declared?.key.namespace ?? namespaceOf(type, path);
     if (namespace === undefined) throw failure;
     // Only the diagnostic includes the advice.
@@ -84,7 +111,7 @@ export function reportUnreadableDirectory(
   incomplete: Incomplete,
 ): void {
   const fix = 'make the directory readable for this user, or restore it from a backup';
-  const what = `The directory ${join(session.place?.root ?? '', directory)} cannot be read: ${reason}.`;
+  const what = `The directory ${absolutePath(session, directory)} cannot be read: ${reason}.`;
   const failure = new StoreFailure('transient', what, fix);
   const namespace = namespaceOf(type, `${directory}/`);
   if (namespace === undefined) throw failure;

@@ -4,28 +4,24 @@ import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.t
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Listing } from '#store/port.ts';
 import { declaredUid } from './admit.ts';
-import { isSafeToSkip } from './files/damage-advice.ts';
+import { StoreFailure } from './files/file-error.ts';
 import { type KindEntries, type ObjectEntry, readKindEntries } from './files/read-entries.ts';
 import { serializeState } from './files/state-object.ts';
 import { kindDirectory } from './files/state-path.ts';
-import { displayPath, isRecordedField, positionInStateFile } from './files/state-place.ts';
-import { StoreFailure } from './files/store-failure.ts';
-import { type Incomplete, markInvalid, reportDamagedFile, reportUnreadableDirectory } from './incomplete.ts';
+import { isRecordedField, positionInStateFile } from './files/state-place.ts';
+import {
+  type Incomplete,
+  isSafeToSkip,
+  markInvalid,
+  reportDamagedFile,
+  reportUnreadableDirectory,
+} from './incomplete.ts';
 import { hasTombstone, isInterruptedDeletion, type ResolvedObject, resolveObject } from './resolve.ts';
-import type { Session } from './session.ts';
+import { displayPath, type Session } from './session.ts';
 
 interface Present {
   readonly entry: ObjectEntry;
   readonly found: Extract<ResolvedObject, { state: 'present' }>;
-}
-
-interface Classified {
-  readonly present: readonly Present[];
-  /** Objects that have stored state but no longer have a manifest. */
-  readonly gone: readonly ObjectKey[];
-  readonly incomplete: Incomplete;
-  /** Objects with a manifest whose state file is unreadable. */
-  readonly unreadable: readonly UnreadableObject[];
 }
 
 /** Builds the object from its manifest alone, with the default namespace applied. */
@@ -38,12 +34,13 @@ function declaredOnly({ source, known }: ObjectEntry, reason: string): readonly 
 }
 
 /** Whether a dry run of --prune selected the object. */
-function isOrphan({ orphans: prunable }: Session, object: KubeObject): boolean {
-  return prunable.size > 0 && prunable.has(keyId(keyOf(object)));
+function isOrphan({ orphans }: Session, object: KubeObject): boolean {
+  return orphans.size > 0 && orphans.has(keyId(keyOf(object)));
 }
 
-function classifyEntries(session: Session, type: ResourceType, { entries, unread }: KindEntries): Classified {
+function classifyEntries(session: Session, type: ResourceType, { entries, unread }: KindEntries) {
   const present: Present[] = [];
+  // Objects that have stored state but no longer have a manifest.
   const gone: ObjectKey[] = [];
   const incomplete: Incomplete = new Map();
   const unreadable: UnreadableObject[] = [];
@@ -53,7 +50,7 @@ function classifyEntries(session: Session, type: ResourceType, { entries, unread
     if (found.state === 'present' && !isOrphan(session, found.object)) present.push({ entry, found });
     if (found.state === 'hidden') gone.push(keyOf(found.object));
     if (found.state !== 'damaged') continue;
-    reportDamagedFile(session, type, { entry, found }, incomplete);
+    reportDamagedFile(session, type, entry, found, incomplete);
     unreadable.push(...declaredOnly(entry, `its state file cannot be used: ${found.reason}`));
   }
   markInvalid(session, type, incomplete);
@@ -65,38 +62,28 @@ async function recordChanges(
   session: Session,
   entries: readonly ObjectEntry[],
   present: readonly Present[],
-): Promise<ReadonlyMap<string, KubeObject>> {
+): Promise<ReadonlyMap<string, KubeObject | undefined>> {
   const { writer } = session;
   if (writer === undefined) return new Map();
   const pending = present.filter(({ found }) => found.pending);
   const leftovers = entries.filter((entry) => isInterruptedDeletion(entry.known)).map((entry) => entry.path);
-  const obsolete = entries
-    .filter(
-      ({ known }) =>
-        known.tombstone !== undefined &&
-        !hasTombstone(known) &&
-        (known.declared !== undefined || session.complete),
-    )
-    .map((entry) => entry.path);
+  const isObsolete = ({ known }: ObjectEntry): boolean =>
+    known.tombstone !== undefined &&
+    !hasTombstone(known) &&
+    (known.declared !== undefined || session.complete);
+  const obsolete = entries.filter(isObsolete).map((entry) => entry.path);
   await writer.drop(leftovers);
   await writer.removeTombstones(obsolete);
   const written = await writer.put(pending.map(({ found }) => found));
-  return new Map(
-    pending.flatMap(({ entry }, index) => {
-      const object = written[index];
-      return object === undefined ? [] : [[entry.path, { ...object }] as const];
-    }),
-  );
+  return new Map(pending.map(({ entry }, index) => [entry.path, written[index]]));
 }
-
-type PlaceOf = NonNullable<SourcedObject['placeOf']>;
 
 /** Locates each field in the manifest (spec, labels) or in the state file (recorded fields). */
 function placesOf(
   session: Session,
   { entry, found }: Present,
   written: KubeObject | undefined,
-): PlaceOf | undefined {
+): SourcedObject['placeOf'] {
   const { stored } = entry.known;
   const declared = entry.source?.placeOf;
   if (stored.state !== 'stored' || !found.recorded) return declared;
@@ -113,18 +100,15 @@ function placesOf(
 }
 
 function toSourced(session: Session, present: Present, written: KubeObject | undefined): SourcedObject {
+  const manifest = present.entry.known.declared?.manifest;
+  const isUndated = manifest !== undefined && manifest.metadata.creationTimestamp === undefined;
   const placeOf = placesOf(session, present, written);
   return {
     object: written ?? present.found.object,
     ...(placeOf === undefined ? {} : { placeOf }),
     ...(written === undefined && isProvisional(session, present) ? { provisional: true } : {}),
-    ...(isUndated(present) ? { assumedCreation: true } : {}),
+    ...(isUndated ? { assumedCreation: true } : {}),
   };
-}
-
-/** Whether the manifest has no creationTimestamp. */
-function isUndated({ entry: { known } }: Present): boolean {
-  return known.declared !== undefined && known.declared.manifest.metadata.creationTimestamp === undefined;
 }
 
 /** Whether the object's uid will change when it is first stored. */

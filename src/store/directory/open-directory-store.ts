@@ -3,7 +3,6 @@ import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/dr
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { restrictToNamespaces } from '#core/model/observed.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { EVENT } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { Listing, Store } from '#store/port.ts';
@@ -15,23 +14,21 @@ import {
   removeFinalizers,
   setSpecField,
 } from './change-object.ts';
-import { ignoreFileError } from './files/file-error.ts';
+import { catchStoreFailure, ignoreFileError, StoreFailure } from './files/file-error.ts';
 import { isHolderDead } from './files/holder.ts';
 import { type LockContext, releaseLock } from './files/lock.ts';
 import { checkDirectory, prepareState } from './files/prepare-state.ts';
 import { unusableStateFromError } from './files/state-directory.ts';
 import { nodeFileSystem, type StateFiles } from './files/state-files.ts';
-import { kindDirectory } from './files/state-path.ts';
+import { EVENTS_DIRECTORY } from './files/state-path.ts';
 import { stateReader } from './files/state-reader.ts';
-import { catchStoreFailure, StoreFailure } from './files/store-failure.ts';
+import type { StateWriter } from './files/state-writer.ts';
 import { getObject } from './find-object.ts';
 import { invalidManifestReason } from './incomplete.ts';
 import { listKind } from './list-kind.ts';
 import { indexManifests } from './manifest-index.ts';
-import type { OrphanRemoval } from './orphan-removal.ts';
-import { removeOrphans } from './remove-orphans.ts';
-import { removedManifestsNote } from './removed-manifests.ts';
-import { createSerialQueue, type Session } from './session.ts';
+import { removedManifestsNote, removeOrphans } from './remove-orphans.ts';
+import { createSerialQueue, type OrphanRemoval, type Session } from './session.ts';
 
 /** Finds an object of any kind. It counts as missing only if all manifests were readable. */
 async function findLive(session: Session, reference: LiveReference): Promise<LiveObject> {
@@ -46,18 +43,13 @@ async function findLive(session: Session, reference: LiveReference): Promise<Liv
     : { state: 'failed', reason: 'some manifests could not be read, and it may be among them' };
 }
 
-function hasLabels({ object }: SourcedObject, labels: LabelledReference['labels']): boolean {
-  return Object.entries(labels).every(([name, value]) => object.metadata.labels?.[name] === value);
-}
-
-async function listLabelled(
-  session: Session,
-  { type, namespace, labels }: LabelledReference,
-): Promise<Listing> {
+async function listLabelled(session: Session, reference: LabelledReference): Promise<Listing> {
+  const { type, namespace, labels } = reference;
   const listing = await listKind(session, type);
   if (listing.state !== 'read') return listing;
-  const isWanted = (source: SourcedObject): boolean =>
-    (namespace === '' || source.object.metadata.namespace === namespace) && hasLabels(source, labels);
+  const isWanted = ({ object: { metadata } }: SourcedObject): boolean =>
+    (namespace === '' || metadata.namespace === namespace) &&
+    Object.entries(labels).every(([name, value]) => metadata.labels?.[name] === value);
   return { ...listing, objects: listing.objects.filter(isWanted) };
 }
 
@@ -78,15 +70,11 @@ function subsetForTurn(paths: readonly string[], turn: number): readonly string[
   return turns <= 1 ? paths : paths.filter((_path, index) => index % turns === turn % turns);
 }
 
-/**
- * Deletes events older than a week. A failure here does not fail the tick.
- * @param turn increases with each tick and selects the events to check
- */
-async function expireEvents(session: Session, turn: number): Promise<void> {
-  const { reader, writer } = session;
-  if (writer === undefined) return;
+/** Deletes events older than a week. A failure here does not fail the tick. */
+async function expireEvents(session: Session, writer: StateWriter): Promise<void> {
+  const { reader } = session;
   try {
-    const paths = subsetForTurn(await reader.pathsOfKind(kindDirectory(EVENT.group, EVENT.kind)), turn);
+    const paths = subsetForTurn(await reader.pathsOfKind(EVENTS_DIRECTORY), writer.turn());
     const stored = await reader.storedAt(paths);
     const expired = [...stored].flatMap(([path, file]) =>
       file.state === 'stored' && file.record.origin === 'store' && isExpired(file.record.object, session.now)
@@ -130,25 +118,16 @@ export interface DirectoryStore extends Store {
   readonly diagnostics: () => readonly Diagnostic[];
 }
 
-function pathOf({ cwd }: DirectoryOptions, path: string): string {
-  return cwd === undefined ? resolvePath(path) : resolvePath(cwd, path);
-}
-
-function lockPlace(options: DirectoryOptions, files: StateFiles): LockContext | undefined {
-  if (options.state === undefined) return undefined;
-  const { holder, clock } = options;
-  const isDead = options.isDead ?? ((other: string) => isHolderDead(other, holder));
-  return { files, root: pathOf(options, options.state), holder, clock, isDead };
-}
-
 function newSession(options: DirectoryOptions): Session {
-  const files = options.files ?? nodeFileSystem;
-  const place = lockPlace(options, files);
+  const { state, cwd = '.', holder, clock, files = nodeFileSystem } = options;
+  const isDead = options.isDead ?? ((other: string) => isHolderDead(other, holder));
+  const place =
+    state === undefined ? undefined : { files, root: resolvePath(cwd, state), holder, clock, isDead };
   const found = new Map<string, Diagnostic>();
   return {
     place,
-    shown: options.state ?? '',
-    sources: (options.sources ?? []).map((path) => pathOf(options, path)),
+    shown: state ?? '',
+    sources: (options.sources ?? []).map((path) => resolvePath(cwd, path)),
     now: options.now,
     manifests: indexManifests(options.manifests),
     complete: options.complete,
@@ -169,15 +148,10 @@ function newSession(options: DirectoryOptions): Session {
   };
 }
 
-function diagnosticsOf(session: Session): readonly Diagnostic[] {
-  const gone = removedManifestsNote(session);
-  return gone === undefined ? session.diagnostics() : [...session.diagnostics(), gone];
-}
-
 async function closeSession(session: Session): Promise<void> {
   const { place, writer } = session;
   if (place === undefined || writer === undefined) return;
-  if (writer.hasWritten()) await expireEvents(session, writer.turn());
+  if (writer.hasWritten()) await expireEvents(session, writer);
   session.writer = undefined;
   // A lock that cannot be removed will expire.
   await releaseLock(place).catch(ignoreFileError);
@@ -208,7 +182,7 @@ export async function openDirectoryStore(options: DirectoryOptions): Promise<Dir
       session.place === undefined
         ? 'manifests without a state directory'
         : `state directory ${session.place.root}`,
-    diagnostics: () => diagnosticsOf(session),
+    diagnostics: () => session.diagnostics().concat(removedManifestsNote(session) ?? []),
     prepare: () => prepareState(session),
     list: async (type, narrowing) => {
       const listing = await listKind(session, type);

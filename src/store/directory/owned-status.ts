@@ -1,17 +1,14 @@
-import { FIELD_MANAGER } from '#core/kind/writer.ts';
+import { FIELD_MANAGER, isMinutehandStatusEntry } from '#core/kind/writer.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { memberAt, valueAt } from '#core/object/value-at.ts';
 import { withAnnotations } from './annotations.ts';
 
 export type StatusApplyResult =
   | { readonly state: 'applied'; readonly object: KubeObject }
   | { readonly state: 'unchanged' }
   | { readonly state: 'conflict'; readonly manager: string; readonly field: string };
-
-function isOurs(entry: ManagedFieldsEntry): boolean {
-  return entry.manager === FIELD_MANAGER && entry.operation === 'Apply' && entry.subresource === 'status';
-}
 
 /** Returns the `fieldsV1` node of a top-level status field, if the entry owns it. */
 function ownedNode(entry: ManagedFieldsEntry, field: string): JsonObject | undefined {
@@ -21,25 +18,17 @@ function ownedNode(entry: ManagedFieldsEntry, field: string): JsonObject | undef
   return isObject(node) ? node : {};
 }
 
-function namesIn(node: Json | undefined): string[] {
+/** The names that our previous status apply set below this `fieldsV1` path. */
+function ownedNames(entries: readonly ManagedFieldsEntry[], ...path: string[]): string[] {
+  const node = valueAt(entries.find(isMinutehandStatusEntry)?.fieldsV1, path);
   if (!isObject(node)) return [];
   return Object.keys(node).flatMap((key) => (key.startsWith('f:') ? [key.slice(2)] : []));
-}
-
-function ownedFields(entries: readonly ManagedFieldsEntry[]): string[] {
-  return namesIn(entries.find(isOurs)?.fieldsV1?.['f:status']);
-}
-
-/** The annotations that our previous status apply set. */
-function ownedAnnotations(entries: readonly ManagedFieldsEntry[]): string[] {
-  const metadata = entries.find(isOurs)?.fieldsV1?.['f:metadata'];
-  return namesIn(isObject(metadata) ? metadata['f:annotations'] : undefined);
 }
 
 /** One step of a `fieldsV1` path: `f:` a member, `k:` the list item with these keys, `v:` a list value, `i:` an index. */
 function select(value: Json | undefined, step: string): Json | undefined {
   const rest = step.slice(2);
-  if (step.startsWith('f:')) return isObject(value) && Object.hasOwn(value, rest) ? value[rest] : undefined;
+  if (step.startsWith('f:')) return isObject(value) ? memberAt(value, rest) : undefined;
   if (!Array.isArray(value)) return undefined;
   const list: readonly Json[] = value;
   if (step.startsWith('i:')) return list[Number(rest)];
@@ -91,14 +80,14 @@ function withOurEntry(
   fields: JsonObject,
   annotations: Texts,
 ): readonly ManagedFieldsEntry[] {
-  const others = entries.filter((entry) => !isOurs(entry));
+  const others = entries.filter((entry) => !isMinutehandStatusEntry(entry));
   const fieldsV1 = {
     ...owning('f:metadata', owning('f:annotations', nodesOf(annotations))),
     ...owning('f:status', nodesOf(fields)),
   };
   if (Object.keys(fieldsV1).length === 0) return others;
   const entry = { manager: FIELD_MANAGER, operation: 'Apply', subresource: 'status', fieldsV1 };
-  const at = entries.findIndex(isOurs);
+  const at = entries.findIndex(isMinutehandStatusEntry);
   return at < 0 ? [...others, entry] : [...others.slice(0, at), entry, ...others.slice(at)];
 }
 
@@ -118,10 +107,8 @@ function withStatus(
 
 /** Replaces the annotations that our status applies own. */
 function annotatedObject(object: KubeObject, annotations: Texts): KubeObject {
-  const left = ownedAnnotations(object.metadata.managedFields ?? []).filter(
-    (name) => !Object.hasOwn(annotations, name),
-  );
-  const gone = Object.fromEntries(left.map((name) => [name, null]));
+  const owned = ownedNames(object.metadata.managedFields ?? [], 'f:metadata', 'f:annotations');
+  const gone = Object.fromEntries(owned.map((name) => [name, null]));
   return withAnnotations(object, { ...gone, ...annotations }) ?? object;
 }
 
@@ -138,19 +125,16 @@ export function applyOwnedStatus(
 ): StatusApplyResult {
   const entries = object.metadata.managedFields ?? [];
   const live = isObject(object.status) ? object.status : {};
-  const others = entries.filter((entry) => !isOurs(entry));
+  const others = entries.filter((entry) => !isMinutehandStatusEntry(entry));
   const conflict = force ? undefined : findConflict(live, fields, others);
   if (conflict !== undefined) return conflict;
-  const dropped = ownedFields(entries).filter(
+  const dropped = ownedNames(entries, 'f:status').filter(
     (field) =>
       !Object.hasOwn(fields, field) && others.every((entry) => ownedNode(entry, field) === undefined),
   );
   const kept = Object.entries(live).filter(([field]) => !dropped.includes(field));
   const status: JsonObject = { ...Object.fromEntries(kept), ...fields };
-  const changed = withStatus(
-    annotatedObject(object, annotations),
-    status,
-    withOurEntry(entries, fields, annotations),
-  );
+  const managedFields = withOurEntry(entries, fields, annotations);
+  const changed = withStatus(annotatedObject(object, annotations), status, managedFields);
   return sameValue(changed, object) ? { state: 'unchanged' } : { state: 'applied', object: changed };
 }

@@ -1,21 +1,15 @@
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import { EVENT } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { StateRecord } from './files/state-object.ts';
-import { kindDirectory, objectPath } from './files/state-path.ts';
+import { EVENTS_DIRECTORY, objectPath } from './files/state-path.ts';
 import { resolveObject } from './resolve.ts';
-import { readObjectSources, requireWriter, type Session } from './session.ts';
-
-const EVENTS = kindDirectory(EVENT.group, EVENT.kind);
+import { readObjectSources, requireWriter, type Session, writeRecord } from './session.ts';
 
 /** Reads all stored objects except events, which have no owner relations. Skips damaged files. */
-export async function readRecords(session: Session): Promise<readonly StateRecord[]> {
-  const kinds = (await session.reader.kinds()).filter((directory) => directory !== EVENTS);
-  const paths = (await Promise.all(kinds.map((directory) => session.reader.pathsOfKind(directory)))).flat();
-  const stored = await session.reader.storedAt(paths);
-  return [...stored.values()].flatMap((file) => (file.state === 'stored' ? [file.record] : []));
+export async function readRecords({ reader }: Session): Promise<readonly StateRecord[]> {
+  return reader.recordsOf((await reader.kinds()).filter((directory) => directory !== EVENTS_DIRECTORY));
 }
 
 export function indexByOwner(dependents: Map<string, ObjectKey[]>, object: KubeObject): void {
@@ -45,8 +39,7 @@ async function markDeleted(session: Session, record: StateRecord): Promise<KubeO
     deletionTimestamp: formatInstant(session.now),
     ...(generation === undefined ? {} : { generation: generation + 1 }),
   };
-  const [written] = await requireWriter(session).put([{ ...record, object: { ...object, metadata } }]);
-  return written ?? object;
+  return writeRecord(session, { ...record, object: { ...object, metadata } });
 }
 
 interface Removal {

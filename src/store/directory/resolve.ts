@@ -2,7 +2,7 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { declaredUid, mergeManifestWithState } from './admit.ts';
 import { findAnnotationOverrides } from './annotations.ts';
-import type { StateFileContent, StateRecord } from './files/state-object.ts';
+import type { DamagedFile, StateFileContent, StateRecord } from './files/state-object.ts';
 
 /** Marks an object as deleted although its manifest exists. `uid` is undefined if the file is invalid. */
 export interface Tombstone {
@@ -25,7 +25,7 @@ export type ResolvedObject =
   /** Stored, but the manifest was removed. */
   | (StateRecord & { readonly state: 'hidden' })
   | { readonly state: 'missing' }
-  | Extract<StateFileContent, { state: 'damaged' }>;
+  | DamagedFile;
 
 /** Whether the tombstone applies to the current manifest. */
 export function hasTombstone(known: ObjectSources): boolean {

@@ -1,16 +1,24 @@
+import { join } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { StoreFailure } from './files/file-error.ts';
 import type { LockContext } from './files/lock.ts';
+import type { StateRecord } from './files/state-object.ts';
 import { objectPath } from './files/state-path.ts';
 import type { StateReader } from './files/state-reader.ts';
 import type { StateWriter } from './files/state-writer.ts';
-import { StoreFailure } from './files/store-failure.ts';
 import type { ManifestIndex } from './manifest-index.ts';
-import type { OrphanRemoval } from './orphan-removal.ts';
 import type { ObjectSources } from './resolve.ts';
+
+export interface OrphanRemoval {
+  /** Report without removing. */
+  readonly isDry: boolean;
+  /** Whether the object is an unfinished run. */
+  readonly isUnfinished: (object: KubeObject) => boolean;
+}
 
 export interface Session {
   /** Undefined for a read-only store without a state directory. */
@@ -69,4 +77,18 @@ export function createSerialQueue(): <T>(run: () => Promise<T>) => Promise<T> {
     last = next.catch(() => undefined);
     return next;
   };
+}
+
+/** The path for messages, based on the directory as it was passed to --state. */
+export function displayPath(session: Session, path: string): string {
+  return `${session.shown.replace(/(?<=.)\/+$/, '')}/${path}`;
+}
+
+export function absolutePath({ place }: Session, path: string): string {
+  return join(place?.root ?? '', path);
+}
+
+export async function writeRecord(session: Session, record: StateRecord): Promise<KubeObject> {
+  const [written] = await requireWriter(session).put([record]);
+  return written ?? record.object;
 }

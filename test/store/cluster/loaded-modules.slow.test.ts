@@ -20,7 +20,7 @@ test('the kubeconfig modules are loaded with --kubeconfig', async () => {
 test('the kubeconfig modules are not loaded in a pod', async () => {
   const env = { KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_PORT: '1' };
   const urls = await modulesLoadedBy(['reconcile'], env);
-  expect(urls).toContain('auth/in-cluster.ts');
+  expect(urls).toContain('auth/connect.ts');
   expect(readersIn(urls)).toEqual([]);
 });
 

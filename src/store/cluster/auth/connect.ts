@@ -1,9 +1,49 @@
-import { type Connection, ConnectionError } from '#store/cluster/http/connection.ts';
-import type { ConnectContext } from './connect-context.ts';
-import { inClusterConnection, isInCluster } from './in-cluster.ts';
-import { type KubeconfigRequest, kubeconfigFiles } from './kubeconfig-files.ts';
+import type { Environment } from '#app/sinks/sink.ts';
+import {
+  bearer,
+  type ConnectContext,
+  type Connection,
+  ConnectionError,
+} from '#store/cluster/http/connection.ts';
+import { type KubeconfigRequest, kubeconfigFiles, readText } from './kubeconfig-files.ts';
 
-const NOTHING =
+/** The service account mount path. */
+const SERVICE_ACCOUNT_DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount';
+
+function readMounted(path: string): string {
+  const fix = 'a pod needs a service account whose token is mounted (automountServiceAccountToken: true)';
+  return readText(path, 'the service account', fix);
+}
+
+/** Whether this process runs in a pod. */
+export function isInCluster(env: Environment): boolean {
+  return Boolean(env['KUBERNETES_SERVICE_HOST']) && Boolean(env['KUBERNETES_SERVICE_PORT']);
+}
+
+/** The connection of a pod's service account. The kubelet replaces its token while the pod runs. */
+export function inClusterConnection(env: Environment, directory = SERVICE_ACCOUNT_DIRECTORY): Connection {
+  const host = env['KUBERNETES_SERVICE_HOST'] ?? '';
+  const server = `https://${host.includes(':') ? `[${host}]` : host}:${env['KUBERNETES_SERVICE_PORT']}`;
+  if (!URL.canParse(server)) {
+    throw new ConnectionError(
+      'KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT are not a valid host and port',
+    );
+  }
+  const authorization = (): string =>
+    bearer(readMounted(`${directory}/token`).trim(), "the service account's token");
+  let header = authorization();
+  return {
+    description: `cluster ${server}`,
+    server,
+    tls: { ca: readMounted(`${directory}/ca.crt`) },
+    credentials: async (renew) => {
+      if (renew) header = authorization();
+      return { Authorization: header };
+    },
+  };
+}
+
+const NO_CLUSTER =
   'no cluster to read: specify a kubeconfig with --kubeconfig or KUBECONFIG, or manifests with -f';
 
 /**
@@ -18,6 +58,6 @@ export async function connect(request: KubeconfigRequest, context: ConnectContex
     return kubeconfigConnection(request, context);
   }
   const isNamed = Object.values(request).some((value) => value !== undefined);
-  if (isNamed || !isInCluster(env)) throw new ConnectionError(NOTHING);
+  if (isNamed || !isInCluster(env)) throw new ConnectionError(NO_CLUSTER);
   return inClusterConnection(env);
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import type { Environment } from '#net/proxy.ts';
 import { ConnectionError } from '#store/cluster/http/connection.ts';
 import type { KubeConfigLike } from '#store/port.ts';
 
@@ -11,8 +12,6 @@ export interface KubeconfigRequest {
   readonly user?: string | undefined;
   readonly as?: string | undefined;
 }
-
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** @throws ConnectionError */
 export function readText(file: string, what: string, fix?: string): string {

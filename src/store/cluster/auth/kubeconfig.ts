@@ -1,14 +1,14 @@
 import { isProxyUrl, proxyAgent, proxyFromEnvironment } from '#net/proxy.ts';
 import {
+  type ConnectContext,
   type Connection,
   ConnectionError,
   type Credentials,
+  headerText,
   type IdentityHeaders,
 } from '#store/cluster/http/connection.ts';
-import { headerText } from '#store/cluster/http/header-text.ts';
 import { POOL } from '#store/cluster/http/http.ts';
 import type { KubeConfigLike } from '#store/port.ts';
-import type { ConnectContext } from './connect-context.ts';
 import { type KubeconfigRequest, kubeconfigFiles } from './kubeconfig-files.ts';
 import type { User } from './kubeconfig-schema.ts';
 import { describeEntry, selectContext } from './read-kubeconfig.ts';

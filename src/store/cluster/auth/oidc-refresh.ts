@@ -3,12 +3,11 @@ import { access, constants, readFile, realpath, rename, rm, stat, writeFile } fr
 import { dirname } from 'node:path';
 import { parseDocument, visit } from 'yaml';
 import { isObject, textMembers } from '#core/object/canonical.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { describeFailure, requestOnce, type SingleRequest } from '#net/request.ts';
-import { secureContextOf } from '#net/trust.ts';
-import { ConnectionError } from '#store/cluster/http/connection.ts';
-import type { ConnectContext } from './connect-context.ts';
-import { YAML_OPTIONS } from './kubeconfig-yaml.ts';
+import { describeFailure, requestOnce, type SingleRequest, secureContextOf } from '#net/request.ts';
+import { type ConnectContext, ConnectionError } from '#store/cluster/http/connection.ts';
+import { YAML_OPTIONS } from './read-kubeconfig.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -26,17 +25,12 @@ async function requestTokens(config: Texts, { env, stop, timeoutMs }: ConnectCon
   if (!issuer || !id) throw new ConnectionError('idp-issuer-url and client-id are required');
   const tls = { secureContext: secureContextOf({ ca: await issuerAuthority(config) }) };
   const send = async (request: SingleRequest): Promise<{ status: number; json: Texts }> => {
-    const { status, body } = await requestOnce(
-      { ...request, tls },
-      env,
-      AbortSignal.any([stop, AbortSignal.timeout(timeoutMs)]),
-    );
+    const signal = AbortSignal.any([stop, AbortSignal.timeout(timeoutMs)]);
+    const { status, body } = await requestOnce({ ...request, tls }, env, signal);
     return { status, json: textMembers(parseJson(body.toString())) };
   };
-  const discovery = await send({
-    method: 'GET',
-    url: `${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`,
-  });
+  const wellKnown = `${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`;
+  const discovery = await send({ method: 'GET', url: wellKnown });
   const url = discovery.json.token_endpoint;
   if (!url) throw new ConnectionError(`discovery answered ${discovery.status} without a token_endpoint`);
   const form = { grant_type: 'refresh_token', refresh_token: config['refresh-token'] ?? '' };
@@ -53,10 +47,7 @@ async function requestTokens(config: Texts, { env, stop, timeoutMs }: ConnectCon
       : await grant({}, { client_id: id, ...(secret ? { client_secret: secret } : {}) });
   if (status !== 200 || !json.id_token)
     throw new ConnectionError(`the issuer answered ${status} without an ID token`);
-  return {
-    'id-token': json.id_token,
-    ...(json.refresh_token ? { 'refresh-token': json.refresh_token } : {}),
-  };
+  return omitUndefined({ 'id-token': json.id_token, 'refresh-token': json.refresh_token || undefined });
 }
 
 /** Updates every entry that shares the used refresh token. Replaces the file atomically and keeps its comments. */

@@ -1,8 +1,11 @@
 import { sep } from 'node:path';
-import { ConnectionError, type Credentials } from '#store/cluster/http/connection.ts';
-import { checkToken } from '#store/cluster/http/header-text.ts';
+import {
+  type ConnectContext,
+  ConnectionError,
+  type Credentials,
+  checkToken,
+} from '#store/cluster/http/connection.ts';
 import type { KubeConfigLike } from '#store/port.ts';
-import type { ConnectContext } from './connect-context.ts';
 import { execCredential } from './exec-credential.ts';
 import { readText } from './kubeconfig-files.ts';
 import { type Cluster, User } from './kubeconfig-schema.ts';

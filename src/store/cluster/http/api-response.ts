@@ -1,6 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { itemsAt, textAt } from '#core/object/value-at.ts';
 import type { FailureCause, HttpReply } from './http.ts';
 
 /** The parsed result of a request. */
@@ -12,7 +13,7 @@ export type ApiResponse =
       readonly status: number;
       readonly reason: string;
       readonly message: string;
-      readonly causes: readonly StatusCause[];
+      readonly causes: readonly Readonly<Record<'reason' | 'field' | 'message', string>>[];
     }
   /** No usable response. */
   | {
@@ -22,30 +23,21 @@ export type ApiResponse =
       readonly cause?: FailureCause;
     };
 
-export interface StatusCause {
-  readonly reason: string;
-  readonly field: string;
-  readonly message: string;
+function parseStatus(status: number, body: JsonObject): ApiResponse {
+  const text = (object: JsonObject, field: string): string => textAt(object, field) ?? '';
+  const causes = itemsAt(body, 'details', 'causes')
+    .filter(isObject)
+    .map((one) => ({
+      reason: text(one, 'reason'),
+      field: text(one, 'field'),
+      message: text(one, 'message'),
+    }));
+  const message = text(body, 'message') || `the server answered ${status}`;
+  return { state: 'refused', status, reason: text(body, 'reason'), message, causes };
 }
 
-function textOf(value: unknown): string {
-  return typeof value === 'string' ? value : '';
-}
-
-function causesOf(details: unknown): readonly StatusCause[] {
-  const causes = isObject(details) && Array.isArray(details['causes']) ? details['causes'] : [];
-  return causes.filter(isObject).map((cause) => ({
-    reason: textOf(cause['reason']),
-    field: textOf(cause['field']),
-    message: textOf(cause['message']),
-  }));
-}
-
-/** Describes a non-JSON response, typically from a proxy or load balancer. */
-function nonJsonMessage(status: number, contentType: string | undefined): string {
-  const type = contentType?.split(';')[0] ?? 'an unknown content type';
-  return `the server answered ${status} with ${type} instead of JSON; is this the address of an API server?`;
-}
+/** Throttling and server errors may pass. */
+export const isTransientStatus = (status: number): boolean => status === 429 || status >= 500;
 
 const NOT_FOUND = '404 page not found';
 
@@ -56,16 +48,7 @@ export function parseApiResponse(reply: HttpReply): ApiResponse {
   const body = parseJson(text);
   const ok = status >= 200 && status < 300;
   if (ok && isObject(body)) return { state: 'ok', body };
-  if (isObject(body) && body['kind'] === 'Status') {
-    const message = textOf(body['message']) || `the server answered ${status}`;
-    return {
-      state: 'refused',
-      status,
-      reason: textOf(body['reason']),
-      message,
-      causes: causesOf(body['details']),
-    };
-  }
+  if (isObject(body) && body['kind'] === 'Status') return parseStatus(status, body);
   // An API server answers an unserved path with Go's plain-text 404, not an HTML page.
   if (status === 404 && text.trim() === NOT_FOUND) {
     return { state: 'refused', status, reason: '', message: NOT_FOUND, causes: [] };
@@ -75,5 +58,8 @@ export function parseApiResponse(reply: HttpReply): ApiResponse {
     const message = text.length < 200 && !text.includes('<') ? text.trim() : `the server answered ${status}`;
     return { state: 'refused', status, reason: '', message, causes: [] };
   }
-  return { state: 'failed', message: nonJsonMessage(status, headers['content-type']) };
+  // Typically from a proxy or load balancer.
+  const type = headers['content-type']?.split(';')[0] ?? 'an unknown content type';
+  const message = `the server answered ${status} with ${type} instead of JSON; is this the address of an API server?`;
+  return { state: 'failed', message };
 }

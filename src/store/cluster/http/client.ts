@@ -1,11 +1,60 @@
-import type { Requests } from '#core/model/requests.ts';
-import { type ApiResponse, parseApiResponse } from './api-response.ts';
+import { RESPONSE_CLASSES, type Requests, responseClass } from '#core/model/requests.ts';
+import { type ApiResponse, isTransientStatus, parseApiResponse } from './api-response.ts';
 import type { Connection, IdentityHeaders } from './connection.ts';
 import { type HttpReply, type HttpRequest, httpClient } from './http.ts';
-import { createRequestCounter } from './request-counter.ts';
-import { chargeRetryBudget, isRetryable, MAX_ATTEMPTS, type RetryBudget, retryDelayMs } from './retry.ts';
 
-export interface ClientOptions {
+/** Shared by all requests of a tick. */
+export interface RetryBudget {
+  /** The remaining time. */
+  leftMs: number;
+  /** The end of the last charged interval, so that concurrent waits are charged once. */
+  spentUntil: number;
+}
+
+/** Charges an interval, given in Unix milliseconds. Returns whether the budget covered it. */
+export function chargeRetryBudget(budget: RetryBudget, from: number, until: number): boolean {
+  budget.leftMs -= Math.max(0, until - Math.max(from, budget.spentUntil));
+  budget.spentUntil = Math.max(budget.spentUntil, until);
+  return budget.leftMs >= 0;
+}
+
+/** The limit per request, so that one persistent error cannot use up the budget. */
+const MAX_ATTEMPTS = 6;
+
+const FIRST_PAUSE_MS = 100;
+const LONGEST_PAUSE_MS = 3_000;
+
+/** `Retry-After`: seconds, or a date. */
+function retryAfterMs(value: string | undefined, now: number): number | undefined {
+  if (value === undefined) return undefined;
+  if (/^\d+$/.test(value.trim())) return Number(value) * 1000;
+  const date = Date.parse(value);
+  return Number.isNaN(date) ? undefined : Math.max(0, date - now);
+}
+
+/** Throttling, server errors and transient network failures are retried. */
+function isRetryable(reply: HttpReply, answer: ApiResponse): boolean {
+  if (reply.state === 'failed') return reply.cause === 'network' || reply.cause === 'slow';
+  if (answer.state === 'ok') return false;
+  // The server reports a field that an older CRD lacks as an internal error. Retrying does not help.
+  if (answer.state === 'refused' && answer.message.includes('field not declared in schema')) return false;
+  return answer.state === 'failed' || isTransientStatus(reply.status);
+}
+
+/** How long to wait before the next try, in milliseconds; `attempt` counts from 0. */
+function retryDelayMs(reply: HttpReply, attempt: number, now: number): number {
+  const own = Math.min(FIRST_PAUSE_MS * 2 ** attempt, LONGEST_PAUSE_MS);
+  const header = reply.state === 'reply' ? reply.headers['retry-after'] : undefined;
+  return retryAfterMs(header, now) ?? own;
+}
+
+type ResponseClass = (typeof RESPONSE_CLASSES)[number];
+
+function zeroCounts(): Record<ResponseClass, number> {
+  return Object.fromEntries(RESPONSE_CLASSES.map((one) => [one, 0])) as Record<ResponseClass, number>;
+}
+
+interface ClientOptions {
   readonly connection: Connection;
   /** The timeout for a request, including its response body. */
   readonly timeoutMs: number;
@@ -24,6 +73,8 @@ export interface ClientOptions {
 
 /** The final response after retries. If `mayHaveArrived` is set, an earlier attempt may have succeeded. */
 export type RetriedResponse = ApiResponse & { readonly mayHaveArrived: boolean };
+
+export type Rejection = Exclude<RetriedResponse, { state: 'ok' }>;
 
 export interface ApiClient {
   /** @param onText receives a successful body before the potentially slow parsing */
@@ -52,11 +103,13 @@ export function apiClient(options: ClientOptions): ApiClient {
     stop.addEventListener('abort', () => resolve(), { once: true });
   });
   const budget: RetryBudget = { leftMs: options.retryBudgetMs, spentUntil: 0 };
-  const tally = createRequestCounter();
+  const sent = { GET: zeroCounts(), POST: zeroCounts(), PATCH: zeroCounts(), DELETE: zeroCounts() };
+  let retries = 0;
+  let isReported = false;
 
   async function sendOnce(request: HttpRequest, credentials: IdentityHeaders): Promise<HttpReply> {
     const reply = await http.send(request, credentials);
-    tally.answered(request.method, reply);
+    sent[request.method][responseClass(reply.state === 'reply' ? reply.status : undefined)] += 1;
     return reply;
   }
 
@@ -77,41 +130,29 @@ export function apiClient(options: ClientOptions): ApiClient {
     const pause = retryDelayMs(reply, attempt, now);
     if (!chargeRetryBudget(budget, started, now + pause) || attempt + 1 >= MAX_ATTEMPTS || stop.aborted)
       return false;
-    reportUnanswered(reply);
+    // Notify the user, because the retries can take the whole budget.
+    if (reply.state === 'failed' && !isReported) {
+      isReported = true;
+      options.onUnanswered?.(connection.server, reply.reason);
+    }
     await Promise.race([sleep(pause), stopped]);
     return !stop.aborted;
   }
 
-  let isReported = false;
-
-  /** Notifies the user, because the retries can take the whole budget. */
-  function reportUnanswered(reply: HttpReply): void {
-    if (reply.state !== 'failed' || isReported) return;
-    isReported = true;
-    options.onUnanswered?.(connection.server, reply.reason);
-  }
-
-  function warn(reply: HttpReply): void {
-    for (const text of warningsOf(reply)) onWarning(text);
-  }
-
-  async function send(
-    request: HttpRequest,
-    onText?: (text: string) => Promise<void>,
-  ): Promise<RetriedResponse> {
+  const send: ApiClient['send'] = async (request, onText) => {
     let mayHaveArrived = false;
     for (let attempt = 0; ; attempt += 1) {
       const started = clock();
       const reply = await once(request);
-      warn(reply);
+      warningsOf(reply).forEach(onWarning);
       if (reply.state === 'reply' && reply.status === 200) await onText?.(reply.text);
       const answer = parseApiResponse(reply);
       if (!isRetryable(reply, answer)) return { ...answer, mayHaveArrived };
       if (!(await waitFor(reply, attempt, started))) return { ...answer, mayHaveArrived };
-      tally.repeated();
+      retries += 1;
       mayHaveArrived ||= reply.state === 'reply' ? reply.status !== 429 : reply.mayHaveArrived;
     }
-  }
+  };
 
-  return { send, requests: tally.requests, close: http.close };
+  return { send, requests: () => ({ sent, retries }), close: http.close };
 }

@@ -9,8 +9,7 @@ import { Agent as HttpsAgent, request as sendHttps } from 'node:https';
 import type { SecureContext } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { failOnAbort } from '#net/request.ts';
-import { secureContextOf } from '#net/trust.ts';
+import { failOnAbort, secureContextOf } from '#net/request.ts';
 import type { Connection, IdentityHeaders } from './connection.ts';
 
 export interface HttpRequest {
@@ -40,10 +39,7 @@ export type HttpReply =
       readonly mayHaveArrived: boolean;
     };
 
-export interface HttpClient {
-  readonly send: (request: HttpRequest, credentials: IdentityHeaders) => Promise<HttpReply>;
-  readonly close: () => void;
-}
+type Failure = Extract<HttpReply, { state: 'failed' }>;
 
 /** The connection limit. The API server would queue more requests anyway. */
 export const MAX_CONNECTIONS = 16;
@@ -62,11 +58,7 @@ function isUntrusted(code: string): boolean {
   return /CERT|LEAF_SIGNATURE|INVALID_CA/.test(code) && !code.startsWith('ERR_SSL_');
 }
 
-function faultOf(
-  error: Error,
-  timeoutMs: number,
-  hasConnected: boolean,
-): { readonly reason: string; readonly cause: FailureCause } {
+function faultOf(error: Error, timeoutMs: number, hasConnected: boolean): Pick<Failure, 'reason' | 'cause'> {
   const code = codeOf(error);
   // Timeout and shutdown both abort the request. The cause distinguishes them.
   if (error.name !== 'AbortError' && error.name !== 'TimeoutError') {
@@ -85,11 +77,6 @@ function failure(error: Error, timeoutMs: number, isProxied: boolean, hasConnect
   return { state: 'failed', ...fault, reason, mayHaveArrived };
 }
 
-function unsendable(error: unknown): HttpReply {
-  const reason = error instanceof Error ? error.message : String(error);
-  return { state: 'failed', reason, cause: 'unsendable', mayHaveArrived: false };
-}
-
 /** Larger than most decompressed pages, to minimize concatenation. */
 const INFLATED_AT_ONCE = 2 * 1024 * 1024;
 
@@ -105,11 +92,7 @@ function textOf(chunks: readonly Buffer[], { 'content-encoding': encoding }: Inc
  * @param timeoutMs the timeout per request, including the body
  * @param stop cancels reads
  */
-export function httpClient(
-  { server, tls, agent: proxy }: Connection,
-  timeoutMs: number,
-  stop: AbortSignal,
-): HttpClient {
+export function httpClient({ server, tls, agent: proxy }: Connection, timeoutMs: number, stop: AbortSignal) {
   const base = new URL(server);
   const address = urlToHttpOptions(base);
   const secure = base.protocol === 'https:';
@@ -119,16 +102,12 @@ export function httpClient(
   let secureContext: SecureContext | undefined;
   const prefix = base.pathname.replace(/\/$/, '');
 
-  /** Shutdown cancels reads but not writes, whose outcome would then be unknown. */
-  function signalOf(method: HttpRequest['method']): AbortSignal {
-    const deadline = AbortSignal.timeout(timeoutMs);
-    return method === 'GET' ? AbortSignal.any([deadline, stop]) : deadline;
-  }
-
   function send(request: HttpRequest, credentials: IdentityHeaders): Promise<HttpReply> {
     const { method, path, body, contentType = 'application/json' } = request;
     const content = body && { 'Content-Type': contentType, 'Content-Length': Buffer.byteLength(body) };
-    const signal = signalOf(method);
+    const deadline = AbortSignal.timeout(timeoutMs);
+    // Shutdown cancels reads but not writes, whose outcome would then be unknown.
+    const signal = method === 'GET' ? AbortSignal.any([deadline, stop]) : deadline;
     const options: RequestOptions = {
       ...address,
       ...tls,
@@ -173,7 +152,8 @@ export function httpClient(
         if (proxy !== undefined) failOnAbort(out, signal);
         out.end(body);
       } catch (error) {
-        resolve(unsendable(error));
+        const reason = error instanceof Error ? error.message : String(error);
+        resolve({ state: 'failed', reason, cause: 'unsendable', mayHaveArrived: false });
       }
     });
   }

@@ -4,12 +4,7 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 
 /** A cache of listed objects by key. Each type is indexed on its first write, because most ticks write nothing. */
-export interface ListCache {
-  readonly note: (type: ResourceType, listing: Listing) => void;
-  readonly find: (type: ResourceType, key: ObjectKey) => KubeObject | undefined;
-}
-
-export function createListCache(): ListCache {
+export function createListCache() {
   const listings = new Map<string, readonly Listing[]>();
   const indexes = new Map<string, ReadonlyMap<string, KubeObject>>();
   function indexOf(id: string): ReadonlyMap<string, KubeObject> {
@@ -21,12 +16,12 @@ export function createListCache(): ListCache {
     return index;
   }
   return {
-    note: (type, listing) => {
+    note: (type: ResourceType, listing: Listing): void => {
       const isPart = listing.state === 'read' && listing.scope !== undefined;
       const before = isPart ? (listings.get(typeId(type)) ?? []) : [];
       listings.set(typeId(type), [...before, listing]);
       indexes.delete(typeId(type));
     },
-    find: (type, key) => indexOf(typeId(type)).get(keyId(key)),
+    find: (type: ResourceType, key: ObjectKey) => indexOf(typeId(type)).get(keyId(key)),
   };
 }

@@ -2,6 +2,8 @@ import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 
+export const NOT_AN_OBJECT = 'the response is not a Kubernetes object';
+
 function hasTexts(metadata: JsonObject, isStored: boolean): boolean {
   const { name, uid, resourceVersion, namespace } = metadata;
   const needed = isStored ? [name, uid, resourceVersion] : [name, uid];

@@ -2,13 +2,6 @@ import type { ResourceType } from '#core/object/resource.ts';
 
 type Query = Readonly<Record<string, string | number | undefined>>;
 
-function queryText(query: Query): string {
-  const parts = Object.entries(query).flatMap(([key, value]) =>
-    value === undefined ? [] : [`${key}=${encodeURIComponent(value)}`],
-  );
-  return parts.length === 0 ? '' : `?${parts.join('&')}`;
-}
-
 interface Target {
   /** Empty for cluster-scoped types, and for a list across namespaces. */
   readonly namespace: string;
@@ -23,11 +16,11 @@ export function resourcePath(
   query: Query = {},
 ): string {
   const root = group === '' ? `/api/${version}` : `/apis/${group}/${version}`;
-  const parts = [
-    ...(namespace === '' ? [] : ['namespaces', namespace]),
-    plural,
-    ...(name === undefined ? [] : [name]),
-    ...(subresource === undefined ? [] : [subresource]),
-  ];
-  return `${root}/${parts.map(encodeURIComponent).join('/')}${queryText(query)}`;
+  const scope = namespace === '' ? [] : ['namespaces', namespace];
+  const parts = [...scope, plural, name, subresource].filter((part) => part !== undefined);
+  const parameters = Object.entries(query).flatMap(([key, value]) =>
+    value === undefined ? [] : [`${key}=${encodeURIComponent(value)}`],
+  );
+  const search = parameters.length === 0 ? '' : `?${parameters.join('&')}`;
+  return `${root}/${parts.map(encodeURIComponent).join('/')}${search}`;
 }

@@ -1,6 +1,7 @@
 import { isObject, textMember } from '#core/object/canonical.ts';
-import type { Json, JsonObject } from '#core/object/object.ts';
-import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
+import type { JsonObject } from '#core/object/object.ts';
+import { apiVersionOf, type ResourceType, resourceType } from '#core/object/resource.ts';
+import { itemsAt, textAt } from '#core/object/value-at.ts';
 import type { DiscoveryResponse, Session } from './session.ts';
 
 /** The result of discovering a kind. */
@@ -23,38 +24,29 @@ function discover(session: Session, path: string): Promise<DiscoveryResponse> {
   return known;
 }
 
-function versionText(value: Json | undefined): readonly string[] {
-  const version = isObject(value) ? value['version'] : undefined;
-  return typeof version === 'string' ? [version] : [];
-}
-
 /** Returns a group's versions, preferred first. */
 function versionsOf({ preferredVersion, versions }: JsonObject): readonly string[] {
-  const others = Array.isArray(versions) ? versions.flatMap(versionText) : [];
-  return [...new Set([...versionText(preferredVersion), ...others])];
+  const all = [preferredVersion, ...itemsAt(versions)].flatMap((one) => textAt(one, 'version') ?? []);
+  return [...new Set(all)];
 }
 
 /** Returns the plural of a readable namespaced kind, skipping subresources. */
 function pluralIn({ resources }: JsonObject, kind: string): string | undefined {
-  const all = Array.isArray(resources) ? resources.filter(isObject) : [];
-  const found = all.find(({ kind: served, name, namespaced, verbs }) => {
-    const isReadable = Array.isArray(verbs) && verbs.includes('get');
-    return (
-      served === kind && namespaced === true && isReadable && typeof name === 'string' && !name.includes('/')
-    );
-  });
-  return typeof found?.['name'] === 'string' ? found['name'] : undefined;
-}
-
-interface Versions {
-  readonly root: string;
-  readonly versions: readonly string[];
+  return itemsAt(resources)
+    .filter(isObject)
+    .filter(
+      (one) => one['kind'] === kind && one['namespaced'] === true && itemsAt(one, 'verbs').includes('get'),
+    )
+    .map((one) => textAt(one, 'name'))
+    .find((name) => name !== undefined && !name.includes('/'));
 }
 
 async function versionsServed(
   session: Session,
   group: string,
-): Promise<Versions | Exclude<KindDiscoveryResult, { state: 'served' }>> {
+): Promise<
+  { root: string; versions: readonly string[] } | Exclude<KindDiscoveryResult, { state: 'served' }>
+> {
   // The core group has its own path and only one version.
   if (group === '') return { root: '/api', versions: ['v1'] };
   const root = `/apis/${encodeURIComponent(group)}`;
@@ -78,10 +70,7 @@ export async function discoverKind(
     const list = await discover(session, `${found.root}/${encodeURIComponent(version)}`);
     if (list.state === 'failed') return list;
     const plural = list.state === 'read' ? pluralIn(list.body, kind) : undefined;
-    if (plural === undefined) continue;
-    const singular = kind.toLowerCase();
-    const type = { group, version, kind, plural, singular, shortNames: [], namespaced: true };
-    return { state: 'served', type };
+    if (plural !== undefined) return { state: 'served', type: resourceType(group, version, kind, plural) };
   }
   return { state: 'unserved' };
 }

@@ -1,4 +1,4 @@
-import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { ApiClient } from './client.ts';
 
@@ -18,7 +18,7 @@ export interface Session {
   /** Cached discovery documents by path. */
   readonly discovered: Map<string, Promise<DiscoveryResponse>>;
   /** Cached status schemas by `typeId`. */
-  readonly statusSchemas: Map<string, JsonObject | undefined>;
+  readonly statusSchemas: Map<string, Json | undefined>;
 }
 
 export type DiscoveryResponse =

@@ -6,8 +6,6 @@ import { lockHolderText } from '#core/text/holder-text.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
 import type { LastCompletedTick, LeaseHolder } from '#store/port.ts';
 
-export { LEASE };
-
 /** Long enough for a brief API outage, and short enough to expire before the tick after a crash. */
 export const LEASE_SECONDS = 15;
 /** The longest plausible wait, allowing clock skew of one lease duration. */
@@ -88,16 +86,14 @@ export function lastCompletedTickIn({ metadata }: KubeObject): LastCompletedTick
 /** The spec of a newly acquired Lease. */
 export function acquiredLeaseSpec(before: KubeObject | undefined, holder: string, ms: number): JsonObject {
   const { leaseTransitions } = before === undefined ? {} : specOf(before);
+  const transitions = typeof leaseTransitions === 'number' ? leaseTransitions : 0;
   const now = microTime(ms);
   return {
     holderIdentity: holder,
     leaseDurationSeconds: LEASE_SECONDS,
     acquireTime: now,
     renewTime: now,
-    leaseTransitions: Math.min(
-      (typeof leaseTransitions === 'number' ? leaseTransitions : 0) + 1,
-      MAX_TRANSITIONS,
-    ),
+    leaseTransitions: Math.min(transitions + 1, MAX_TRANSITIONS),
   };
 }
 

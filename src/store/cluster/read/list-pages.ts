@@ -5,7 +5,8 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { CORE_WARNING_EVENT, EVENT, type ResourceType, WARNING_EVENT } from '#core/object/resource.ts';
-import type { ApiClient, RetriedResponse } from '#store/cluster/http/client.ts';
+import { textAt } from '#core/object/value-at.ts';
+import type { ApiClient, Rejection } from '#store/cluster/http/client.ts';
 import type { FailureCause } from '#store/cluster/http/http.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
@@ -22,7 +23,7 @@ export type PagedListResult =
   | { readonly state: 'read'; readonly objects: readonly KubeObject[]; readonly without?: FieldValue }
   | { readonly state: 'absent' }
   | { readonly state: 'forbidden'; readonly message: string }
-  | { readonly state: 'unreadable'; readonly reason: string; readonly cause?: FailureCause };
+  | { readonly state: 'unreadable'; readonly reason: string; readonly cause?: FailureCause | undefined };
 
 /** `unselectable`: the server does not support the field selector. */
 type Outcome = PagedListResult | { readonly state: 'unselectable' };
@@ -58,7 +59,10 @@ function labelSelectorOf({ labels, anyOf }: PagedListRequest): string | undefine
     .join(',');
 }
 
-const NOT_AN_API_SERVER = 'the server does not serve this resource; is this the address of an API server?';
+const NOT_AN_API_SERVER: PagedListResult = {
+  state: 'unreadable',
+  reason: 'the server does not serve this resource; is this the address of an API server?',
+};
 
 /** If a built-in type is not served, the address is not an API server. */
 function isBuiltIn({ group }: ResourceType): boolean {
@@ -66,41 +70,23 @@ function isBuiltIn({ group }: ResourceType): boolean {
   return !group.includes('.') || (group.endsWith('.k8s.io') && group !== 'snapshot.storage.k8s.io');
 }
 
-function toListFailure(
-  answer: Extract<RetriedResponse, { state: 'refused' | 'failed' }>,
-  type: ResourceType,
-): PagedListResult {
-  if (answer.state === 'failed') {
-    const { message, cause } = answer;
-    return { state: 'unreadable', reason: message, ...(cause === undefined ? {} : { cause }) };
-  }
-  switch (answer.status) {
-    case 404:
-      return isBuiltIn(type) ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : { state: 'absent' };
-    case 403:
-      return { state: 'forbidden', message: answer.message };
-    case 401:
-      return {
-        state: 'unreadable',
-        reason: `the server does not accept the credentials (${answer.message})`,
-      };
-    default:
-      return { state: 'unreadable', reason: answer.message };
-  }
+function toListFailure(answer: Rejection, type: ResourceType, isFirstPage: boolean): PagedListResult {
+  if (answer.state === 'failed') return { state: 'unreadable', reason: answer.message, cause: answer.cause };
+  const { status, message } = answer;
+  // The type cannot be absent if earlier pages were served.
+  if (status === 404) return isBuiltIn(type) || !isFirstPage ? NOT_AN_API_SERVER : { state: 'absent' };
+  if (status === 403) return { state: 'forbidden', message };
+  const reason = status === 401 ? `the server does not accept the credentials (${message})` : message;
+  return { state: 'unreadable', reason };
 }
 
 /** Drops the managedFields that the caller does not need. Mutating the object saves memory. */
 function trimRecords(object: KubeObject, records: PagedListRequest['records']): KubeObject {
   const { managedFields } = object.metadata;
-  if (records && managedFields)
-    Object.assign(object.metadata, {
-      managedFields:
-        records === 'none'
-          ? undefined
-          : managedFields.map((entry) =>
-              records === 'edits' && isEdit(entry) ? compactEdit(entry) : statusOwner(entry),
-            ),
-    });
+  if (!records || !managedFields) return object;
+  const trim = (entry: ManagedFieldsEntry) =>
+    records === 'edits' && isEdit(entry) ? compactEdit(entry) : statusOwner(entry);
+  Object.assign(object.metadata, { managedFields: records === 'none' ? undefined : managedFields.map(trim) });
   return object;
 }
 
@@ -141,7 +127,7 @@ function shrink(
 
 /** Reads one page. `expired` means that the list must restart. */
 async function readPage(
-  { answer: sent }: PendingPage,
+  { answer: sent, token }: PendingPage,
   request: PagedListRequest,
 ): Promise<Page | Outcome | 'expired'> {
   const { type, without, allowance } = request;
@@ -149,25 +135,14 @@ async function readPage(
   if (answer.state === 'refused' && answer.status === 410) return 'expired';
   if (answer.state === 'refused' && answer.status === 400 && without !== undefined)
     return { state: 'unselectable' };
-  if (answer.state !== 'ok') return toListFailure(answer, type);
+  if (answer.state !== 'ok') return toListFailure(answer, type, token === undefined);
   const { items, metadata } = answer.body;
   if (!Array.isArray(items)) return { state: 'unreadable', reason: 'the response is not a list' };
   if (isExceeded(allowance, items.length, metadata)) return TOO_LARGE;
-  const read: KubeObject[] = [];
-  for (const item of items) {
-    const object = readObject(item, type);
-    if (object === undefined) return { state: 'unreadable', reason: 'a listed object has no metadata' };
-    read.push(object);
-  }
-  const objects = shrink(read, request);
-  const token = isObject(metadata) ? metadata['continue'] : undefined;
-  return { objects, next: typeof token === 'string' && token !== '' ? token : undefined };
-}
-
-/** Converts a failed page to the outcome of the list. */
-function failedListOutcome(page: Outcome, isFirst: boolean): Outcome {
-  // The type cannot be absent if earlier pages were served.
-  return page.state === 'absent' && !isFirst ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : page;
+  const read = items.map((item) => readObject(item, type));
+  if (!read.every((object) => object !== undefined))
+    return { state: 'unreadable', reason: 'a listed object has no metadata' };
+  return { objects: shrink(read, request), next: textAt(metadata, 'continue') || undefined };
 }
 
 /**
@@ -181,7 +156,7 @@ export async function listPages(client: ApiClient, request: PagedListRequest): P
   if (pages.state !== 'unselectable') return pages;
   // Fall back to a full list if the CRD does not make the field selectable.
   const all = await listOnce(client, whole);
-  return all.state === 'unselectable' ? { state: 'unreadable', reason: NOT_AN_API_SERVER } : all;
+  return all.state === 'unselectable' ? NOT_AN_API_SERVER : all;
 }
 
 async function listOnce(client: ApiClient, request: PagedListRequest): Promise<Outcome> {
@@ -208,7 +183,7 @@ async function readPages(reading: PagingState, request: PagedListRequest): Promi
       sent = requestPage(reading, undefined);
       continue;
     }
-    if ('state' in page) return failedListOutcome(page, sent.token === undefined);
+    if ('state' in page) return page;
     for (const object of page.objects) objects.push(object);
     const { next } = page;
     if (next === undefined) return { state: 'read', objects };

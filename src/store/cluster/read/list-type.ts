@@ -36,11 +36,7 @@ interface ListRequest {
   readonly onLargeList?: (() => void) | undefined;
 }
 
-interface PartRequest extends ListRequest {
-  readonly allowance?: PagedListRequest['allowance'];
-  /** Excludes objects with this field value, if the server supports it. */
-  readonly without?: FieldValue | undefined;
-}
+type PartRequest = ListRequest & Pick<PagedListRequest, 'allowance' | 'without'>;
 
 /** The number of concurrent namespace lists. */
 const LISTS_AT_ONCE = 8;
@@ -61,28 +57,12 @@ function unreadable(pages: Unread, fault: (message: string) => ListError, server
   const reason = reasonOf(pages);
   if (pages.state === 'forbidden') return { state: 'unreadable', reason, fault: fault(reason) };
   const { cause } = pages;
-  return {
-    state: 'unreadable',
-    reason,
-    ...(cause === undefined ? {} : { fault: noResponseError(server, reason, cause) }),
-  };
+  return { state: 'unreadable', reason, ...(cause && { fault: noResponseError(server, reason, cause) }) };
 }
 
 /** The scope of a filtered list, in which only `namespaces` are complete. */
 function scopeWithout(without: FieldValue, namespaces: readonly string[]): ListingScope {
   return { namespaces: new Set(namespaces), reason: NOT_IN_THIS_TICK, without };
-}
-
-function whole(pages: PagedListResult, { type, server }: ListRequest): Listing {
-  switch (pages.state) {
-    case 'read':
-      return readOf(pages.objects, pages.without && scopeWithout(pages.without, []));
-    case 'absent':
-      return { state: 'absent' };
-    case 'forbidden':
-    case 'unreadable':
-      return unreadable(pages, (message) => clusterListForbiddenError(message, type), server);
-  }
 }
 
 function pagesRequest(request: PartRequest, namespace: string): PagedListRequest {
@@ -99,12 +79,9 @@ async function listEach(
   const list = (asked: PartRequest) => (namespace: string) =>
     listPages(client, pagesRequest(asked, namespace));
   const [first, ...others] = namespaces;
+  const atOnce = request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE;
   if (first === undefined || (request.without ?? request.allowance) === undefined)
-    return mapLimited(
-      namespaces,
-      request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE,
-      list(request),
-    );
+    return mapLimited(namespaces, atOnce, list(request));
   const pages = await list(request)(first);
   const isRejected = pages.state === 'read' && pages.without === undefined;
   const asked = isRejected ? { ...request, without: undefined } : request;
@@ -144,10 +121,8 @@ async function byNamespace(
   const without = parts[0]?.without;
   const scope =
     without === undefined ? { namespaces: new Set(namespaces), reason } : scopeWithout(without, wholes);
-  const listing = readOf(
-    [...read.values()].flatMap(({ objects }) => objects),
-    scope,
-  );
+  const objects = [...read.values()].flatMap((pages) => pages.objects);
+  const listing = readOf(objects, scope);
   const incomplete = new Map([...unread].map(([namespace, pages]) => [namespace, reasonOf(pages)]));
   return incomplete.size === 0 ? listing : { ...listing, incomplete };
 }
@@ -183,13 +158,14 @@ async function listReach(client: ApiClient, request: PartRequest): Promise<Listi
   const { namespaces, fallback } = reach;
   if (type.namespaced && namespaces.length > 0) return byNamespace(client, request, namespaces);
   const pages = await listPages(client, pagesRequest(request, ''));
-  if (pages.state === 'forbidden' && type.namespaced && fallback.length > 0) {
-    return byNamespace(client, request, fallback);
-  }
-  if (pages.state === 'forbidden' && type.namespaced && request.lastResort !== undefined) {
+  if (pages.state === 'read') return readOf(pages.objects, pages.without && scopeWithout(pages.without, []));
+  if (pages.state === 'absent') return pages;
+  const mayNarrow = pages.state === 'forbidden' && type.namespaced;
+  if (mayNarrow && fallback.length > 0) return byNamespace(client, request, fallback);
+  if (mayNarrow && request.lastResort !== undefined) {
     const listing = await byNamespace(client, request, [request.lastResort.namespace]);
     if (listing.state === 'read') request.lastResort.onUse();
     return listing;
   }
-  return whole(pages, request);
+  return unreadable(pages, (message) => clusterListForbiddenError(message, type), request.server);
 }

@@ -24,7 +24,7 @@ export interface PendingPage {
 }
 
 export interface PagingState {
-  readonly client: ApiClient;
+  readonly client: Pick<ApiClient, 'send'>;
   readonly pathOf: (token: string | undefined) => string;
   /** Stops further prefetching. */
   isOver: boolean;

@@ -1,15 +1,14 @@
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
+import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
-import { toWriteFailure } from './write-failure.ts';
-import { parseWriteResponse } from './written-object.ts';
+import { toWriteResult } from './write-result.ts';
 
 const MARKS = [SLOT_ANNOTATION, OWNER_UID_ANNOTATION];
 
@@ -46,20 +45,6 @@ function isSame(live: KubeObject, wanted: KubeObject): boolean {
   );
 }
 
-/** Detects an earlier attempt that succeeded but whose response was lost. */
-async function findEarlierSuccess(
-  session: Session,
-  type: ResourceType,
-  object: KubeObject,
-  answer: RetriedResponse,
-): Promise<KubeObject | undefined> {
-  const lost = answer.state === 'refused' && answer.reason === 'AlreadyExists' && answer.mayHaveArrived;
-  if (!lost) return undefined;
-  const { namespace = '', name } = object.metadata;
-  const read = await getObject(session, type, { group: type.group, kind: type.kind, namespace, name });
-  return read.state === 'found' && isSame(read.object, object) ? read.object : undefined;
-}
-
 /** Uses POST, so an existing object is never modified. */
 export async function createObject(
   session: Session,
@@ -71,8 +56,10 @@ export async function createObject(
   const query = { fieldManager: FIELD_MANAGER, fieldValidation, dryRun };
   const path = resourcePath(type, { namespace }, query);
   const answer = await client.send({ method: 'POST', path, body: bodyOf(object) });
-  if (answer.state === 'ok') return parseWriteResponse(answer.body, type, dryRun === undefined);
-  const earlier = await findEarlierSuccess(session, type, object, answer);
-  if (earlier !== undefined) return { ok: true, object: earlier };
-  return { ok: false, failure: toWriteFailure(answer) };
+  // An earlier attempt may have succeeded without a response.
+  if (answer.state === 'refused' && answer.reason === 'AlreadyExists' && answer.mayHaveArrived) {
+    const read = await getObject(session, type, keyOf(object));
+    if (read.state === 'found' && isSame(read.object, object)) return { ok: true, object: read.object };
+  }
+  return toWriteResult(answer, type, dryRun === undefined);
 }

@@ -1,20 +1,18 @@
-import type { Precondition } from '#core/model/change.ts';
-import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
 import type { RetriedResponse } from '#store/cluster/http/client.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
 import type { WriteResult } from '#store/port.ts';
-import { toWriteFailure } from './write-failure.ts';
+import type { WriteTarget } from './patch-object.ts';
+import { toWriteResult } from './write-result.ts';
 
 /** Detects an earlier attempt that succeeded but whose response was lost. */
 async function findEarlierSuccess(
   session: Session,
-  type: ResourceType,
-  key: ObjectKey,
-  uid: string,
+  { type, key, precondition: { uid } }: WriteTarget,
   answer: RetriedResponse,
 ): Promise<boolean> {
   if (answer.state !== 'refused' || !answer.mayHaveArrived) return false;
@@ -28,12 +26,11 @@ async function findEarlierSuccess(
 /** Uses preconditions, so an object that changed after it was read is not deleted. */
 export async function deleteObject(
   session: Session,
-  type: ResourceType,
-  key: ObjectKey,
-  precondition: Precondition,
+  target: WriteTarget,
   propagation: 'Background' | 'Foreground' = 'Background',
 ): Promise<WriteResult> {
   const { client, dryRun } = session;
+  const { type, key, precondition } = target;
   const { namespace, name } = key;
   const answer = await client.send({
     method: 'DELETE',
@@ -54,7 +51,6 @@ export async function deleteObject(
   };
   // If a finalizer delays the deletion, the response is the current object.
   if (answer.state === 'ok') return { ok: true, object: readObject(answer.body, type) ?? deleted };
-  if (await findEarlierSuccess(session, type, key, precondition.uid, answer))
-    return { ok: true, object: deleted };
-  return { ok: false, failure: toWriteFailure(answer) };
+  if (await findEarlierSuccess(session, target, answer)) return { ok: true, object: deleted };
+  return toWriteResult(answer, type);
 }

@@ -1,29 +1,25 @@
-import { FIELD_MANAGER } from '#core/kind/writer.ts';
+import { isMinutehandStatusEntry } from '#core/kind/writer.ts';
 import { typeId } from '#core/model/observed.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
+import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { ApiResponse } from '#store/cluster/http/api-response.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 
-function statusOf(document: JsonObject, type: ResourceType): JsonObject | undefined {
-  const { components } = document;
-  const schemas = isObject(components) ? components['schemas'] : undefined;
-  if (!isObject(schemas)) return undefined;
-  const schema = Object.values(schemas).find((candidate) => {
-    const kinds = isObject(candidate) ? candidate['x-kubernetes-group-version-kind'] : undefined;
-    return (
-      Array.isArray(kinds) &&
-      kinds.some((one) => isObject(one) && one['kind'] === type.kind && one['group'] === type.group)
+function statusOf(document: JsonObject, { group, kind }: ResourceType): Json | undefined {
+  const schemas = valueAt(document, ['components', 'schemas']);
+  const isOfKind = (schema: Json): boolean =>
+    itemsAt(schema, 'x-kubernetes-group-version-kind').some(
+      (one) => textAt(one, 'kind') === kind && textAt(one, 'group') === group,
     );
-  });
-  const properties = isObject(schema) ? schema['properties'] : undefined;
-  const status = isObject(properties) ? properties['status'] : undefined;
-  return isObject(status) ? status : undefined;
+  return isObject(schemas)
+    ? valueAt(Object.values(schemas).find(isOfKind), ['properties', 'status'])
+    : undefined;
 }
 
 /** Returns the CRD's cached status schema, if the server publishes it. */
-async function statusSchema(session: Session, type: ResourceType): Promise<JsonObject | undefined> {
+async function statusSchema(session: Session, type: ResourceType): Promise<Json | undefined> {
   const id = typeId(type);
   if (!session.statusSchemas.has(id)) {
     const path = `/openapi/v3/apis/${apiVersionOf(type)}`;
@@ -36,10 +32,7 @@ async function statusSchema(session: Session, type: ResourceType): Promise<JsonO
 /** Returns the dotted paths that the schema does not declare, without list indexes. */
 function pathsMissingFromSchema(schema: Json | undefined, value: Json | undefined): readonly string[] {
   if (!isObject(schema) || schema['x-kubernetes-preserve-unknown-fields'] === true) return [];
-  if (Array.isArray(value)) {
-    const { items } = schema;
-    return value.flatMap((item) => pathsMissingFromSchema(items, item));
-  }
+  if (Array.isArray(value)) return value.flatMap((item) => pathsMissingFromSchema(schema['items'], item));
   const { properties } = schema;
   if (!isObject(value) || !isObject(properties)) return [];
   return Object.entries(value).flatMap(([name, member]) => {
@@ -77,11 +70,7 @@ export function withoutUndeclaredFields(
 }
 
 function ownedFields({ metadata: { managedFields = [] } }: KubeObject): ReadonlySet<string> | undefined {
-  const ours = managedFields.find(
-    ({ manager, operation, subresource }) =>
-      manager === FIELD_MANAGER && operation === 'Apply' && subresource === 'status',
-  );
-  const status = ours?.fieldsV1?.['f:status'];
+  const status = managedFields.find(isMinutehandStatusEntry)?.fieldsV1?.['f:status'];
   return isObject(status) ? new Set(Object.keys(status).map((mark) => mark.slice(2))) : undefined;
 }
 

@@ -43,11 +43,6 @@ function parseLock(text: string): LockFileContent | undefined {
   return typeof holder === 'string' && typeof expires === 'string' ? { holder, expires } : undefined;
 }
 
-function lockText(place: LockContext): string {
-  const expires = formatInstant(instant((place.clock() + LIFETIME_MS) / 1000));
-  return `${canonicalJson({ expires, holder: place.holder })}\n`;
-}
-
 function remainingMs(lock: LockFileContent, place: LockContext): number {
   const expires = parseInstant(lock.expires);
   return expires === undefined ? 0 : expires * 1000 - place.clock();
@@ -91,15 +86,19 @@ async function readTail(place: LockContext): Promise<Tail> {
   }
 }
 
-function temporaryName(place: LockContext): string {
-  return temporaryLockName(sha256(place.holder));
+/** Writes our lock to a temporary file, and returns its name. */
+async function stageLock(place: LockContext): Promise<string> {
+  const temporary = temporaryLockName(sha256(place.holder));
+  await removeIfThere(place, temporary);
+  const expires = formatInstant(instant((place.clock() + LIFETIME_MS) / 1000));
+  const text = `${canonicalJson({ expires, holder: place.holder })}\n`;
+  await place.files.writeNew(join(place.root, temporary), text, false);
+  return temporary;
 }
 
 /** Atomically creates our lock under this name. Returns false if the name exists. */
 async function claim(place: LockContext, name: string): Promise<boolean> {
-  const temporary = temporaryName(place);
-  await removeIfThere(place, temporary);
-  await place.files.writeNew(join(place.root, temporary), lockText(place), false);
+  const temporary = await stageLock(place);
   try {
     await place.files.link(join(place.root, temporary), join(place.root, name));
     return true;
@@ -146,13 +145,6 @@ export async function acquireLock(place: LockContext): Promise<LockAttempt> {
   return { ok: false, by: { holder: 'several processes at once', expires: 'unknown' } };
 }
 
-async function renew(place: LockContext): Promise<void> {
-  const temporary = temporaryName(place);
-  await removeIfThere(place, temporary);
-  await place.files.writeNew(join(place.root, temporary), lockText(place), false);
-  await place.files.rename(join(place.root, temporary), join(place.root, LOCK));
-}
-
 async function ownRemainingMs(place: LockContext): Promise<number> {
   const text = await readOrMissing(place, LOCK);
   const lock = text === undefined ? undefined : parseLock(text);
@@ -162,7 +154,8 @@ async function ownRemainingMs(place: LockContext): Promise<number> {
 /** Checks that we still hold the lock, and renews it near expiry. Call this before every write. */
 export async function holdsLock(place: LockContext): Promise<boolean> {
   const remaining = await ownRemainingMs(place);
-  if (remaining > 0 && remaining < RENEW_BELOW_MS) await renew(place);
+  if (remaining > 0 && remaining < RENEW_BELOW_MS)
+    await place.files.rename(join(place.root, await stageLock(place)), join(place.root, LOCK));
   return remaining > 0;
 }
 

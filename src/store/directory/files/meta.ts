@@ -5,6 +5,7 @@ import { parseJson } from '#core/object/parse-json.ts';
 /** The state directory's format version. A directory with a newer version is never modified. */
 export const FORMAT_VERSION = 1;
 export const META_FILE = 'meta.json';
+const VERSION = /^\d{1,15}$/;
 
 export type StateMetadata =
   | { readonly state: 'ready'; readonly resourceVersion: number }
@@ -22,13 +23,9 @@ export function parseMeta(text: string): StateMetadata {
   if (!isCount(formatVersion) || formatVersion < FORMAT_VERSION)
     return { state: 'damaged', reason: 'its formatVersion is missing or invalid' };
   if (formatVersion > FORMAT_VERSION) return { state: 'newer', formatVersion };
-  const count =
-    typeof resourceVersion === 'string' && /^\d{1,15}$/.test(resourceVersion)
-      ? Number(resourceVersion)
-      : undefined;
-  if (count === undefined)
+  if (typeof resourceVersion !== 'string' || !VERSION.test(resourceVersion))
     return { state: 'damaged', reason: 'its resourceVersion is not a number in quotes' };
-  return { state: 'ready', resourceVersion: count };
+  return { state: 'ready', resourceVersion: Number(resourceVersion) };
 }
 
 /** @param resourceVersion an upper bound on every resourceVersion issued so far */
@@ -38,5 +35,5 @@ export function serializeMeta(resourceVersion: number): string {
 
 /** A resource version as a number; 0 for one that did not come from this store. */
 export function versionNumber(resourceVersion: string | undefined): number {
-  return resourceVersion !== undefined && /^\d{1,15}$/.test(resourceVersion) ? Number(resourceVersion) : 0;
+  return resourceVersion !== undefined && VERSION.test(resourceVersion) ? Number(resourceVersion) : 0;
 }

@@ -1,22 +1,84 @@
 import { dirname, join } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { codeOf, explainFileError, ignoreMissing } from './file-error.ts';
-import { isLockLeftover, type LockContext } from './lock.ts';
-import { FORMAT_VERSION, META_FILE, parseMeta, type StateMetadata } from './meta.ts';
-import { isObjectDirectory, isTemporary, TOMBSTONES } from './state-path.ts';
-import { StoreFailure } from './store-failure.ts';
-import { findUnrelatedFiles } from './unrelated-files.ts';
+import { compareText } from '#core/object/key.ts';
+import { codeOf, explainFileError, ignoreMissing, StoreFailure } from './file-error.ts';
+import { isLockLeftover, isLockName, type LockContext } from './lock.ts';
+import { FORMAT_VERSION, META_FILE, parseMeta } from './meta.ts';
+import type { DirectoryEntry } from './state-files.ts';
+import { parseState } from './state-object.ts';
+import { isObjectDirectory, isObjectFile, isTemporary, LEVELS, TOMBSTONES } from './state-path.ts';
 
-const WHY = 'ticks record status and runs there, so that no slot runs twice';
+const NAMED = 3;
+/** Present on a new volume, and readable only by root. */
+const VOLUME = 'lost+found';
 
-export function unusableState(root: string, what: string, fix: string): Diagnostic {
-  return {
-    code: 'StateUnusable',
-    severity: 'error',
-    what: `The state directory ${root} cannot be used: ${what}.`,
-    why: WHY,
-    fix,
-  };
+interface Survey {
+  readonly objects: string[];
+  unrelatedPath: string | undefined;
+}
+
+async function entriesOf(place: LockContext, path: string): Promise<readonly DirectoryEntry[]> {
+  const entries = await place.files.list(join(place.root, path));
+  return [...entries].sort((a, b) => compareText(a.name, b.name));
+}
+
+/** Searches until it finds an unrelated file. `levels` is the remaining directory depth. */
+async function survey(place: LockContext, path: string, levels: number, found: Survey): Promise<void> {
+  for (const { name, isDirectory } of await entriesOf(place, path)) {
+    if (found.unrelatedPath !== undefined) return;
+    const here = `${path}/${name}`;
+    if (isDirectory && levels > 0 && isObjectDirectory(name)) await survey(place, here, levels - 1, found);
+    else if (!isDirectory && levels === 0 && isObjectFile(name)) found.objects.push(here);
+    else if (isDirectory || !isTemporary(name)) found.unrelatedPath = here;
+  }
+}
+
+async function someIsOurs({ files, root }: LockContext, paths: readonly string[]): Promise<boolean> {
+  for (const path of paths) {
+    if (path.startsWith(`${TOMBSTONES}/`)) return true;
+    const text = await files.read(join(root, path)).catch(() => '');
+    if (parseState(text, path).state === 'stored') return true;
+  }
+  return false;
+}
+
+function isExpected({ name, isDirectory }: DirectoryEntry): boolean {
+  if (isDirectory) return name === VOLUME || name === TOMBSTONES || isObjectDirectory(name);
+  return isLockName(name) || isTemporary(name);
+}
+
+function listText(names: readonly string[]): string {
+  const more = names.length > NAMED ? ` and ${names.length - NAMED} more` : '';
+  return names.slice(0, NAMED).join(', ') + more;
+}
+
+/**
+ * Lists unrelated files in a directory without `meta.json`. State files and leftovers of an interrupted first
+ * tick do not count.
+ */
+async function findUnrelatedFiles(place: LockContext): Promise<string | undefined> {
+  const entries = await entriesOf(place, '.');
+  const unexpected = entries.filter((entry) => !isExpected(entry)).map(({ name }) => name);
+  if (unexpected.length > 0) return listText(unexpected);
+  const directories = entries
+    .filter(({ name, isDirectory }) => isDirectory && name !== VOLUME)
+    .map(({ name }) => name);
+  const found: Survey = { objects: [], unrelatedPath: undefined };
+  for (const name of directories) await survey(place, name, name === TOMBSTONES ? LEVELS : LEVELS - 1, found);
+  if (found.unrelatedPath !== undefined) return found.unrelatedPath;
+  return directories.length === 0 || (await someIsOurs(place, found.objects))
+    ? undefined
+    : listText(directories);
+}
+
+export function unusableState(
+  root: string,
+  what: string,
+  fix: string,
+  why = 'ticks record status and runs there, so that no slot runs twice',
+): Diagnostic {
+  const problem = `The state directory ${root} cannot be used: ${what}.`;
+  return { code: 'StateUnusable', severity: 'error', what: problem, why, fix };
 }
 
 /** Converts a file system or store error to a diagnostic. Rethrows other errors. */
@@ -36,40 +98,21 @@ export type StateDirectoryCheck =
   | { readonly ok: true; readonly resourceVersion: number | undefined }
   | { readonly ok: false; readonly diagnostic: Diagnostic };
 
-function checkMeta(root: string, meta: StateMetadata): StateDirectoryCheck {
-  switch (meta.state) {
-    case 'ready':
-      return { ok: true, resourceVersion: meta.resourceVersion };
-    case 'damaged': {
-      const fix = `restore ${join(root, META_FILE)} from a backup, or remove it: the counter is then found from the objects`;
-      return {
-        ok: false,
-        diagnostic: unusableState(root, `${META_FILE} is invalid: ${meta.reason}`, fix),
-      };
-    }
-    case 'newer':
-      return {
-        ok: false,
-        diagnostic: {
-          code: 'StateVersion',
-          severity: 'error',
-          what: `The state directory ${root} has format version ${meta.formatVersion}; this build knows version ${FORMAT_VERSION}.`,
-          why: 'A newer build wrote it, and an older one could lose what it cannot read. Nothing was changed.',
-          fix: 'use that newer build, or another directory with --state',
-        },
-      };
+function checkMeta(root: string, text: string): StateDirectoryCheck {
+  const meta = parseMeta(text);
+  if (meta.state === 'ready') return { ok: true, resourceVersion: meta.resourceVersion };
+  if (meta.state === 'damaged') {
+    const fix = `restore ${join(root, META_FILE)} from a backup, or remove it: the counter is then found from the objects`;
+    return { ok: false, diagnostic: unusableState(root, `${META_FILE} is invalid: ${meta.reason}`, fix) };
   }
-}
-
-function notAStateDirectory({ root }: LockContext, unrelated: string): StateDirectoryCheck {
-  const fix = `Pass a new or empty directory to --state. If this state directory has lost its ${META_FILE}, restore that file.`;
-  const diagnostic = unusableState(
-    root,
-    `it has no ${META_FILE} and contains unrelated files: ${unrelated}`,
-    fix,
-  );
-  const why = 'a tick writes and removes files there, which could damage unrelated files';
-  return { ok: false, diagnostic: { ...diagnostic, why } };
+  const diagnostic: Diagnostic = {
+    code: 'StateVersion',
+    severity: 'error',
+    what: `The state directory ${root} has format version ${meta.formatVersion}; this build knows version ${FORMAT_VERSION}.`,
+    why: 'A newer build wrote it, and an older one could lose what it cannot read. Nothing was changed.',
+    fix: 'use that newer build, or another directory with --state',
+  };
+  return { ok: false, diagnostic };
 }
 
 /** Checks whether the state directory is usable. A directory that does not exist yet is usable. */
@@ -78,14 +121,16 @@ export async function openStateDirectory(place: LockContext): Promise<StateDirec
     place.files.read(join(place.root, META_FILE)).catch(ignoreMissing);
   try {
     const text = await readMeta();
-    if (text !== undefined) return checkMeta(place.root, parseMeta(text));
+    if (text !== undefined) return checkMeta(place.root, text);
     const unrelated = await findUnrelatedFiles(place).catch(ignoreMissing);
     if (unrelated === undefined) return { ok: true, resourceVersion: undefined };
     // Another process may have initialised the directory since the first read.
     const begun = await readMeta();
-    return begun === undefined
-      ? notAStateDirectory(place, unrelated)
-      : checkMeta(place.root, parseMeta(begun));
+    if (begun !== undefined) return checkMeta(place.root, begun);
+    const what = `it has no ${META_FILE} and contains unrelated files: ${unrelated}`;
+    const fix = `Pass a new or empty directory to --state. If this state directory has lost its ${META_FILE}, restore that file.`;
+    const why = 'a tick writes and removes files there, which could damage unrelated files';
+    return { ok: false, diagnostic: unusableState(place.root, what, fix, why) };
   } catch (error) {
     return { ok: false, diagnostic: unusableStateFromError(place.root, error) };
   }
@@ -102,9 +147,6 @@ export async function makeDirectories(place: LockContext, path: string): Promise
   }
   await place.files.syncDirectory(dirname(path));
 }
-
-/** Levels below the state directory: group, kind, namespace. */
-const LEVELS = 3;
 
 /** Removes this store's temporary files after a crash. */
 export async function removeLeftovers(place: LockContext, path = place.root, levels = LEVELS): Promise<void> {

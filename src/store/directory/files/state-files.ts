@@ -1,5 +1,16 @@
-import { link, mkdir, open, readdir, realpath, rename, unlink } from 'node:fs/promises';
-import { readText } from './read-text.ts';
+import { constants } from 'node:fs';
+import {
+  type FileHandle,
+  link,
+  mkdir,
+  open,
+  readdir,
+  readlink,
+  realpath,
+  rename,
+  unlink,
+} from 'node:fs/promises';
+import { codeOf, fileError } from './file-error.ts';
 
 export interface DirectoryEntry {
   readonly name: string;
@@ -39,30 +50,73 @@ async function writeNew(path: string, text: string, durable: boolean): Promise<v
   }
 }
 
-async function syncDirectory(path: string): Promise<void> {
-  const directory = await open(path, 'r');
+/** Well above the API server's object size limit of 1.5 MiB. */
+const MAX_BYTES = 16 * 1024 * 1024;
+const FLAGS = constants.O_RDONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
+
+/** Reports a broken symbolic link as an error rather than as a missing file. */
+async function openThere(path: string): Promise<FileHandle> {
   try {
-    await directory.sync();
-  } finally {
-    await directory.close();
+    return await open(path, FLAGS);
+  } catch (error) {
+    const isLink = await readlink(path).then(
+      () => true,
+      () => false,
+    );
+    throw codeOf(error) === 'ENOENT' && isLink ? fileError('ENOLINK', path) : error;
   }
 }
 
-async function list(path: string): Promise<readonly DirectoryEntry[]> {
-  const entries = await readdir(path, { withFileTypes: true });
-  return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
+/** Does not trust the reported size: a file may grow, and files in /proc report 0. */
+async function readUpTo(file: FileHandle, size: number, path: string): Promise<Uint8Array> {
+  let buffer = Buffer.allocUnsafe(size + 1);
+  let length = 0;
+  for (;;) {
+    const { bytesRead } = await file.read(buffer, length, buffer.length - length, null);
+    if (bytesRead === 0) return buffer.subarray(0, length);
+    length += bytesRead;
+    if (length > MAX_BYTES) throw fileError('EFBIG', path);
+    if (length === buffer.length) buffer = Buffer.concat([buffer], length * 2);
+  }
+}
+
+async function readRegular(file: FileHandle, path: string): Promise<Uint8Array> {
+  const stats = await file.stat();
+  if (stats.isDirectory()) throw fileError('EISDIR', path);
+  if (!stats.isFile()) throw fileError('EFTYPE', path);
+  if (stats.size > MAX_BYTES) throw fileError('EFBIG', path);
+  return readUpTo(file, stats.size, path);
+}
+
+/**
+ * Reads a regular file. The type is checked first, because a pipe or device could block the tick forever.
+ * @throws system errors, and `EISDIR`, `EFTYPE` (device, socket or pipe), `EFBIG` (over 16 MiB), `ENOLINK`
+ * (broken link) or `EILSEQ` (not UTF-8)
+ */
+export async function readText(path: string): Promise<string> {
+  const file = await openThere(path);
+  const bytes = await readRegular(file, path).finally(() => file.close());
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    throw fileError('EILSEQ', path);
+  }
 }
 
 export const nodeFileSystem: StateFiles = {
   read: readText,
   realPath: (path) => realpath(path),
-  list,
-  writeNew,
-  rename: (from, to) => rename(from, to),
-  link: (from, to) => link(from, to),
-  remove: (path) => unlink(path),
-  createDirectory: async (path) => {
-    await mkdir(path);
+  list: async (path) => {
+    const entries = await readdir(path, { withFileTypes: true });
+    return entries.map((entry) => ({ name: entry.name, isDirectory: entry.isDirectory() }));
   },
-  syncDirectory: syncDirectory,
+  writeNew,
+  rename,
+  link,
+  remove: unlink,
+  createDirectory: (path) => mkdir(path),
+  syncDirectory: async (path) => {
+    const directory = await open(path, 'r');
+    await directory.sync().finally(() => directory.close());
+  },
 };

@@ -1,17 +1,15 @@
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
-import type { Json, JsonObject, KubeObject, Metadata, ObjectKey } from '#core/object/object.ts';
+import type { Json, KubeObject, Metadata, ObjectKey } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import type { Annotated } from '#store/directory/annotations.ts';
 import { codeOf, explainFileError } from './file-error.ts';
 import { objectPath } from './state-path.ts';
 
-/** Whether the object comes from a manifest or exists only in the state directory. */
-export type ObjectOrigin = 'manifest' | 'store';
-
 export interface StateRecord {
   readonly object: KubeObject;
-  readonly origin: ObjectOrigin;
+  /** Whether the object comes from a manifest or exists only in the state directory. */
+  readonly origin: 'manifest' | 'store';
   /** Set only for objects that come from a manifest. */
   readonly annotated?: Annotated | undefined;
 }
@@ -32,6 +30,8 @@ export type StateFileContent =
       readonly holds?: ObjectKey;
     };
 
+export type DamagedFile = Extract<StateFileContent, { state: 'damaged' }>;
+
 /** These two annotations exist only in state files. The store strips them when reading. */
 const ORIGIN = 'minutehand.dev/origin';
 /** The manifest's values of overridden annotations, as JSON. */
@@ -42,10 +42,8 @@ export function isReservedAnnotation(name: string): boolean {
   return name === ORIGIN || name === ANNOTATED;
 }
 
-function isTextMap(value: unknown): boolean {
-  return (
-    value === undefined || (isObject(value) && Object.values(value).every((item) => typeof item === 'string'))
-  );
+function isTextMap(value: unknown = {}): boolean {
+  return isObject(value) && Object.values(value).every((item) => typeof item === 'string');
 }
 
 function isListOf(value: unknown, accepts: (item: Json) => boolean): boolean {
@@ -98,50 +96,28 @@ function isAnnotated(value: unknown): value is Annotated {
   return isObject(value) && Object.values(value).every((then) => then === null || typeof then === 'string');
 }
 
-/** Parses the stored annotation overrides. An invalid value is an error, because ignoring it would revert them. */
-function parseAnnotated(text: string | undefined): Annotated | undefined | 'unusable' {
-  if (text === undefined) return undefined;
-  const value = parseJson(text);
-  return isAnnotated(value) ? value : 'unusable';
-}
-
 /** Parses a state file. The file counts as damaged unless it contains the object that its path names. */
 export function parseState(text: string, path: string): StateFileContent {
+  const damaged = (reason: string): DamagedFile => ({ state: 'damaged', reason, isText: true });
   const value = parseJson(text);
-  if (value === undefined) return { state: 'damaged', reason: 'it is not complete JSON', isText: true };
-  if (!isKubeObject(value))
-    return {
-      state: 'damaged',
-      reason: 'it is not a Kubernetes object with a uid and a resourceVersion',
-      isText: true,
-    };
+  if (value === undefined) return damaged('it is not complete JSON');
+  if (!isKubeObject(value)) return damaged('it is not a Kubernetes object with a uid and a resourceVersion');
   const holds = keyOf(value);
   if (objectPath(holds) !== path)
-    return {
-      state: 'damaged',
-      reason: `it contains ${keyText(holds)}, which belongs in another file`,
-      isText: true,
-      holds,
-    };
+    return { ...damaged(`it contains ${keyText(holds)}, which belongs in another file`), holds };
   const object = withoutMarks(value);
   if (value.metadata.annotations?.[ORIGIN] !== 'manifest')
     return { state: 'stored', record: { object, origin: 'store' }, text };
-  const annotated = parseAnnotated(value.metadata.annotations[ANNOTATED]);
-  if (annotated === 'unusable')
-    return { state: 'damaged', reason: `its annotation ${ANNOTATED} is invalid`, isText: true };
+  const overrides = value.metadata.annotations[ANNOTATED];
+  if (overrides === undefined) return { state: 'stored', record: { object, origin: 'manifest' }, text };
+  const annotated = parseJson(overrides);
+  // Ignoring an invalid value would revert the overrides.
+  if (!isAnnotated(annotated)) return damaged(`its annotation ${ANNOTATED} is invalid`);
   return { state: 'stored', record: { object, origin: 'manifest', annotated }, text };
 }
 
 /** Errors caused by the file's type or content. Retrying does not help. */
-const CONTENT_CODES: ReadonlySet<string> = new Set([
-  'EILSEQ',
-  'EISDIR',
-  'EFTYPE',
-  'ENXIO',
-  'EFBIG',
-  'ELOOP',
-  'ENOLINK',
-]);
+const CONTENT_CODES = ['EILSEQ', 'EISDIR', 'EFTYPE', 'ENXIO', 'EFBIG', 'ELOOP', 'ENOLINK'];
 
 /** Classifies a file system error from reading a state file. Rethrows other errors. */
 export function classifyStateReadError(error: unknown): StateFileContent {
@@ -149,26 +125,17 @@ export function classifyStateReadError(error: unknown): StateFileContent {
   if (code === undefined) throw error;
   if (code === 'ENOENT') return { state: 'missing' };
   const reason = explainFileError(code).cause;
-  return CONTENT_CODES.has(code) ? { state: 'damaged', reason } : { state: 'damaged', reason, code };
+  return CONTENT_CODES.includes(code) ? { state: 'damaged', reason } : { state: 'damaged', reason, code };
 }
 
 /** For objects from manifests, only metadata, spec and status are stored. A Secret's data is never copied. */
-function keptPart(record: StateRecord): JsonObject | KubeObject {
+function keptPart(record: StateRecord): object {
   const object = withoutMarks(record.object);
   if (record.origin === 'store') return object;
   const { apiVersion, kind, metadata, spec, status } = object;
-  const annotations = {
-    ...metadata.annotations,
-    [ORIGIN]: 'manifest',
-    ...(record.annotated === undefined ? {} : { [ANNOTATED]: canonicalJson(record.annotated) }),
-  };
-  return {
-    apiVersion,
-    kind,
-    metadata: { ...metadata, annotations },
-    ...(spec === undefined ? {} : { spec }),
-    ...(status === undefined ? {} : { status }),
-  };
+  const overrides = record.annotated && canonicalJson(record.annotated);
+  const annotations = { ...metadata.annotations, [ORIGIN]: 'manifest', [ANNOTATED]: overrides };
+  return { apiVersion, kind, metadata: { ...metadata, annotations }, spec, status };
 }
 
 /** Serialises with sorted keys, so that equal objects give equal files. */

@@ -1,4 +1,5 @@
 import type { ObjectKey } from '#core/object/object.ts';
+import { EVENT } from '#core/object/resource.ts';
 import { sha256 } from '#store/directory/digest.ts';
 
 /** Short enough for the name and `.json` to fit the file system's limit of 255 bytes. */
@@ -10,6 +11,8 @@ export const TOMBSTONES = '.deleted';
 /** The directory of cluster-scoped objects. */
 const NO_NAMESPACE = '_';
 const CORE_GROUP = 'core';
+/** Levels below the state directory: group, kind, namespace. */
+export const LEVELS = 3;
 
 function escapeCharacter(character: string): string {
   return [...Buffer.from(character)]
@@ -37,6 +40,8 @@ export function kindDirectory(group: string, kind: string): string {
   return `${first}/${encodeSegment(kind.toLowerCase())}`;
 }
 
+export const EVENTS_DIRECTORY = kindDirectory(EVENT.group, EVENT.kind);
+
 /** The object's file, relative to the state directory. */
 export function objectPath(key: ObjectKey): string {
   const namespace = key.namespace === '' ? NO_NAMESPACE : encodeAvoiding(NO_NAMESPACE, key.namespace);
@@ -62,8 +67,9 @@ export function tombstonePath(path: string): string {
   return `${TOMBSTONES}/${path}`;
 }
 
+/** Gives `.` for a name in the state directory itself. */
 export function directoryOf(path: string): string {
-  return path.slice(0, path.lastIndexOf('/'));
+  return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
 }
 
 /** Temporary names start with a dot, names of objects never do. */

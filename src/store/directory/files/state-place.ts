@@ -1,11 +1,65 @@
 import type { FieldPath, Place } from '#core/object/object.ts';
-import type { Session } from '#store/directory/session.ts';
-import { jsonOffset } from './json-offset.ts';
 import type { StateRecord } from './state-object.ts';
 
-/** The path for messages, based on the directory as it was passed to --state. */
-export function displayPath(session: Session, path: string): string {
-  return `${session.shown.replace(/(?<=.)\/+$/, '')}/${path}`;
+/** A position in valid JSON. */
+interface Cursor {
+  readonly text: string;
+  at: number;
+}
+
+const TOKEN = /"(?:[^"\\]|\\.)*"|[[\]{}:,]|[^\s[\]{}:,"]+/g;
+
+function take(cursor: Cursor): { readonly text: string; readonly start: number } {
+  TOKEN.lastIndex = cursor.at;
+  const found = TOKEN.exec(cursor.text);
+  const token = { text: found?.[0] ?? '', start: found?.index ?? cursor.text.length };
+  cursor.at = token.start + token.text.length;
+  return token;
+}
+
+const peek = (cursor: Cursor) => take({ ...cursor });
+
+function skipValue(cursor: Cursor): void {
+  let depth = 0;
+  do {
+    const { text } = take(cursor);
+    if (text === '{' || text === '[') depth += 1;
+    if (text === '}' || text === ']') depth -= 1;
+    if (text === '') return;
+  } while (depth > 0);
+}
+
+/**
+ * Advances into the next object or array, up to the value at `step`.
+ * @returns the offset of the key or item, or undefined if it is missing
+ */
+function enter(cursor: Cursor, step: string | number): number | undefined {
+  const open = take(cursor).text;
+  if (open !== '{' && open !== '[') return undefined;
+  for (let index = 0; ; index += 1) {
+    const { text, start } = peek(cursor);
+    if (text === '' || text === '}' || text === ']') return undefined;
+    if (open === '{') {
+      take(cursor);
+      take(cursor);
+    }
+    const name = open === '{' ? JSON.parse(text) : index;
+    if (name === step) return start;
+    skipValue(cursor);
+    if (peek(cursor).text === ',') take(cursor);
+  }
+}
+
+/** Returns the offset of the value at a path, or of its nearest existing parent's key. */
+export function jsonOffset(text: string, path: FieldPath): number {
+  const cursor: Cursor = { text, at: 0 };
+  let parent = peek(cursor).start;
+  for (const step of path) {
+    const found = enter(cursor, step);
+    if (found === undefined) return parent;
+    parent = found;
+  }
+  return peek(cursor).start;
 }
 
 export function positionInStateFile(file: string, text: string, path: FieldPath): Place {

@@ -1,14 +1,14 @@
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import type { Tombstone } from '#store/directory/resolve.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
-import { codeOf, ignoreMissing } from './file-error.ts';
+import { codeOf, ignoreMissing, onFile, StoreFailure } from './file-error.ts';
 import type { DirectoryEntry, StateFiles } from './state-files.ts';
+import type { StateRecord } from './state-object.ts';
 import { classifyStateReadError, parseState, type StateFileContent } from './state-object.ts';
 import { isObjectDirectory, isObjectFile, namespaceOfDirectory, tombstonePath } from './state-path.ts';
-import { onFile, StoreFailure } from './store-failure.ts';
 
 /** Enough to keep a disk busy, far from any limit of open files. */
 const READS_IN_FLIGHT = 16;
@@ -31,14 +31,8 @@ export interface StateReader {
   readonly pathsOfKind: (directory: string) => Promise<readonly string[]>;
   readonly kinds: () => Promise<readonly string[]>;
   readonly storedAt: (paths: readonly string[]) => Promise<ReadonlyMap<string, StateFileContent>>;
-}
-
-function parseTombstone(text: string): Tombstone {
-  return { uid: textMember(parseJson(text), 'uid') };
-}
-
-export function tombstoneText(uid: string): string {
-  return `${JSON.stringify({ uid }, undefined, 2)}\n`;
+  /** Reads all objects of these kinds, and skips damaged files. */
+  readonly recordsOf: (kinds: readonly string[]) => Promise<readonly StateRecord[]>;
 }
 
 /** Lists a directory in name order. A missing one is empty. */
@@ -51,7 +45,11 @@ async function directoriesOf(files: StateFiles, root: string, path: string): Pro
   const entries = await entriesOf(files, join(root, path));
   return entries
     .filter((entry) => entry.isDirectory && isObjectDirectory(entry.name))
-    .map((entry) => entry.name);
+    .map((entry) => posix.join(path, entry.name));
+}
+
+async function readEach<T, R>(items: readonly T[], read: (item: T) => Promise<readonly R[]>): Promise<R[]> {
+  return (await mapLimited(items, READS_IN_FLIGHT, read)).flat();
 }
 
 async function objectFilesOf(files: StateFiles, root: string, path: string): Promise<readonly string[]> {
@@ -71,30 +69,16 @@ async function readNamespace(
   root: string,
   directory: string,
   entry: DirectoryEntry,
-): Promise<NamespaceDirectory | undefined> {
-  if (!entry.isDirectory) {
-    const fault = 'it is not a directory';
-    return mayBeNamespace(entry.name) ? { directory, paths: [], fault } : undefined;
-  }
-  if (!isObjectDirectory(entry.name)) return undefined;
+): Promise<readonly NamespaceDirectory[]> {
+  if (!entry.isDirectory)
+    return mayBeNamespace(entry.name) ? [{ directory, paths: [], fault: 'it is not a directory' }] : [];
+  if (!isObjectDirectory(entry.name)) return [];
   try {
-    return { directory, paths: await objectFilesOf(files, root, directory) };
+    return [{ directory, paths: await objectFilesOf(files, root, directory) }];
   } catch (error) {
-    if (error instanceof StoreFailure) return { directory, paths: [], fault: error.reason };
+    if (error instanceof StoreFailure) return [{ directory, paths: [], fault: error.reason }];
     throw error;
   }
-}
-
-async function readNamespaces(
-  files: StateFiles,
-  root: string,
-  kind: string,
-): Promise<readonly NamespaceDirectory[]> {
-  const entries = await entriesOf(files, join(root, kind));
-  const read = await mapLimited(entries, READS_IN_FLIGHT, (entry) =>
-    readNamespace(files, root, `${kind}/${entry.name}`, entry),
-  );
-  return read.flatMap((directory) => directory ?? []);
 }
 
 async function readStored(files: StateFiles, root: string, path: string): Promise<StateFileContent> {
@@ -110,21 +94,13 @@ async function readTombstone(files: StateFiles, root: string, path: string): Pro
   const file = join(root, tombstonePath(path));
   return onFile(file, 'read', async () => {
     try {
-      return parseTombstone(await files.read(file));
+      return { uid: textMember(parseJson(await files.read(file)), 'uid') };
     } catch (error) {
       if (codeOf(error) === 'ENOENT') return undefined;
       if (codeOf(error) === 'EILSEQ') return { uid: undefined };
       throw error;
     }
   });
-}
-
-async function listKinds(files: StateFiles, root: string): Promise<readonly string[]> {
-  const groups = await directoriesOf(files, root, '.');
-  const kinds = await mapLimited(groups, READS_IN_FLIGHT, async (group) =>
-    (await directoriesOf(files, root, group)).map((kind) => `${group}/${kind}`),
-  );
-  return kinds.flat();
 }
 
 const NOTHING: StateReader = {
@@ -134,26 +110,30 @@ const NOTHING: StateReader = {
   pathsOfKind: async () => [],
   kinds: async () => [],
   storedAt: async () => new Map(),
+  recordsOf: async () => [],
 };
 
 export function stateReader(files: StateFiles, root: string | undefined): StateReader {
   if (root === undefined) return NOTHING;
-  return {
+  const reader: StateReader = {
     stored: (path) => readStored(files, root, path),
     tombstone: (path) => readTombstone(files, root, path),
-    namespacesOfKind: (directory) => readNamespaces(files, root, directory),
-    pathsOfKind: async (directory) => {
-      const namespaces = await directoriesOf(files, root, directory);
-      return (
-        await mapLimited(namespaces, READS_IN_FLIGHT, (name) =>
-          objectFilesOf(files, root, `${directory}/${name}`),
-        )
-      ).flat();
-    },
-    kinds: () => listKinds(files, root),
-    storedAt: async (paths) => {
-      const read = await mapLimited(paths, READS_IN_FLIGHT, (path) => readStored(files, root, path));
-      return new Map(paths.map((path, index) => [path, read[index] ?? { state: 'missing' }]));
+    namespacesOfKind: async (kind) =>
+      readEach(await entriesOf(files, join(root, kind)), (entry) =>
+        readNamespace(files, root, `${kind}/${entry.name}`, entry),
+      ),
+    pathsOfKind: async (kind) =>
+      readEach(await directoriesOf(files, root, kind), (path) => objectFilesOf(files, root, path)),
+    kinds: async () =>
+      readEach(await directoriesOf(files, root, '.'), (group) => directoriesOf(files, root, group)),
+    storedAt: async (paths) =>
+      new Map(
+        await mapLimited(paths, READS_IN_FLIGHT, async (path) => [path, await reader.stored(path)] as const),
+      ),
+    recordsOf: async (kinds) => {
+      const stored = await reader.storedAt((await Promise.all(kinds.map(reader.pathsOfKind))).flat());
+      return [...stored.values()].flatMap((file) => (file.state === 'stored' ? [file.record] : []));
     },
   };
+  return reader;
 }

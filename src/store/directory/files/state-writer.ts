@@ -3,13 +3,11 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { sha256 } from '#store/directory/digest.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
-import { codeOf, ignoreFileError } from './file-error.ts';
+import { codeOf, ignoreFileError, onFile, StoreFailure } from './file-error.ts';
 import { holdsLock, type LockContext } from './lock.ts';
 import { META_FILE, serializeMeta, versionNumber } from './meta.ts';
 import { type StateRecord, serializeState } from './state-object.ts';
 import { directoryOf, objectPath, temporaryName, tombstonePath } from './state-path.ts';
-import { tombstoneText } from './state-reader.ts';
-import { onFile, StoreFailure } from './store-failure.ts';
 
 /** Resource versions are reserved in blocks, so that most writes need not update `meta.json`. */
 const VERSION_BLOCK = 100;
@@ -43,19 +41,15 @@ interface WriterState {
   written: boolean;
 }
 
-async function guard(state: WriterState): Promise<void> {
-  const { root } = state.lock;
-  const held = await onFile(join(root, 'lock'), 'write', () => holdsLock(state.lock));
-  if (!held)
-    throw new StoreFailure(
-      'lost',
-      `The lock of ${root} was lost: this tick took too long, or the lock file was removed.`,
-    );
+async function guard({ lock }: WriterState): Promise<void> {
+  if (await onFile(join(lock.root, 'lock'), 'write', () => holdsLock(lock))) return;
+  const why = 'this tick took too long, or the lock file was removed';
+  throw new StoreFailure('lost', `The lock of ${lock.root} was lost: ${why}.`);
 }
 
 async function makeDirectory(state: WriterState, path: string): Promise<void> {
-  if (path === '' || path === '.' || state.directories.has(path)) return;
-  const parent = path.includes('/') ? directoryOf(path) : '.';
+  if (path === '.' || state.directories.has(path)) return;
+  const parent = directoryOf(path);
   await makeDirectory(state, parent);
   const { files, root } = state.lock;
   await onFile(join(root, path), 'write', async () => {
@@ -69,11 +63,6 @@ async function makeDirectory(state: WriterState, path: string): Promise<void> {
   state.directories.add(path);
 }
 
-function temporaryIn(state: WriterState, directory: string): string {
-  state.temporaries += 1;
-  return join(state.lock.root, directory, temporaryName(state.digest, state.temporaries));
-}
-
 interface TextFile {
   readonly path: string;
   readonly text: string;
@@ -83,11 +72,13 @@ interface TextFile {
 async function replaceFiles(state: WriterState, targets: readonly TextFile[]): Promise<void> {
   const { files, root } = state.lock;
   const staged = targets.map(({ path, text }) => {
-    const directory = path.includes('/') ? directoryOf(path) : '.';
-    return { path, text, directory, temporary: temporaryIn(state, directory) };
+    const directory = directoryOf(path);
+    state.temporaries += 1;
+    const temporary = join(root, directory, temporaryName(state.digest, state.temporaries));
+    return { path, text, directory, temporary };
   });
-  for (const directory of new Set(staged.map((file) => file.directory)))
-    await makeDirectory(state, directory);
+  const directories = new Set(staged.map((file) => file.directory));
+  for (const directory of directories) await makeDirectory(state, directory);
   const failures = await mapLimited(staged, WRITES_IN_FLIGHT, (file) =>
     onFile(join(root, file.path), 'write', () => files.writeNew(file.temporary, file.text, true)).then(
       () => undefined,
@@ -103,7 +94,7 @@ async function replaceFiles(state: WriterState, targets: readonly TextFile[]): P
   for (const file of staged) {
     await onFile(join(root, file.path), 'write', () => files.rename(file.temporary, join(root, file.path)));
   }
-  for (const directory of new Set(staged.map((file) => file.directory))) {
+  for (const directory of directories) {
     await onFile(join(root, directory), 'write', () => files.syncDirectory(join(root, directory)));
   }
 }
@@ -120,15 +111,12 @@ async function takeVersion(state: WriterState, after: number): Promise<number> {
   return next;
 }
 
-function withVersion(object: KubeObject, version: number): KubeObject {
-  return { ...object, metadata: { ...object.metadata, resourceVersion: String(version) } };
-}
-
 async function putBatch(state: WriterState, records: readonly StateRecord[]): Promise<readonly KubeObject[]> {
   const versioned: StateRecord[] = [];
   for (const record of records) {
     const version = await takeVersion(state, versionNumber(record.object.metadata.resourceVersion));
-    versioned.push({ ...record, object: withVersion(record.object, version) });
+    const metadata = { ...record.object.metadata, resourceVersion: String(version) };
+    versioned.push({ ...record, object: { ...record.object, metadata } });
   }
   await replaceFiles(
     state,
@@ -170,15 +158,8 @@ async function inBatches<T>(
 /** @param last the highest resource version that may be in use */
 export function stateWriter(lock: LockContext, last: number): StateWriter {
   const digest = sha256(lock.holder);
-  const state: WriterState = {
-    lock,
-    digest,
-    directories: new Set(),
-    last,
-    limit: last,
-    temporaries: 0,
-    written: false,
-  };
+  const directories = new Set<string>();
+  const state: WriterState = { lock, digest, directories, last, limit: last, temporaries: 0, written: false };
   return {
     put: async (records) => {
       const written: KubeObject[] = [];
@@ -188,10 +169,12 @@ export function stateWriter(lock: LockContext, last: number): StateWriter {
       return written;
     },
     drop: (paths) => inBatches(state, paths, (batch) => removeFiles(state, batch)),
-    writeTombstone: (path, uid) =>
-      inBatches(state, [{ path: tombstonePath(path), text: tombstoneText(uid) }], (batch) =>
-        replaceFiles(state, batch),
-      ),
+    writeTombstone: async (path, uid) => {
+      await guard(state);
+      await replaceFiles(state, [
+        { path: tombstonePath(path), text: `${JSON.stringify({ uid }, null, 2)}\n` },
+      ]);
+    },
     removeTombstones: (paths) =>
       inBatches(state, paths.map(tombstonePath), (batch) => removeFiles(state, batch)),
     nextVersion: async () => {

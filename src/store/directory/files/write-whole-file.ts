@@ -9,10 +9,6 @@ function isReplaceable(path: string): boolean {
   return found === undefined || found.isFile() || found.isSymbolicLink();
 }
 
-function notAFileError(path: string): Error {
-  return Object.assign(new Error(`${path} is not a regular file`), { code: 'EFTYPE' });
-}
-
 /**
  * Writes a file atomically through a synced temporary file. Rejects with `EFTYPE` if the path is a directory,
  * device or pipe.
@@ -22,7 +18,8 @@ export async function writeFileAtomically(
   text: string,
   files: StateFiles = nodeFileSystem,
 ): Promise<void> {
-  if (!isReplaceable(path)) throw notAFileError(path);
+  if (!isReplaceable(path))
+    throw Object.assign(new Error(`${path} is not a regular file`), { code: 'EFTYPE' });
   const temporary = join(dirname(path), `.minutehand-${randomHex(6)}.tmp`);
   try {
     await files.writeNew(temporary, text, true);

@@ -1,13 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { connect as connectTo } from '#store/cluster/auth/connect.ts';
-import { inClusterConnection, isInCluster } from '#store/cluster/auth/in-cluster.ts';
-import {
-  type Environment,
-  type KubeconfigRequest,
-  kubeconfigFiles,
-} from '#store/cluster/auth/kubeconfig-files.ts';
+import type { Environment } from '#net/proxy.ts';
+import { connect as connectTo, inClusterConnection, isInCluster } from '#store/cluster/auth/connect.ts';
+import { type KubeconfigRequest, kubeconfigFiles } from '#store/cluster/auth/kubeconfig-files.ts';
 import { type Connection, ConnectionError } from '#store/cluster/http/connection.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import { connect } from '#store/cluster/auth/connect.ts';
-import type { ConnectContext } from '#store/cluster/auth/connect-context.ts';
 import type { KubeconfigRequest } from '#store/cluster/auth/kubeconfig-files.ts';
-import { type Connection, ConnectionError } from '#store/cluster/http/connection.ts';
+import { type ConnectContext, type Connection, ConnectionError } from '#store/cluster/http/connection.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 /** One cluster `stage` and one user `ann`, chosen by the current context. */

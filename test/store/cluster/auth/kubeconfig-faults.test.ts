@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { inClusterConnection } from '#store/cluster/auth/in-cluster.ts';
+import { inClusterConnection } from '#store/cluster/auth/connect.ts';
 import { selfSigned } from '#test/support/certificate.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { connectBy, connectionErrorOf, kubeconfigOf } from './kubeconfig-case.ts';

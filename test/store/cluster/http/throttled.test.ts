@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
-import { chargeRetryBudget, type RetryBudget } from '#store/cluster/http/retry.ts';
+import { chargeRetryBudget, type RetryBudget } from '#store/cluster/http/client.ts';
 import { openOn, serveStatusCodes } from '#test/store/cluster/support.ts';
 
 test.each([

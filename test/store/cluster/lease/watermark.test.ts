@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
-import { LEASE } from '#store/cluster/lease/lease.ts';
+import { LEASE } from '#core/object/resource.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { memoryLease } from '#test/fakes/memory-watermark.ts';
 import { openOn } from '#test/store/cluster/support.ts';

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import type { RetriedResponse } from '#store/cluster/http/client.ts';
-import { createRequestCounter } from '#store/cluster/http/request-counter.ts';
 import { peekContinueToken, requestPage } from '#store/cluster/read/page-prefetch.ts';
 
 const DECOY = { metadata: { name: 'a', annotations: { note: '"continue":"x"', continue: 'y' } } };
@@ -46,8 +45,6 @@ test('the next page is requested before the current one is parsed', async () => 
       log.push(`read ${path}`);
       return { state: 'ok', body: JSON.parse(text), mayHaveArrived: false } satisfies RetriedResponse;
     },
-    requests: createRequestCounter().requests,
-    close: () => {},
   };
   const pathOf = (token: string | undefined): string => (token === undefined ? '/list' : `/list?${token}`);
   const first = requestPage({ client, pathOf, isOver: false }, undefined);
@@ -68,8 +65,6 @@ test('no page is prefetched once the list is abandoned', async () => {
       await atOnce?.(custom('two'));
       return { state: 'ok', body: {}, mayHaveArrived: false } satisfies RetriedResponse;
     },
-    requests: createRequestCounter().requests,
-    close: () => {},
   };
   const sent = requestPage({ client, pathOf: () => '/list', isOver: true }, undefined);
   await sent.answer;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FieldPath } from '#core/object/object.ts';
-import { jsonOffset } from '#store/directory/files/json-offset.ts';
+import { jsonOffset } from '#store/directory/files/state-place.ts';
 
 const TEXT = '{ "a": {"b": [1, {"c": "x,}"}, -2.5e3]},\n  "q\\"uote": null, "d": [] }';
 

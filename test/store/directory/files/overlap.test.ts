@@ -1,7 +1,7 @@
 import { mkdir, symlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { manifestOverlapProblem } from '#store/directory/files/overlap.ts';
+import { manifestOverlapProblem } from '#store/directory/files/prepare-state.ts';
 import { nodeFileSystem } from '#store/directory/files/state-files.ts';
 import { memoryFiles } from '#test/fakes/memory-files.ts';
 import { openOn, STATE } from '#test/store/directory/support.ts';

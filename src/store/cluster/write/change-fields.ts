@@ -1,0 +1,100 @@
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { pointerOf } from '#core/object/pointer.ts';
+import { withSpecField } from '#core/object/spec-field.ts';
+import { readObject } from '#store/cluster/http/read-object.ts';
+import type { Session } from '#store/cluster/http/session.ts';
+import { getObject } from '#store/cluster/read/get-object.ts';
+import type { WriteResult } from '#store/port.ts';
+import {
+  type PatchOperation,
+  patchObject,
+  readWriteTarget,
+  sendPatch,
+  type WriteTarget,
+} from './patch-object.ts';
+import { failedWrite, patchFailure } from './write-result.ts';
+
+type Annotations = Readonly<Record<string, string | null>>;
+
+function pointer(name: string): string {
+  return pointerOf(['metadata', 'annotations', name]);
+}
+
+function hasAnnotations(live: KubeObject, annotations: Annotations): boolean {
+  const now = live.metadata.annotations ?? {};
+  return Object.entries(annotations).every(([name, value]) =>
+    value === null ? !Object.hasOwn(now, name) : Object.hasOwn(now, name) && now[name] === value,
+  );
+}
+
+/** Builds the patch operations for the annotations. */
+export function annotating(live: KubeObject, annotations: Annotations): readonly PatchOperation[] {
+  const now = live.metadata.annotations ?? {};
+  const all = Object.entries(annotations);
+  const removed = all.filter(([name, value]) => value === null && Object.hasOwn(now, name));
+  const added = all.filter((entry): entry is [string, string] => entry[1] !== null);
+  const lacksMap = live.metadata.annotations === undefined && added.length > 0;
+  return [
+    ...(lacksMap ? [{ op: 'add' as const, path: '/metadata/annotations', value: {} }] : []),
+    ...removed.map(([name]) => ({ op: 'remove' as const, path: pointer(name) })),
+    ...added.map(([name, value]) => ({ op: 'add' as const, path: pointer(name), value })),
+  ];
+}
+
+/** Patches annotations, unless they already match. The patch depends on whether the object has any. */
+export async function annotateObject(
+  session: Session,
+  target: WriteTarget,
+  annotations: Annotations,
+): Promise<WriteResult> {
+  const read = await readWriteTarget(session, target);
+  if (!read.ok || hasAnnotations(read.object, annotations)) return read;
+  const isDone = (live: KubeObject): boolean => hasAnnotations(live, annotations);
+  return patchObject(session, target, annotating(read.object, annotations), isDone);
+}
+
+/**
+ * Skips no-op patches. A missing parent field is detected first, because the server would report it like a
+ * failed test.
+ */
+export async function setSpecField(
+  session: Session,
+  target: WriteTarget,
+  path: readonly string[],
+  value: Json,
+): Promise<WriteResult> {
+  const read = await readWriteTarget(session, target);
+  if (!read.ok) return read;
+  const wanted = withSpecField(read.object, path, value);
+  if (wanted.state === 'unchanged') return read;
+  if (wanted.state === 'noHolder')
+    return failedWrite('invalid', `${target.key.kind} ${target.key.name} has no ${wanted.holder}`);
+  // `add` also replaces an existing value.
+  const operation = { op: 'add', path: pointerOf(['spec', ...path]), value } as const;
+  const isDone = (live: KubeObject): boolean => withSpecField(live, path, value).state === 'unchanged';
+  return patchObject(session, target, [operation], isDone);
+}
+
+/** Removes the finalizers. Sends nothing if the object has none of them. */
+export async function removeFinalizers(
+  session: Session,
+  target: WriteTarget,
+  finalizers: readonly string[],
+): Promise<WriteResult> {
+  const { type, key, precondition } = target;
+  const isDone = ({ metadata }: KubeObject): boolean =>
+    !metadata.finalizers?.some((one) => finalizers.includes(one));
+  const read = await readWriteTarget(session, target);
+  if (!read.ok || isDone(read.object)) return read;
+  // The patch's tests ensure that the list has not changed.
+  const value = read.object.metadata.finalizers?.filter((one) => !finalizers.includes(one));
+  const answer = await sendPatch(session, target, [{ op: 'replace', path: '/metadata/finalizers', value }]);
+  // If removing the last finalizer deletes the object, some servers return only a Status.
+  if (answer.state === 'ok') return { ok: true, object: readObject(answer.body, type) ?? read.object };
+  // An earlier attempt may have succeeded without a response.
+  const again = answer.mayHaveArrived ? await getObject(session, type, key) : undefined;
+  if (again?.state === 'missing') return read;
+  if (again?.state === 'found' && again.object.metadata.uid === precondition.uid && isDone(again.object))
+    return { ok: true, object: again.object };
+  return patchFailure(answer);
+}
