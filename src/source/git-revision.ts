@@ -1,5 +1,4 @@
 import { excludeMatcher } from './files/exclude.ts';
-import { fileDiagnostic, isNotFoundError, unreadable } from './files/file-diagnostics.ts';
 import { listDirectory } from './files/list-directory.ts';
 import {
   type FileListing,
@@ -13,8 +12,13 @@ import {
 import { fileTooLarge } from './files/read-bytes.ts';
 import { type Blobs, openBlobs } from './git/blobs.ts';
 import type { CommitTree } from './git/commit-tree.ts';
-import { type OpenedCommit, openCommit, type RevisionOptions, unreadObjects } from './git/open-commit.ts';
-import { pathInCommit } from './git/path-in-commit.ts';
+import {
+  locateInCommit,
+  type OpenedCommit,
+  openCommit,
+  type RevisionOptions,
+  unreadObjects,
+} from './git/open-commit.ts';
 import { defaultLimits } from './limits.ts';
 import {
   collectManifests,
@@ -60,33 +64,23 @@ export function failedRevisionResult(fault: Fault): RevisionManifests {
   return { ...emptyManifestsWith({ ...fault, severity: 'error' }), commit: undefined };
 }
 
-function listPath(
-  given: string,
-  { commit, tree }: OpenedCommit,
-  { revision, recursive, cwd, exclude }: RevisionRequest,
-): FileListing {
-  if (given === standardInput) return invalidPath(standardInput, 'is standard input, which has no revisions');
-  if (excludeMatcher(exclude)(given)) return NO_FILES;
-  const path = pathInCommit(given, commit, cwd);
-  try {
-    const resolved = path === undefined ? undefined : tree.resolve(path);
-    if (resolved === undefined) return invalidPath(given, 'is outside the repository');
-    const shown = `${revision}:${resolved.slice(1)}`;
-    if (!tree.isFolder(resolved)) return singleFileListing(shown, resolved);
-    return { ...listDirectory({ tree, path: resolved, shown, recursive, exclude }), absent: [] };
-  } catch (error) {
-    if (isNotFoundError(error)) return missingPathListing(given);
-    return failedListing(unreadable(`${revision}:${path?.slice(1) ?? given}`, error));
-  }
-}
-
-function invalidPath(given: string, what: string): FileListing {
-  const fault: Fault = {
-    code: 'FileUnreadable',
-    what: `${given} ${what}`,
-    fix: 'specify paths in the current repository, or run the command in the other repository',
+function listPath(given: string, opened: OpenedCommit, request: RevisionRequest): FileListing {
+  const { revision, recursive, exclude } = request;
+  const invalid = (what: string): FileListing => {
+    const fix = 'specify paths in the current repository, or run the command in the other repository';
+    return failedListing({ code: 'FileUnreadable', severity: 'error', what: `${given} ${what}`, fix });
   };
-  return failedListing(fileDiagnostic(given, fault));
+  if (given === standardInput) return invalid('is standard input, which has no revisions');
+  if (excludeMatcher(exclude)(given)) return NO_FILES;
+  const found = locateInCommit(given, opened, request);
+  if (found === 'outside') return invalid('is outside the repository');
+  if (found === 'absent') return missingPathListing(given);
+  if ('code' in found) return failedListing(found);
+  const { tree } = opened;
+  const { path } = found;
+  const shown = `${revision}:${path.slice(1)}`;
+  if (!tree.isFolder(path)) return singleFileListing(shown, path);
+  return { ...listDirectory({ tree, path, shown, recursive, exclude }), absent: [] };
 }
 
 function fileReader(tree: CommitTree, blobs: Blobs): ReadFile {

@@ -19,9 +19,9 @@ export interface KustomizationRequest extends ReadOptions {
   /** The base for relative paths. Defaults to the working directory. */
   readonly cwd?: string;
   /** Added to the environment of the process. */
-  readonly env?: Readonly<Record<string, string>>;
+  readonly env?: Readonly<Record<string, string>> | undefined;
   /** The build timeout. Defaults to one minute. */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** Allows a missing path, because it may exist on the other side of a comparison. */
   readonly mayBeAbsent?: boolean;
 }
@@ -38,7 +38,7 @@ const MAX_STDERR_LENGTH = 1000;
 /** Builds and reads a kustomization. Positions name the build command, because the output is not in a file. */
 export async function readKustomization(request: KustomizationRequest): Promise<Manifests> {
   const { dir, cwd, mayBeAbsent = false } = request;
-  const path = cwd === undefined ? resolve(dir) : resolve(cwd, dir);
+  const path = resolve(cwd ?? '.', dir);
   const found = inspect(path);
   if (found === 'absent' && mayBeAbsent && !isRemote(dir)) return missingDirectoryManifests(dir);
   if (found !== 'folder') return failedBuild(notADirectory(dir));
@@ -82,12 +82,8 @@ async function build(
   request: KustomizationRequest,
 ): Promise<Built> {
   const { dir, cwd, env, timeoutMs = TIMEOUT_MS } = request;
-  const end = await runProgram(program, [...args, dir.startsWith('-') ? `./${dir}` : dir], {
-    cwd,
-    env,
-    timeoutMs,
-    mostBytes: defaultLimits.fileBytes,
-  });
+  const options = { cwd, env, timeoutMs, mostBytes: defaultLimits.fileBytes };
+  const end = await runProgram(program, [...args, dir.startsWith('-') ? `./${dir}` : dir], options);
   if (end.ok) return { bytes: end.stdout };
   if (end.reason === 'absent') return 'absent';
   const command = [program, ...args, dir].join(' ');

@@ -1,11 +1,12 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { decodeText } from './files/decode-text.ts';
-import { fileDiagnostic, unreadable } from './files/file-diagnostics.ts';
+import { unreadable } from './files/file-diagnostics.ts';
 import type { ManifestFile } from './files/list-directory.ts';
-import { type FileListing, listFiles, standardInput } from './files/list-files.ts';
+import { type FileListing, type ListRequest, listFiles, standardInput } from './files/list-files.ts';
 import { type FileBytes, fileTooLarge, readBytes } from './files/read-bytes.ts';
 import { defaultLimits } from './limits.ts';
 import { rejectDuplicates } from './objects/duplicates.ts';
@@ -28,27 +29,12 @@ export interface SourceText {
   readonly text: string;
 }
 
-export interface ManifestRequest extends ReadOptions {
-  /** Files, directories and `-` for standard input, as the user gave them. */
-  readonly paths: readonly string[];
-  readonly recursive: boolean;
+export interface ManifestRequest extends ReadOptions, ListRequest {
   /** Reads standard input. Called at most once, and only if a path is `-`. */
   readonly stdin?: () => Promise<Uint8Array>;
-  /** The base for relative paths. Defaults to the working directory. */
-  readonly cwd?: string;
-  /** The state directory, which is skipped if it is inside a scanned directory. */
-  readonly state?: string;
-  /** Allows a missing path, because it may exist on the other side of a comparison. */
-  readonly mayBeAbsent?: boolean;
 }
 
-export interface Manifests {
-  readonly objects: readonly SourcedObject[];
-  readonly diagnostics: readonly Diagnostic[];
-  /** Objects that are declared but invalid. They must not be treated as removed. */
-  readonly unusable: readonly UnusableObject[];
-  /** Every file and document was read: an object that is not here does not exist in this source. */
-  readonly complete: boolean;
+export interface Manifests extends ParsedManifest {
   /** Requested paths that do not exist and were not reported as errors. */
   readonly absent: readonly string[];
   /** A kustomization or Helm chart is among the files. */
@@ -58,12 +44,9 @@ export interface Manifests {
 
 /** Reads manifests as kubectl would, recording field positions. Problems become diagnostics and are never thrown. */
 export function readManifests(request: ManifestRequest): Promise<Manifests> {
-  return collectManifests(
-    listFiles(request),
-    (file) =>
-      file.path === standardInput ? readInput(request) : readBytes(file.path, defaultLimits.fileBytes),
-    request,
-  );
+  const readFile: ReadFile = ({ path }) =>
+    path === standardInput ? readInput(request) : readBytes(path, defaultLimits.fileBytes);
+  return collectManifests(listFiles(request), readFile, request);
 }
 
 const NOTHING: Manifests = { objects: [], diagnostics: [], unusable: [], complete: true, absent: [] };
@@ -140,7 +123,8 @@ function parseBytes(
   if ('diagnostic' in read) return emptyManifestsWith(read.diagnostic);
   const decoded = decodeText(read.bytes);
   if ('fault' in decoded) {
-    const diagnostic = fileDiagnostic(shown, decoded.fault, 'error', decoded.line);
+    const place = { file: shown, line: decoded.line, column: 1 };
+    const diagnostic: Diagnostic = { ...decoded.fault, severity: 'error', place };
     return { ...emptyManifestsWith(diagnostic), unusable: unusableIn(file, read.bytes) };
   }
   const { text } = decoded;
@@ -157,10 +141,9 @@ function parseBytes(
 /** Decodes invalid UTF-8 leniently to identify the objects in the file. */
 function unusableIn({ shown, scanned }: ManifestFile, bytes: Uint8Array): readonly UnusableObject[] {
   const { objects, unusable } = parseFile(shown, new TextDecoder().decode(bytes), { scanned });
-  const legible = objects.map(({ object, placeOf }): UnusableObject => {
-    const place = placeOf?.([]);
-    return { key: keyOf(object), hasNamespace: true, ...(place === undefined ? {} : { place }) };
-  });
+  const legible = objects.map(({ object, placeOf }) =>
+    omitUndefined({ key: keyOf(object), hasNamespace: true, place: placeOf?.([]) }),
+  );
   return [...unusable, ...legible];
 }
 
@@ -171,7 +154,7 @@ async function bytesOf(file: ManifestFile, readFile: ReadFile): Promise<Read> {
   try {
     const read = await readFile(file);
     if ('bytes' in read) return read;
-    return { diagnostic: fileDiagnostic(shown, { ...read.fault, what: `${shown} ${read.fault.what}` }) };
+    return { diagnostic: { ...read.fault, severity: 'error', what: `${shown} ${read.fault.what}` } };
   } catch (error) {
     return { diagnostic: unreadable(shown, error) };
   }

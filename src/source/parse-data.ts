@@ -1,9 +1,8 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
 import { defaultLimits } from './limits.ts';
-import { type FileContext, parseDocumentText } from './read-document.ts';
-import { createLineIndex } from './text/line-index.ts';
-import { offsetOfPath } from './text/offset-tree.ts';
+import { type FileContext, newFileContext, parseDocumentText } from './read-document.ts';
+import { offsetOfPath } from './text/parsed-value.ts';
 import { splitDocuments } from './text/split-documents.ts';
 
 /** A document that is not a Kubernetes object, such as the configuration. An empty text gives null. */
@@ -12,20 +11,6 @@ export interface ParsedData {
   readonly placeOf: (path: FieldPath) => Place;
   /** The value must not be used if any of these is an error. */
   readonly diagnostics: readonly Diagnostic[];
-}
-
-function dataContext(file: string, placeAt: FileContext['placeAt']): FileContext {
-  const limits = defaultLimits;
-  return {
-    file,
-    limits,
-    scalars: 'core',
-    scanned: false,
-    hasCiphertext: false,
-    placeAt,
-    expansion: 0,
-    documents: 0,
-  };
 }
 
 export interface DataDocument {
@@ -42,8 +27,8 @@ export function parseDocuments(
   text: string,
   scalars: FileContext['scalars'] = 'core',
 ): readonly DataDocument[] {
-  const placeAt = createLineIndex(file, text);
-  const context = { ...dataContext(file, placeAt), scalars };
+  const context = newFileContext(file, text, { scalars });
+  const { placeAt } = context;
   return splitDocuments(text, defaultLimits.documents).flatMap((document) =>
     parseDocumentText(document, context).map(
       ({ built, findings }): DataDocument => ({
@@ -58,23 +43,19 @@ export function parseDocuments(
 
 /** Parses YAML 1.2 or JSON with the same limits as manifests. `off`, `no` and `y` are strings. Never throws. */
 export function parseData(file: string, text: string): ParsedData {
-  const placeAt = createLineIndex(file, text);
-  const documents = splitDocuments(text, 2);
-  const [first] = documents;
+  const context = newFileContext(file, text, { scalars: 'core' });
+  const { placeAt } = context;
+  const [first, second] = splitDocuments(text, 2);
   if (first === undefined) return { value: null, placeOf: () => placeAt(0), diagnostics: [] };
-  const readings = parseDocumentText(first, dataContext(file, placeAt));
+  const readings = parseDocumentText(first, context);
   const diagnostics = readings.flatMap(({ findings }) =>
     findings.problems().map(({ at, ...finding }): Diagnostic => ({ ...finding, place: placeAt(at) })),
   );
-  const second = documents[1];
+
   if (second !== undefined || readings.length > 1) {
     const what = 'the file contains more than one document, but only one is allowed';
-    diagnostics.push({
-      code: 'InvalidYaml',
-      severity: 'error',
-      place: placeAt(second?.start ?? first.start),
-      what,
-    });
+    const place = placeAt(second?.start ?? first.start);
+    diagnostics.push({ code: 'InvalidYaml', severity: 'error', place, what });
   }
   const built = readings[0]?.built ?? { value: null, marks: 0 };
   return { value: built.value, placeOf: (path) => placeAt(offsetOfPath(built.marks, path)), diagnostics };

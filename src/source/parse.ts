@@ -1,12 +1,10 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { Place, SourcedObject } from '#core/object/object.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
+import type { Place } from '#core/object/object.ts';
 import { defaultLimits, type Limits } from './limits.ts';
-import { rejectDuplicates } from './objects/duplicates.ts';
-import { encryptedFileProblem, isWholeFileEncrypted, SOPS_VALUE_PREFIX } from './objects/encrypted.ts';
+import type { ReadObjects } from './objects/duplicates.ts';
+import { encryptedFileProblem, isWholeFileEncrypted } from './objects/encrypted.ts';
 import { kindsMentionedIn, type Relevance, skipReason } from './objects/unrelated.ts';
-import { type FileContext, readDocument } from './read-document.ts';
-import { createLineIndex } from './text/line-index.ts';
+import { newFileContext, readDocument } from './read-document.ts';
 import type { Fault } from './text/problem.ts';
 import { splitDocuments } from './text/split-documents.ts';
 
@@ -18,12 +16,8 @@ export interface ParseOptions {
   readonly relevance?: Relevance | undefined;
 }
 
-export interface ParsedManifest {
-  readonly objects: readonly SourcedObject[];
-  readonly diagnostics: readonly Diagnostic[];
-  /** Objects that are declared but invalid. They must not be treated as removed. */
-  readonly unusable: readonly UnusableObject[];
-  /** Every document was read, and every object in them can be used. */
+export interface ParsedManifest extends ReadObjects {
+  /** Every document was read: an object that is not here does not exist in this source. */
   readonly complete: boolean;
 }
 
@@ -47,18 +41,12 @@ export function skippedFileNote(place: Place, reason: string): Diagnostic {
   return { code: 'FileSkipped', severity: 'note', place, what: reason };
 }
 
-const LIMIT_REASON = 'the limit prevents one file from stalling a tick';
-
 function limitExceeded(limit: string): Fault {
-  return {
-    code: 'LimitExceeded',
-    what: `the file contains more than ${limit}`,
-    why: LIMIT_REASON,
-    fix: 'split the file',
-  };
+  const why = 'the limit prevents one file from stalling a tick';
+  return { code: 'LimitExceeded', what: `the file contains more than ${limit}`, why, fix: 'split the file' };
 }
 
-/** Returns a file's objects. Duplicates are detected later, across files. */
+/** Parses a text as kubectl would. Errors affect only their own document. Duplicates are detected across files. */
 export function parseFile(file: string, content: string, options: ParseOptions = {}): ParsedManifest {
   const limits = { ...defaultLimits, ...options.limits };
   if (content.length > limits.fileBytes)
@@ -68,16 +56,7 @@ export function parseFile(file: string, content: string, options: ParseOptions =
   const documents = splitDocuments(text, limits.documents);
   if (documents.length > limits.documents)
     return rejectedFile(file, limitExceeded(`${limits.documents} documents`));
-  const context: FileContext = {
-    file,
-    limits,
-    scalars: 'kubectl',
-    scanned: options.scanned === true,
-    hasCiphertext: text.includes(SOPS_VALUE_PREFIX),
-    placeAt: createLineIndex(file, text),
-    expansion: 0,
-    documents: 0,
-  };
+  const context = newFileContext(file, text, { limits, scalars: 'kubectl', scanned: options.scanned });
   const { relevance } = options;
   let mayHideObjects = false;
   const read = documents.flatMap((source) =>
@@ -88,11 +67,8 @@ export function parseFile(file: string, content: string, options: ParseOptions =
       // Garbled text may be the remains of a manifest, whose recorded state must not be pruned.
       mayHideObjects ||=
         !allDocumentsWereRead(document.diagnostics) && kindsMentionedIn(source.text).length === 0;
-      return {
-        objects: [],
-        unusable: [],
-        diagnostics: [skippedFileNote(context.placeAt(source.start), reason)],
-      };
+      const note = skippedFileNote(context.placeAt(source.start), reason);
+      return { objects: [], unusable: [], diagnostics: [note] };
     }),
   );
   const diagnostics = read.flatMap((document) => document.diagnostics);
@@ -102,16 +78,4 @@ export function parseFile(file: string, content: string, options: ParseOptions =
     unusable: read.flatMap((document) => document.unusable),
     complete: allDocumentsWereRead(diagnostics) && !mayHideObjects,
   };
-}
-
-/**
- * Parses a text as kubectl would. Errors become diagnostics and affect only their own document.
- * @param file the name shown in positions
- */
-export function parseManifest(file: string, text: string, options: ParseOptions = {}): ParsedManifest {
-  const parsed = parseFile(file, text, options);
-  const unique = rejectDuplicates(parsed.objects);
-  const diagnostics = [...parsed.diagnostics, ...unique.diagnostics];
-  const unusable = [...parsed.unusable, ...unique.unusable];
-  return { objects: unique.objects, diagnostics, unusable, complete: allDocumentsWereRead(diagnostics) };
 }

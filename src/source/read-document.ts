@@ -1,37 +1,38 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { SourcedObject } from '#core/object/object.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { JsonParseError, readJson } from './json/read-json.ts';
-import type { Limits } from './limits.ts';
-import { isNonKubernetesDocument, objectsInDocument } from './objects/interpret.ts';
-import { attributeToObject } from './objects/locate.ts';
-import { findUnusableObjects } from './objects/unusable-objects.ts';
+import { defaultLimits, type Limits } from './limits.ts';
+import type { ReadObjects } from './objects/duplicates.ts';
+import { SOPS_VALUE_PREFIX } from './objects/encrypted.ts';
+import { type DocumentContext, isNonKubernetesDocument, objectsInDocument } from './objects/interpret.ts';
+import { attributeToObject, findUnusableObjects } from './objects/unusable-objects.ts';
 import type { BuildContext } from './text/build-context.ts';
 import { tooDeepProblem } from './text/describe.ts';
-import { createProblemCollector, type ProblemCollector } from './text/findings.ts';
-import type { OffsetToPosition } from './text/line-index.ts';
+import { createLineIndex } from './text/line-index.ts';
 import { type ParsedValue, parsedScalar } from './text/parsed-value.ts';
-import type { Fault, Problem } from './text/problem.ts';
+import { createProblemCollector, type Fault, type Problem, type ProblemCollector } from './text/problem.ts';
 import type { DocumentText } from './text/split-documents.ts';
 import { buildDocument } from './yaml/build.ts';
 import { composeDocument } from './yaml/compose.ts';
-import { explainSyntaxError } from './yaml/explain-syntax-error.ts';
+import { explainSyntaxError, versionProblem } from './yaml/explain-syntax-error.ts';
 import type { ScalarRules } from './yaml/scalar.ts';
-import { versionProblem } from './yaml/version-problem.ts';
 
 /** State shared by the documents of one file. */
-export interface FileContext {
-  readonly file: string;
-  readonly scanned: boolean;
-  /** The file contains a SOPS-encrypted value. */
-  readonly hasCiphertext: boolean;
-  readonly limits: Limits;
-  readonly scalars: ScalarRules;
-  readonly placeAt: OffsetToPosition;
-  /** Characters added by aliases so far. See `Limits.aliasExpansion`. */
-  expansion: number;
+export interface FileContext
+  extends Pick<BuildContext, 'limits' | 'scalars' | 'placeAt' | 'expansion'>,
+    Pick<DocumentContext, 'file' | 'scanned' | 'hasCiphertext'> {
   /** Documents so far. */
   documents: number;
+}
+
+export function newFileContext(
+  file: string,
+  text: string,
+  options: { scalars: ScalarRules; limits?: Limits; scanned?: boolean | undefined },
+): FileContext {
+  const { scalars, limits = defaultLimits, scanned = false } = options;
+  const hasCiphertext = text.includes(SOPS_VALUE_PREFIX);
+  const placeAt = createLineIndex(file, text);
+  return { file, limits, scalars, scanned, hasCiphertext, placeAt, expansion: 0, documents: 0 };
 }
 
 /** A parsed document and its findings. */
@@ -42,41 +43,22 @@ export interface ParsedDocument {
   readonly brokenAt?: number;
 }
 
-export interface DocumentObjects {
-  readonly objects: readonly SourcedObject[];
-  readonly diagnostics: readonly Diagnostic[];
-  /** Objects that are declared but invalid. They must not be treated as removed. */
-  readonly unusable: readonly UnusableObject[];
-}
-
 /** Reads one YAML document or a sequence of JSON values. A document with an error yields no objects. */
-export function readDocument(source: DocumentText, file: FileContext): readonly DocumentObjects[] {
+export function readDocument(source: DocumentText, file: FileContext): readonly ReadObjects[] {
   return parseDocumentText(source, file).map((reading) => finish(reading, file));
 }
 
-function contextFor(source: DocumentText, file: FileContext, findings: ProblemCollector): BuildContext {
+function contextFor(source: DocumentText, file: FileContext, { report }: ProblemCollector): BuildContext {
   const { limits, scalars, placeAt, expansion } = file;
   const anchors = new Map();
-  return {
-    ...source,
-    limits,
-    scalars,
-    placeAt,
-    report: findings.report,
-    anchors,
-    path: [],
-    expansion,
-    exhausted: false,
-  };
+  return { ...source, limits, scalars, placeAt, report, anchors, path: [], expansion, exhausted: false };
 }
 
-function rejectedDocument(
-  problem: Problem,
-  built: ParsedValue = parsedScalar(null, problem.at),
-): ParsedDocument {
+/** @param at the file offset of the fault */
+function rejectedDocument(fault: Fault, at: number, built = parsedScalar(null, at)): ParsedDocument {
   const findings = createProblemCollector();
-  findings.report(problem);
-  return { built, findings, brokenAt: problem.at };
+  findings.report({ ...fault, severity: 'error', at });
+  return { built, findings, brokenAt: at };
 }
 
 /** Parses a rejected text as far as possible, only to identify its objects. */
@@ -87,47 +69,42 @@ function recovered(source: DocumentText, file: FileContext): ParsedValue {
 
 export function parseDocumentText(source: DocumentText, file: FileContext): readonly ParsedDocument[] {
   const control = controlCharacter(source);
-  if (control !== undefined) return [rejectedDocument(control, recovered(source, file))];
+  if (control !== undefined)
+    return [rejectedDocument(control, source.start + control.at, recovered(source, file))];
   const from = /^(?:---)?[ \t\r\n]*/.exec(source.text)?.[0].length ?? 0;
   if (source.text.charAt(from) !== '{') return readYaml(source, file);
   const json = readJsonValues(source, file, from);
   if (json.fault === undefined) return json.readings;
   const rest = { start: source.start + json.next, text: source.text.slice(json.next) };
-  const problem = jsonProblem(json.fault, source, file.limits);
-  const rejected = [...json.readings, rejectedDocument(problem, recovered(rest, file))];
+  const { code, at, message } = json.fault;
+  const fault =
+    code === 'LimitExceeded'
+      ? tooDeepProblem(file.limits.depth)
+      : { code, what: `not valid JSON: ${message}` };
+  const rejected = [...json.readings, rejectedDocument(fault, source.start + at, recovered(rest, file))];
   // kubectl reads text that starts with a brace as JSON. Outside .json files, retry it as a YAML flow
   // mapping.
-  if (json.fault.code === 'LimitExceeded' || file.file.endsWith('.json')) return rejected;
+  if (code === 'LimitExceeded' || file.file.endsWith('.json')) return rejected;
   const yaml = readYaml(source, file);
   const failed = yaml.some(({ findings }) => findings.failed());
   return failed && json.readings.length > 0 ? rejected : yaml;
 }
 
 /** go-yaml and encoding/json both reject control characters. */
-function controlCharacter({ text, start }: DocumentText): Problem | undefined {
+function controlCharacter({ text }: DocumentText): Problem | undefined {
   // The ASCII fast path avoids initializing the Unicode tables.
   const index = /^[ -~\t\n\r]*$/.test(text) ? -1 : text.search(/[^\P{Cc}\t\n\r\u0085]/u);
   if (index < 0) return undefined;
   const code = text.charCodeAt(index).toString(16).toUpperCase().padStart(4, '0');
-  const what = `the document contains the control character U+${code}`;
+
   return {
     code: 'InvalidYaml',
     severity: 'error',
-    at: start + index,
-    what,
+    at: index,
+    what: `the document contains the control character U+${code}`,
     why: 'kubectl rejects it, and editors may not show it',
     fix: 'remove it, or write it as an escape in double quotes',
   };
-}
-
-function jsonProblem(
-  { code, at, message }: JsonParseError,
-  { start }: DocumentText,
-  { depth }: Limits,
-): Problem {
-  const fault: Fault =
-    code === 'LimitExceeded' ? tooDeepProblem(depth) : { code, what: `not valid JSON: ${message}` };
-  return { ...fault, severity: 'error', at: start + at };
 }
 
 interface JsonValues {
@@ -160,42 +137,32 @@ function readYaml(source: DocumentText, file: FileContext): readonly ParsedDocum
   const context = contextFor(source, file, findings);
   const built = buildDocument(contents, context);
   if (limit !== undefined)
-    return [rejectedDocument(limitExceeded(limit.name, source.start + limit.at, file.limits), built)];
-  if (fault !== undefined) {
-    const problem = explainSyntaxError(source.text, fault, contents);
-    return [rejectedDocument({ ...problem, at: source.start + problem.at }, built)];
-  }
-  const version = versionProblem(source.text);
-  if (version !== undefined) return [rejectedDocument({ ...version, at: source.start + version.at }, built)];
+    return [rejectedDocument(limitExceeded(limit.name, file.limits), source.start + limit.at, built)];
+  const problem = fault ? explainSyntaxError(source.text, fault, contents) : versionProblem(source.text);
+  if (problem !== undefined) return [rejectedDocument(problem, source.start + problem.at, built)];
   if (!findings.failed()) file.expansion = context.expansion;
   const first = { built, findings };
   return secondAt === undefined
     ? [first]
-    : [first, rejectedDocument(contentAfterEnd(source.start + secondAt))];
+    : [first, rejectedDocument(CONTENT_AFTER_END, source.start + secondAt)];
 }
 
-function limitExceeded(limit: 'depth' | 'tokens', at: number, { depth, tokens }: Limits): Problem {
-  if (limit === 'depth') return { ...tooDeepProblem(depth), severity: 'error', at };
+function limitExceeded(limit: 'depth' | 'tokens', { depth, tokens }: Limits): Fault {
+  if (limit === 'depth') return tooDeepProblem(depth);
   return {
     code: 'LimitExceeded',
-    severity: 'error',
-    at,
     what: `the document has more than ${tokens} tokens`,
     why: 'the limit bounds the memory used for parsing YAML',
     fix: 'split the document, or give it as JSON',
   };
 }
 
-function contentAfterEnd(at: number): Problem {
-  return {
-    code: 'InvalidYaml',
-    severity: 'error',
-    at,
-    what: 'a document follows `...` without a `---`',
-    why: 'kubectl stops reading at `...` and silently drops the rest',
-    fix: 'begin the document with `---`',
-  };
-}
+const CONTENT_AFTER_END: Fault = {
+  code: 'InvalidYaml',
+  what: 'a document follows `...` without a `---`',
+  why: 'kubectl stops reading at `...` and silently drops the rest',
+  fix: 'begin the document with `---`',
+};
 
 /** Custom tags indicate another tool's file (CloudFormation, GitLab), which is normal in a scanned directory. */
 function isOtherToolsFile({ built, findings }: ParsedDocument, { scanned }: FileContext): boolean {
@@ -203,15 +170,13 @@ function isOtherToolsFile({ built, findings }: ParsedDocument, { scanned }: File
   return scanned && isNonKubernetesDocument(built.value) && errors.every(({ code }) => code === 'UnknownTag');
 }
 
-function finish(reading: ParsedDocument, file: FileContext): DocumentObjects {
+function finish(reading: ParsedDocument, file: FileContext): ReadObjects {
   const { built, findings } = reading;
   file.documents += 1;
   const document = file.documents;
   const place = (at: number) => file.placeAt(at, document);
   const own: Problem[] = [];
-  const report = (problem: Problem): void => {
-    own.push(problem);
-  };
+  const report = (problem: Problem) => own.push(problem);
   const rejected = findings.failed() && !isOtherToolsFile(reading, file);
   const objects = rejected ? [] : objectsInDocument(built, { ...file, place, report });
   // Ambiguous scalars matter only in Kubernetes manifests.

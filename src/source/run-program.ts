@@ -46,12 +46,8 @@ export async function runProgram(
   return { ok: false, reason: reasonOf(result), stderr: result.stderr, message: result.shortMessage };
 }
 
-function reasonOf({
-  code,
-  isMaxBuffer,
-  timedOut,
-}: Pick<Result, 'code' | 'isMaxBuffer' | 'timedOut'>): Failure {
-  if (code === 'ENOENT') return 'absent';
-  if (isMaxBuffer) return 'too-much';
-  return timedOut ? 'too-long' : 'failed';
+function reasonOf(result: Pick<Result, 'code' | 'isMaxBuffer' | 'timedOut'>): Failure {
+  if (result.code === 'ENOENT') return 'absent';
+  if (result.isMaxBuffer) return 'too-much';
+  return result.timedOut ? 'too-long' : 'failed';
 }

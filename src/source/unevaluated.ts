@@ -6,7 +6,7 @@ import type { Json, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { groupOf, type ResourceType } from '#core/object/resource.ts';
 import { describeUnsupportedSchedule, parseEmbeddedYaml } from './comparable.ts';
 import type { SourceText } from './manifests.ts';
-import { isKustomization } from './objects/kustomization-file.ts';
+import { isKustomization } from './objects/interpret.ts';
 import { declaredKey } from './objects/object-key.ts';
 import { chartPathResolver, mayBeRelevant } from './objects/unrelated.ts';
 import { type DataDocument, parseDocuments } from './parse-data.ts';
@@ -84,12 +84,8 @@ function describe(
   const apiVersion = textMember(value, 'apiVersion');
   if (!isObject(value) || apiVersion === undefined || apiVersion === 'builtin')
     return ARGO.test(text) ? notRendered('an Argo CD object') : describeData(name || file, value, context);
-  const unnamed = {
-    group: groupOf(apiVersion),
-    kind: textMember(value, 'kind') ?? '',
-    namespace: '',
-    name: '',
-  };
+  const kind = textMember(value, 'kind') ?? '';
+  const unnamed = { group: groupOf(apiVersion), kind, namespace: '', name: '' };
   return describeObject(declaredKey(value) ?? unnamed, value['spec'], context);
 }
 

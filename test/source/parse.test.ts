@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type ParseOptions, parseManifest } from '#source/parse.ts';
-import { cronJob, parsed } from './support.ts';
+import type { ParseOptions } from '#source/parse.ts';
+import { cronJob, parsed, parseManifest } from './support.ts';
 
 interface Row {
   readonly name: string;

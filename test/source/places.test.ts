@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Document, isCollection, isScalar, parseDocument, stringify } from 'yaml';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
-import { parseManifest } from '#source/parse.ts';
+import { parseManifest } from './support.ts';
 
 const HEAD = { apiVersion: 'x.example/v1', kind: 'Thing', metadata: { name: 'a' } };
 const NASTY = [

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseManifest } from '#source/parse.ts';
-import { headline, parsed } from './support.ts';
+import { headline, parsed, parseManifest } from './support.ts';
 
 const S = `kind: CronJob
 apiVersion: batch/v1

@@ -1,6 +1,16 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
-import { type ParsedManifest, type ParseOptions, parseManifest } from '#source/parse.ts';
+import { rejectDuplicates } from '#source/objects/duplicates.ts';
+import { allDocumentsWereRead, type ParsedManifest, type ParseOptions, parseFile } from '#source/parse.ts';
+
+/** Parses one text and rejects its duplicate objects. */
+export function parseManifest(file: string, text: string, options: ParseOptions = {}): ParsedManifest {
+  const parsed = parseFile(file, text, options);
+  const unique = rejectDuplicates(parsed.objects);
+  const diagnostics = [...parsed.diagnostics, ...unique.diagnostics];
+  const unusable = [...parsed.unusable, ...unique.unusable];
+  return { objects: unique.objects, diagnostics, unusable, complete: allDocumentsWereRead(diagnostics) };
+}
 
 /** A diagnostic in one line: `error DuplicateKey f.yaml:9:3 (1)`. */
 export function headline({ severity, code, place }: Diagnostic): string {

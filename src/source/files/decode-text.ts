@@ -37,13 +37,6 @@ function firstBadLine(bytes: Uint8Array): number {
   return line;
 }
 
-function lfsPointer(): DecodedText {
-  const what = 'the file is a Git LFS pointer';
-  const why = 'its content is stored outside the repository';
-  const fix = 'run `git lfs pull` and read the files from disk, or keep manifests out of Git LFS';
-  return { fault: { code: 'FileUnreadable', what, why, fix }, line: 1 };
-}
-
 /** Windows PowerShell writes UTF-16 when output is redirected to a file. */
 function decodeMarked(bytes: Uint8Array, encoding: string): DecodedText {
   if (encoding === 'UTF-32') return encodingError('the file is UTF-32, not UTF-8');
@@ -60,7 +53,11 @@ export function decodeText(bytes: Uint8Array): DecodedText {
     const why = 'its objects cannot be read';
     return { fault: { code: 'EncryptedFile', what: 'the file is encrypted (git-crypt)', why, fix }, line: 1 };
   }
-  if (bytes.length < LFS_MOST_BYTES && beginsWith(bytes, LFS_POINTER)) return lfsPointer();
+  if (bytes.length < LFS_MOST_BYTES && beginsWith(bytes, LFS_POINTER)) {
+    const why = 'its content is stored outside the repository';
+    const fix = 'run `git lfs pull` and read the files from disk, or keep manifests out of Git LFS';
+    return { fault: { code: 'FileUnreadable', what: 'the file is a Git LFS pointer', why, fix }, line: 1 };
+  }
   const marked = MARKS.find(([, mark]) => beginsWith(bytes, mark));
   if (marked !== undefined) return decodeMarked(bytes, marked[0]);
   if (!isUtf8(bytes)) return encodingError('the line is not valid UTF-8', firstBadLine(bytes));

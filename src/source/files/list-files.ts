@@ -1,7 +1,7 @@
 import { relative, resolve, sep } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { excludeMatcher } from './exclude.ts';
-import { fileDiagnostic, isNotFoundError, unreadable } from './file-diagnostics.ts';
+import { isNotFoundError, unreadable } from './file-diagnostics.ts';
 import { listDirectory, type ManifestFile } from './list-directory.ts';
 import { isInsideRoot } from './tree.ts';
 import { workTree } from './work-tree.ts';
@@ -16,8 +16,10 @@ export interface FileListing {
 }
 
 export interface ListRequest {
+  /** Files, directories and `-` for standard input, as the user gave them. */
   readonly paths: readonly string[];
   readonly recursive: boolean;
+  /** The base for relative paths. Defaults to the working directory. */
   readonly cwd?: string;
   readonly exclude?: readonly string[] | undefined;
   /** The state directory, which is skipped if it is inside a scanned directory. */
@@ -38,38 +40,15 @@ function realPath(path: string): string | undefined {
   }
 }
 
-function pathOf(given: string, { cwd }: ListRequest): string {
-  return cwd === undefined ? resolve(given) : resolve(cwd, given);
-}
-
-interface WorkingDirectory {
-  readonly folder: string;
-  /** The real path, if it can be resolved. */
-  readonly root: string | undefined;
-}
-
 /**
  * Returns the target of a link that leaves the working directory. In an untrusted checkout, a shell glob can
  * match such a link without the user's knowledge. `link/.` follows it explicitly.
  */
-function linkedOutside(
-  given: string,
-  path: string,
-  { folder: directory, root }: WorkingDirectory,
-): string | undefined {
-  if (slashed(given).endsWith('/.') || !isInsideRoot(workTree, directory, path)) return undefined;
-  const target = realPath(path);
+function linkedOutside(given: string, path: string, cwd: string): string | undefined {
+  if (slashed(given).endsWith('/.') || !isInsideRoot(workTree, cwd, path)) return undefined;
+  const [root, target] = [realPath(cwd), realPath(path)];
   const isInside = root === undefined || target === undefined || isInsideRoot(workTree, root, target);
   return isInside ? undefined : slashed(relative(root, target));
-}
-
-function leavesWorkingDirectory(shown: string, target: string): Diagnostic {
-  return fileDiagnostic(shown, {
-    code: 'LinkLeavesTree',
-    what: `${shown} is a link out of the working directory, to ${target}`,
-    why: 'following it could expose files outside the working directory',
-    fix: 'specify the target directly',
-  });
 }
 
 export const NO_FILES: FileListing = { files: [], diagnostics: [], absent: [] };
@@ -87,40 +66,29 @@ export function missingPathListing(given: string): FileListing {
   return { files: [], diagnostics: [], absent: [given] };
 }
 
-function listPath(
-  given: string,
-  request: ListRequest,
-  working: WorkingDirectory,
-  state: string | undefined,
-): FileListing {
+function listPath(given: string, request: ListRequest, cwd: string, state: string | undefined): FileListing {
+  const { recursive, exclude, mayBeAbsent } = request;
   const shown = slashed(given);
   if (given === standardInput) return singleFileListing(shown, given);
-  if (excludeMatcher(request.exclude)(shown)) return NO_FILES;
-  const path = pathOf(given, request);
-  const outside = linkedOutside(given, path, working);
-  if (outside !== undefined) return failedListing(leavesWorkingDirectory(shown, outside));
+  if (excludeMatcher(exclude)(shown)) return NO_FILES;
+  const path = resolve(cwd, given);
+  const outside = linkedOutside(given, path, cwd);
+  if (outside !== undefined)
+    return failedListing({
+      code: 'LinkLeavesTree',
+      severity: 'error',
+      what: `${shown} is a link out of the working directory, to ${outside}`,
+      why: 'following it could expose files outside the working directory',
+      fix: 'specify the target directly',
+    });
   try {
-    if (workTree.isFolder(path)) {
-      const listed = listDirectory({
-        tree: workTree,
-        path,
-        shown,
-        recursive: request.recursive,
-        state,
-        hints: true,
-        exclude: request.exclude,
-      });
-      return { ...listed, absent: [] };
-    }
-    return singleFileListing(shown, path);
+    if (!workTree.isFolder(path)) return singleFileListing(shown, path);
+    const listed = listDirectory({ tree: workTree, path, shown, recursive, state, hints: true, exclude });
+    return { ...listed, absent: [] };
   } catch (error) {
-    if (request.mayBeAbsent === true && isNotFoundError(error)) return missingPathListing(given);
+    if (mayBeAbsent && isNotFoundError(error)) return missingPathListing(given);
     return failedListing(unreadable(shown, error));
   }
-}
-
-function identityOf(file: ManifestFile): string {
-  return file.path === standardInput ? standardInput : (realPath(file.path) ?? file.path);
 }
 
 /** Deduplicates files, keeping the first path. A file counts as explicitly named if any of its paths was. */
@@ -132,12 +100,8 @@ export function uniqueFiles(
   for (const file of listings.flatMap((listing) => listing.files)) {
     const identity = identityOf(file);
     const known = files.get(identity);
-    files.set(
-      identity,
-      known === undefined || known.isRendererInput
-        ? file
-        : { ...known, scanned: known.scanned && file.scanned },
-    );
+    if (known === undefined || known.isRendererInput) files.set(identity, file);
+    else files.set(identity, { ...known, scanned: known.scanned && file.scanned });
   }
   return {
     files: [...files.values()],
@@ -148,11 +112,8 @@ export function uniqueFiles(
 
 /** Expands the requested paths to files, in order. */
 export function listFiles(request: ListRequest): FileListing {
-  const state = request.state === undefined ? undefined : realPath(pathOf(request.state, request));
-  const directory = pathOf('.', request);
-  const working = { folder: directory, root: realPath(directory) };
-  return uniqueFiles(
-    request.paths.map((given) => listPath(given, request, working, state)),
-    identityOf,
-  );
+  const cwd = resolve(request.cwd ?? '.');
+  const state = request.state === undefined ? undefined : realPath(resolve(cwd, request.state));
+  const listings = request.paths.map((given) => listPath(given, request, cwd, state));
+  return uniqueFiles(listings, ({ path }) => (path === standardInput ? path : (realPath(path) ?? path)));
 }

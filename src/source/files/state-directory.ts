@@ -1,6 +1,4 @@
-import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
-import { fileDiagnostic } from './file-diagnostics.ts';
 import { joinPath, type Tree, type TreeEntry } from './tree.ts';
 
 /** Every state directory has this file. */
@@ -22,14 +20,4 @@ export function isStateDirectory(tree: Tree, path: string, entries: readonly Tre
   } catch {
     return false;
   }
-}
-
-/** Reports a state directory that was passed as manifests. */
-export function stateDirectoryAsInputError(shown: string): Diagnostic {
-  return fileDiagnostic(shown, {
-    code: 'StateFolder',
-    what: `${shown} is a state directory, not a directory of manifests`,
-    why: 'its files would duplicate the objects in your manifests',
-    fix: 'specify the directory of manifests, and pass the state directory with --state',
-  });
 }

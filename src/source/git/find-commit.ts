@@ -11,8 +11,6 @@ export interface Commit {
   readonly isShallow: boolean;
 }
 
-export type FoundCommit = { readonly commit: Commit } | { readonly fault: Fault };
-
 function revisionError(what: string, fix: string, why?: string): { readonly fault: Fault } {
   return { fault: { code: 'RevisionUnreadable', what, fix, ...(why === undefined ? {} : { why }) } };
 }
@@ -27,15 +25,11 @@ function outsideRepository(message: string): { readonly fault: Fault } {
     );
   }
   if (message.includes('not a git repository')) {
-    return revisionError(
-      'the working directory is not in a Git repository',
-      'run this inside a clone, or specify a directory to compare with',
-    );
+    const fix = 'run this inside a clone, or specify a directory to compare with';
+    return revisionError('the working directory is not in a Git repository', fix);
   }
-  return revisionError(
-    `git cannot read the repository: ${firstLine(message)}`,
-    'check the repository with `git status`',
-  );
+  const what = `git cannot read the repository: ${firstLine(message)}`;
+  return revisionError(what, 'check the repository with `git status`');
 }
 
 export function firstLine(message: string): string {
@@ -55,26 +49,23 @@ function fetchHint(revision: string, isShallow: boolean): string {
     : `run \`${fetch}\` first, or check the spelling`;
 }
 
-export async function findCommit(revision: string, place: GitOptions): Promise<FoundCommit> {
+export async function findCommit(
+  revision: string,
+  place: GitOptions,
+): Promise<{ readonly commit: Commit } | { readonly fault: Fault }> {
   if (!isRevision(revision)) {
     return revisionError(
       `${JSON.stringify(revision)} is not a Git revision`,
       'use a branch, tag or commit, for example git:origin/main or git:HEAD~1; specify paths with -f',
     );
   }
-  const repositoryInfo = await runGit(
-    ['rev-parse', '--is-shallow-repository', '--show-prefix', '--show-cdup'],
-    place,
-  );
-  if (!repositoryInfo.ok) {
-    return repositoryInfo.missing
-      ? revisionError(
-          'git is needed to read a revision, and cannot be started',
-          'install git, or put it on the PATH',
-        )
-      : outsideRepository(repositoryInfo.message);
+  const info = await runGit(['rev-parse', '--is-shallow-repository', '--show-prefix', '--show-cdup'], place);
+  if (!info.ok) {
+    if (!info.missing) return outsideRepository(info.message);
+    const what = 'git is needed to read a revision, and cannot be started';
+    return revisionError(what, 'install git, or put it on the PATH');
   }
-  const [shallow, prefix = '', up = ''] = new TextDecoder().decode(repositoryInfo.stdout).split('\n');
+  const [shallow, prefix = '', up = ''] = new TextDecoder().decode(info.stdout).split('\n');
   // `A...B` is the commit at which B branched off from A, as in `git diff`.
   const [, from, to] = /^(.+?)\.{3}(.*)$/.exec(revision) ?? [];
   const found = await runGit(

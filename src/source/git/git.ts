@@ -18,17 +18,13 @@ const MAX_BYTES = 512 * 1024 * 1024;
  * Disables fsmonitor, hooks, the pager and lazy fetching, so that a repository's configuration cannot run
  * programs or open connections.
  */
-const SAFE = [
-  '--no-pager',
-  '-c',
+const SAFE_SETTINGS = [
   'core.fsmonitor=false',
-  '-c',
   'core.hooksPath=/dev/null',
-  '-c',
   'protocol.allow=never',
-  '-c',
   'safe.bareRepository=explicit',
 ];
+const SAFE = ['--no-pager', ...SAFE_SETTINGS.flatMap((setting) => ['-c', setting])];
 const SAFE_ENV = {
   GIT_ALLOW_PROTOCOL: '',
   GIT_LITERAL_PATHSPECS: '1',

@@ -1,3 +1,7 @@
+import { realpathSync } from 'node:fs';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { isNotFoundError, unreadable } from '#source/files/file-diagnostics.ts';
 import { MAX_META_BYTES, STATE_META_FILE } from '#source/files/state-directory.ts';
 import type { Fault } from '#source/text/problem.ts';
 import { openBlobs } from './blobs.ts';
@@ -59,4 +63,50 @@ export async function openCommit(place: RevisionOptions): Promise<OpenedCommit |
   const small = await smallContents(root, place);
   if ('fault' in small) return small;
   return { commit, root, tree: commitTree(root, small, place.revision) };
+}
+
+/** Resolves links in the existing part of a path. The rest may exist only in the commit. */
+function realPathOf(path: string): string {
+  try {
+    return realpathSync.native(path);
+  } catch {
+    const parent = dirname(path);
+    return parent === path ? path : join(realPathOf(parent), path.slice(parent.length));
+  }
+}
+
+/** Resolves a relative path against git's prefix. The prefix has no links, so `..` can be removed textually. */
+function fromPrefix(prefix: string, given: string): string {
+  const [, up, rest = ''] = /^(\.\.?)(?:\/+(.*))?$/.exec(given) ?? [];
+  if (up === undefined || (up === '..' && prefix === '')) return `/${prefix}${given}`;
+  return fromPrefix(up === '.' ? prefix : prefix.replace(/[^/]+\/$/, ''), rest);
+}
+
+/**
+ * Converts a path to start at the repository root, such as `/deploy/apps`. It can still escape with `..`.
+ * @returns undefined for an absolute path outside the repository
+ */
+function pathInCommit(given: string, { prefix, up }: Commit, cwd = '.'): string | undefined {
+  if (!isAbsolute(given)) return fromPrefix(prefix, given.replaceAll(sep, '/'));
+  const top = resolve(realPathOf(resolve(cwd)), up);
+  const path = relative(top, realPathOf(given));
+  return path === '..' || path.startsWith(`..${sep}`) || isAbsolute(path)
+    ? undefined
+    : `/${path.replaceAll(sep, '/')}`;
+}
+
+/** Returns the resolved path in the commit, or the reason why it has none. */
+export function locateInCommit(
+  given: string,
+  { commit, tree }: OpenedCommit,
+  { revision, cwd }: RevisionOptions,
+): { readonly path: string } | Diagnostic | 'outside' | 'absent' {
+  const path = pathInCommit(given, commit, cwd);
+  if (path === undefined) return 'outside';
+  try {
+    const resolved = tree.resolve(path);
+    return resolved === undefined ? 'outside' : { path: resolved };
+  } catch (error) {
+    return isNotFoundError(error) ? 'absent' : unreadable(`${revision}:${path.slice(1)}`, error);
+  }
 }

@@ -42,11 +42,8 @@ async function openContents(
   const files = [...walkCommitFiles(root)].flatMap(([path, node]) =>
     'id' in node && types.includes(node.type) && isSafe(path) ? [{ path, id: node.id }] : [],
   );
-  const opened = await openBlobs(
-    files.map(({ id }) => id),
-    defaultLimits.fileBytes,
-    place,
-  );
+  const ids = files.map(({ id }) => id);
+  const opened = await openBlobs(ids, defaultLimits.fileBytes, place);
   if (!('blobs' in opened)) return unreadObjects(place, opened.message);
   const { blobs } = opened;
   const bytes = files.reduce((sum, { id }) => sum + Math.min(blobs.sizeOf(id) ?? 0, MAX_BYTES + 1), 0);
@@ -82,7 +79,9 @@ export async function extractCommit(
   try {
     for (const { path, id } of files) {
       const content = await blobs.read(id);
-      if (content !== undefined) writeNew(join(directory, path), content);
+      if (content === undefined) continue;
+      mkdirSync(dirname(join(directory, path)), { recursive: true });
+      writeFileSync(join(directory, path), content, { flag: 'wx' });
     }
   } catch (error) {
     return unreadObjects(place, error instanceof Error ? error.message : String(error));
@@ -92,11 +91,6 @@ export async function extractCommit(
     if (node.type === 'link' && isSafe(path)) await writeLink(path, opened.tree, directory);
   }
   return undefined;
-}
-
-function writeNew(path: string, content: Uint8Array): void {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, content, { flag: 'wx' });
 }
 
 /** Dangling links are skipped. */

@@ -42,18 +42,13 @@ function fail(cursor: Cursor, expected: string): JsonParseError {
   return new JsonParseError('InvalidYaml', cursor.at, `${expected} expected, ${found} found`);
 }
 
-/** A JSON value and the offset after it. */
-export interface JsonParseResult {
-  readonly built: ParsedValue;
-  readonly next: number;
-}
-
 /**
  * Parses one JSON value at `from`; kubectl treats consecutive values as documents. This is much faster than
  * the YAML parser, records the same positions and rejects duplicate keys.
- * @throws JsonFault if the text is not JSON
+ * @returns the value and the offset after it
+ * @throws JsonParseError if the text is not JSON
  */
-export function readJson(context: BuildContext, from: number): JsonParseResult {
+export function readJson(context: BuildContext, from: number): { built: ParsedValue; next: number } {
   const cursor: Cursor = { context, text: context.text, at: from };
   const built = readValue(cursor, 0);
   skipSpace(cursor);

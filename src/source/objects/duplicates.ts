@@ -1,12 +1,13 @@
 import { comparePlaces, type Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
 
-export interface DeduplicatedObjects {
+export interface ReadObjects {
   readonly objects: readonly SourcedObject[];
   readonly diagnostics: readonly Diagnostic[];
-  /** Duplicated objects, none of whose copies is used. */
+  /** Objects that are declared but invalid or duplicated. They must not be treated as removed. */
   readonly unusable: readonly UnusableObject[];
 }
 
@@ -16,9 +17,7 @@ function shown({ file, line, document }: Place): string {
   return `${file}:${line}${document === undefined ? '' : ` (document ${document})`}`;
 }
 
-function duplicateObject(object: ObjectKey, found: readonly Place[]): Diagnostic {
-  // Sort so that the message does not depend on the read order.
-  const places = [...found].sort(comparePlaces);
+function duplicateObject(object: ObjectKey, places: readonly Place[]): Diagnostic {
   const place = places.at(-1);
   const named = places.slice(0, NAMED_PLACES).map(shown).join(', ');
   const more = places.length > NAMED_PLACES ? ` and ${places.length - NAMED_PLACES} more` : '';
@@ -40,31 +39,21 @@ function identity(source: SourcedObject): string {
 }
 
 /** Objects that differ only in API version are duplicates. */
-export function rejectDuplicates(objects: readonly SourcedObject[]): DeduplicatedObjects {
-  const byKey = new Map<string, SourcedObject[]>();
-  for (const sourced of objects) {
-    const id = identity(sourced);
-    const known = byKey.get(id);
-    if (known === undefined) byKey.set(id, [sourced]);
-    else known.push(sourced);
-  }
+export function rejectDuplicates(objects: readonly SourcedObject[]): ReadObjects {
   const unique: SourcedObject[] = [];
   const diagnostics: Diagnostic[] = [];
-  for (const [first, ...others] of byKey.values()) {
+  const unusable: UnusableObject[] = [];
+  for (const [first, ...others] of Map.groupBy(objects, identity).values()) {
     if (first === undefined) continue;
-    if (others.length === 0) unique.push(first);
-    else
-      diagnostics.push(
-        duplicateObject(
-          keyOf(first.object),
-          [first, ...others].flatMap((one) => one.placeOf?.([]) ?? []),
-        ),
-      );
+    if (others.length === 0) {
+      unique.push(first);
+      continue;
+    }
+    const key = keyOf(first.object);
+    // Sort so that the message does not depend on the read order.
+    const places = [first, ...others].flatMap((one) => one.placeOf?.([]) ?? []).sort(comparePlaces);
+    diagnostics.push(duplicateObject(key, places));
+    unusable.push(omitUndefined({ key, hasNamespace: true, place: places.at(-1) }));
   }
-  const unusable = diagnostics.flatMap(({ object, place }): readonly UnusableObject[] =>
-    object === undefined
-      ? []
-      : [{ key: object, hasNamespace: true, ...(place === undefined ? {} : { place }) }],
-  );
   return { objects: unique, diagnostics, unusable };
 }

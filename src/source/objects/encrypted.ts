@@ -60,8 +60,5 @@ export const encrypted: Fault = {
 
 /** The message never includes the value. */
 export function encryptedValueProblem(path: FieldPath): Fault {
-  return {
-    ...encrypted,
-    what: `${path.join('.')} is encrypted (SOPS), but the sops metadata is missing`,
-  };
+  return { ...encrypted, what: `${path.join('.')} is encrypted (SOPS), but the sops metadata is missing` };
 }

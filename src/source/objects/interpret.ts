@@ -1,14 +1,35 @@
 import type { Severity } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place, SourcedObject } from '#core/object/object.ts';
-import { childOffsets, type OffsetTree, offsetOfPath, startOffset } from '#source/text/offset-tree.ts';
-import type { ParsedValue } from '#source/text/parsed-value.ts';
-import type { Fault, Problem, ReportProblem } from '#source/text/problem.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { groupOf } from '#core/object/resource.ts';
+import {
+  childOffsets,
+  type OffsetTree,
+  offsetOfPath,
+  type ParsedValue,
+  startOffset,
+} from '#source/text/parsed-value.ts';
+import type { Fault, ReportProblem } from '#source/text/problem.ts';
 import { encrypted, encryptedValueProblem, findEncryptedField, hasSopsMetadata } from './encrypted.ts';
-import { isKustomization, skippedKustomizationProblem } from './kustomization-file.ts';
 import { listItems } from './list-items.ts';
-import { declaredKey } from './object-key.ts';
+import { asNonEmptyString, declaredKey } from './object-key.ts';
 import { readObject } from './read-object.ts';
+
+/** kustomize allows a kustomization to omit apiVersion and kind. */
+export function isKustomization(value: JsonObject, file: string): boolean {
+  const apiVersion = asNonEmptyString(value['apiVersion']);
+  if (apiVersion !== undefined) return groupOf(apiVersion) === 'kustomize.config.k8s.io';
+  return value['kind'] === undefined && /(?:^|\/)kustomization\.ya?ml$|(?:^|\/)Kustomization$/.test(file);
+}
+
+const skippedKustomizationProblem: Fault = {
+  code: 'NotAnObject',
+  what: 'a kustomization file, skipped',
+  why: 'it configures kustomize and is not a Kubernetes object',
+  fix: `to read what it builds, build it first: \`kustomize build DIR ${PIPE_HINT}\``,
+};
 
 export interface DocumentContext {
   readonly file: string;
@@ -27,12 +48,16 @@ export function objectsInDocument(
 ): readonly SourcedObject[] | undefined {
   const { value, marks } = built;
   if (value === null) return [];
-  if (!isObject(value)) return foreign(marks, context, notAMapping(value));
+  if (!isObject(value)) return foreign(marks, context, `the document is ${shownValue(value)}, not an object`);
   if (hasSopsMetadata(value)) return rejectEncrypted(encrypted, value, marks, context);
   if (isKustomization(value, context.file))
     return reported(skippedKustomizationProblem, 'note', marks, context);
   if (isNonKubernetesDocument(value)) return foreign(marks, context, untyped(value));
   return objectsIn(value, marks, context);
+}
+
+function reported(fault: Fault, severity: Severity, marks: OffsetTree, context: DocumentContext): undefined {
+  context.report({ ...fault, severity, at: startOffset(marks) });
 }
 
 /** Points at the object, so that the encrypted line is not shown. */
@@ -43,26 +68,16 @@ function rejectEncrypted(
   context: DocumentContext,
 ): undefined {
   const severity = context.scanned && value['kind'] === 'Secret' ? 'warning' : 'error';
-  const object = declaredKey(value);
-  context.report({ ...fault, severity, at: startOffset(marks), ...(object === undefined ? {} : { object }) });
-  return undefined;
-}
-
-function reported(fault: Fault, severity: Severity, marks: OffsetTree, context: DocumentContext): undefined {
-  context.report({ ...fault, severity, at: startOffset(marks) });
-  return undefined;
+  reported({ ...fault, ...omitUndefined({ object: declaredKey(value) }) }, severity, marks, context);
 }
 
 /** Handles values files, CI files and similar. kubectl rejects them, but they are normal in a scanned directory. */
 function foreign(marks: OffsetTree, context: DocumentContext, what: string): undefined {
-  const fault: Fault = {
-    code: 'NotAnObject',
-    what,
-    why: 'a Kubernetes object needs apiVersion, kind and metadata',
-    fix: context.scanned
-      ? 'use --exclude or move the file to silence this warning'
-      : 'specify only manifest files',
-  };
+  const why = 'a Kubernetes object needs apiVersion, kind and metadata';
+  const fix = context.scanned
+    ? 'use --exclude or move the file to silence this warning'
+    : 'specify only manifest files';
+  const fault: Fault = { code: 'NotAnObject', what, why, fix };
   return reported(fault, context.scanned ? 'warning' : 'error', marks, context);
 }
 
@@ -70,10 +85,6 @@ function shownValue(value: Json): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'a list';
   return isObject(value) ? 'a mapping' : `the ${typeof value} ${JSON.stringify(value).slice(0, 60)}`;
-}
-
-function notAMapping(value: Json): string {
-  return `the document is ${shownValue(value)}, not an object`;
 }
 
 /** Reports a List with invalid `items`. A named object whose kind ends in List is an ordinary resource. */
@@ -114,13 +125,12 @@ export function isNonKubernetesDocument(value: Json): boolean {
 
 function objectsIn(value: JsonObject, marks: OffsetTree, context: DocumentContext): readonly SourcedObject[] {
   const items = listItems(value);
+  const itemMarks = childOffsets(marks, 'items') ?? marks;
   if (items === undefined) {
     const mismatch = itemsFault(value);
-    return mismatch === undefined
-      ? sourced(value, marks, context)
-      : (reported(mismatch, 'error', childOffsets(marks, 'items') ?? marks, context) ?? []);
+    if (mismatch === undefined) return sourced(value, marks, context);
+    return reported(mismatch, 'error', itemMarks, context) ?? [];
   }
-  const itemMarks = childOffsets(marks, 'items') ?? marks;
   return items.flatMap((item, index) => {
     const mark = childOffsets(itemMarks, index) ?? itemMarks;
     if (isObject(item)) return objectsIn(item, mark, context);
@@ -138,8 +148,7 @@ function sourced(value: JsonObject, marks: OffsetTree, context: DocumentContext)
   if ('object' in reading) {
     return [{ object: reading.object, placeOf: (path: FieldPath) => place(offsetOfPath(marks, path)) }];
   }
-  const key = declaredKey(value);
-  const about: Partial<Problem> = key === undefined ? {} : { object: key };
+  const about = omitUndefined({ object: declaredKey(value) });
   for (const fault of reading.faults)
     report({ ...fault, ...about, severity: 'error', at: offsetOfPath(marks, fault.path) });
   return [];

@@ -7,15 +7,12 @@ export function listItems(value: JsonObject): readonly Json[] | undefined {
   const kind = asNonEmptyString(value['kind']);
   if (kind === undefined || !kind.endsWith('List')) return undefined;
   const items = value['items'];
-  if (kind === 'List' && value['apiVersion'] === 'v1')
-    return Array.isArray(items) ? items : emptyUnlessWrong(items);
+  const isUntyped = kind === 'List' && value['apiVersion'] === 'v1';
+  if (isUntyped && (items === undefined || items === null)) return [];
   if (!Array.isArray(items)) return undefined;
+  if (isUntyped) return items;
   const type = { apiVersion: value['apiVersion'] ?? null, kind: kind.slice(0, -'List'.length) };
   return items.map((item: Json) => typed(item, type));
-}
-
-function emptyUnlessWrong(items: Json | undefined): readonly Json[] | undefined {
-  return items === undefined || items === null ? [] : undefined;
 }
 
 /** The API server leaves both fields out of the items of a typed list (apimachinery, UnstructuredList). */

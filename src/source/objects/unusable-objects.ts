@@ -1,17 +1,16 @@
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { Json, JsonObject, Place, SourcedObject } from '#core/object/object.ts';
+import type { FieldPath, Json, JsonObject, Place, SourcedObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import type { UnusableObject } from '#core/object/unusable-object.ts';
-import { childOffsets, type OffsetTree, startOffset } from '#source/text/offset-tree.ts';
-import type { ParsedValue } from '#source/text/parsed-value.ts';
+import { childOffsets, type OffsetTree, type ParsedValue, startOffset } from '#source/text/parsed-value.ts';
 import type { Problem } from '#source/text/problem.ts';
 import { isNonKubernetesDocument } from './interpret.ts';
 import { listItems } from './list-items.ts';
-import { asNonEmptyString, isLiteralName } from './object-key.ts';
+import { asNonEmptyString, declaredKey, isLiteralName } from './object-key.ts';
 
 /** A document in which some objects could not be read. */
-export interface PartlyReadDocument {
+interface PartlyReadDocument {
   readonly built: ParsedValue;
   readonly objects: readonly SourcedObject[];
   /** Errors, with paths that start at the object. */
@@ -27,7 +26,7 @@ interface Item {
 }
 
 function itemsOf(value: Json | undefined, marks: OffsetTree): readonly Item[] {
-  if (value === undefined || !isObject(value)) return [];
+  if (!isObject(value)) return [];
   const items = listItems(value);
   if (items === undefined) return [{ value, marks }];
   const list = childOffsets(marks, 'items') ?? marks;
@@ -80,4 +79,31 @@ export function findUnusableObjects(document: PartlyReadDocument): readonly Unus
     const lost = unusableObject(candidate, document);
     return lost === undefined || used.has(keyId(lost.key)) ? [] : [lost];
   });
+}
+
+/** A finding at one of these paths makes the object's identity uncertain. */
+const IDENTITY = /^(?:apiVersion|kind|metadata|metadata\/(?:name|namespace))$/;
+
+function itemAt(items: readonly Json[], marks: OffsetTree, at: number): number {
+  const list = childOffsets(marks, 'items');
+  if (list === undefined || typeof list === 'number' || !('items' in list)) return -1;
+  return list.items.findLastIndex((mark, index) => index < items.length && startOffset(mark) <= at);
+}
+
+function named(value: Json | undefined, problem: Problem, path: FieldPath): Problem {
+  const open = problem.code === 'DuplicateKey' && IDENTITY.test(path.join('/'));
+  const object = open || !isObject(value) ? undefined : declaredKey(value);
+  const relative = path.length === 0 ? {} : { path };
+  const { path: _, ...rest } = problem;
+  return { ...rest, ...relative, ...(object === undefined ? {} : { object }) };
+}
+
+/** Attributes a problem to its object and makes the path relative to that object. */
+export function attributeToObject(problem: Problem, built: ParsedValue): Problem {
+  const path = problem.path ?? [];
+  const items = isObject(built.value) ? listItems(built.value) : undefined;
+  if (items === undefined) return named(built.value, problem, path);
+  const [field, step] = path;
+  const index = field === 'items' && typeof step === 'number' ? step : itemAt(items, built.marks, problem.at);
+  return named(items[index], problem, field === 'items' ? path.slice(2) : path);
 }

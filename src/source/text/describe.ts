@@ -71,14 +71,11 @@ export function tooDeepProblem(depth: number): Fault {
   };
 }
 
-function onLines([first, second]: readonly [number, number]): string {
-  return first === second ? `both on line ${first}` : `on lines ${first} and ${second}`;
-}
-
-export function duplicateKey(key: string, lines: readonly [number, number]): Fault {
+export function duplicateKey(key: string, [first, second]: readonly [number, number]): Fault {
+  const where = first === second ? `both on line ${first}` : `on lines ${first} and ${second}`;
   return {
     code: 'DuplicateKey',
-    what: `the key \`${key}\` appears twice in one mapping, ${onLines(lines)}`,
+    what: `the key \`${key}\` appears twice in one mapping, ${where}`,
     why: 'parsers disagree on which value wins; keys must be unique (YAML 1.2, 3.2.1.1)',
     fix: 'remove one of the two',
   };

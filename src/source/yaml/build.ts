@@ -1,12 +1,33 @@
-import { isAlias, isMap, isScalar, type ParsedNode, type Scalar, type YAMLMap, type YAMLSeq } from 'yaml';
+import {
+  type Alias,
+  isAlias,
+  isMap,
+  isScalar,
+  type ParsedNode,
+  type Scalar,
+  type YAMLMap,
+  type YAMLSeq,
+} from 'yaml';
 import {
   type BuildContext,
+  positionAt,
   refuse,
+  reportIf,
   reportInDocument,
   tagAt,
   type YamlAnchor,
 } from '#source/text/build-context.ts';
-import { duplicateKey, invalidMergeProblem, lateMergeProblem, notAKey } from '#source/text/describe.ts';
+import {
+  ambiguousKeyWarning,
+  ambiguousValue,
+  duplicateKey,
+  impreciseNumber,
+  invalidMergeProblem,
+  lateMergeProblem,
+  nonFiniteNumberProblem,
+  notAKey,
+  tooDeepProblem,
+} from '#source/text/describe.ts';
 import {
   type MappingEntries,
   type MappingEntry,
@@ -14,11 +35,11 @@ import {
   parsedList,
   parsedMap,
   parsedScalar,
+  withStartOffset,
 } from '#source/text/parsed-value.ts';
-import { buildAlias, rejectTooDeep } from './build-alias.ts';
-import { buildScalar, buildScalarKey } from './build-scalar.ts';
-import { templateProblem } from './explain-syntax-error.ts';
-import { unknownTagProblem } from './scalar.ts';
+import { NO_BREAK_SPACE_PROBLEM, templateProblem, unquotedCronProblem } from './explain-syntax-error.ts';
+import { scalarToJsonKey } from './plain.ts';
+import { isAmbiguous, type RawScalar, readScalar, unknownTagProblem } from './scalar.ts';
 
 /** Explicit entries that a later merge would override. */
 type OverriddenEntries = readonly (readonly [key: string, entry: MappingEntry])[];
@@ -46,6 +67,7 @@ function mergeEntries(into: MappingEntries, value: ParsedValue): OverriddenEntri
   return overridden;
 }
 
+type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 type Pair = YAMLMap.Parsed['items'][number];
 
 /**
@@ -67,11 +89,7 @@ function build(node: ParsedNode | null, context: BuildContext, depth: number, ke
   return anchor.built;
 }
 
-function buildCollection(
-  node: YAMLMap.Parsed | YAMLSeq.Parsed,
-  context: BuildContext,
-  depth: number,
-): ParsedValue {
+function buildCollection(node: Collection, context: BuildContext, depth: number): ParsedValue {
   const at = context.start + node.range[0];
   if (depth > context.limits.depth) return rejectTooDeep(context, at);
   const expected = isMap(node) ? 'tag:yaml.org,2002:map' : 'tag:yaml.org,2002:seq';
@@ -152,4 +170,96 @@ function buildKey(node: ParsedNode, context: BuildContext, at: number): string {
     else reportInDocument(context, template);
   }
   return '';
+}
+
+function rawScalar(node: Scalar.Parsed): RawScalar {
+  return { text: node.source, plain: node.type === 'PLAIN', tag: node.tag };
+}
+
+/** An empty value is positioned at its key, `keyAt`. */
+function buildScalar(node: Scalar.Parsed, context: BuildContext, keyAt: number): ParsedValue {
+  const raw = rawScalar(node);
+  const at = raw.plain && raw.text === '' ? keyAt : context.start + node.range[0];
+  const reading = readScalar(raw, context.scalars);
+  if (reading.type === 'text') return parsedScalar(reading.value, at);
+  if (reading.type === 'fault') {
+    const value = context.start + node.range[0];
+    return refuse(context, reading.code === 'UnknownTag' ? tagAt(context, value) : at, reading);
+  }
+  if (reading.type === 'float' && !Number.isFinite(reading.value)) {
+    return refuse(context, at, nonFiniteNumberProblem(raw.text));
+  }
+  if ('exact' in reading && reading.exact !== undefined) {
+    reportIf(context, impreciseNumber(reading.exact, reading.value, positionAt(context, at)));
+  }
+  if (isAmbiguous(raw, reading))
+    context.report(ambiguousValue(raw.text, reading.value, positionAt(context, at)));
+  return parsedScalar(reading.value, at);
+}
+
+/** The key as kubectl would write it in JSON. */
+function buildScalarKey(node: Scalar.Parsed, context: BuildContext, at: number): string {
+  const raw = rawScalar(node);
+  const reading = readScalar(raw, context.scalars);
+  if (raw.plain && /^-?\u00a0/.test(raw.text)) refuse(context, at, NO_BREAK_SPACE_PROBLEM);
+  if (reading.type === 'text') return reading.value;
+  if (reading.type === 'fault') {
+    refuse(context, reading.code === 'UnknownTag' ? tagAt(context, at) : at, reading);
+    return raw.text;
+  }
+  const key = scalarToJsonKey(reading);
+  if (key === undefined) refuse(context, at, notAKey(raw.text === '' ? 'nothing' : `\`${raw.text}\``));
+  else if (raw.plain && raw.tag === undefined && key !== raw.text) {
+    context.report(ambiguousKeyWarning(raw.text, key, { at, path: [...context.path, key] }));
+  }
+  return key ?? raw.text;
+}
+
+function rejectTooDeep(context: BuildContext, at: number): ParsedValue {
+  return refuse(context, at, tooDeepProblem(context.limits.depth));
+}
+
+function unknownAlias(name: string, context: BuildContext, at: number): ParsedValue {
+  const cron = unquotedCronProblem(context.text, at - context.start);
+  if (cron !== undefined) {
+    reportInDocument(context, cron);
+    return parsedScalar(null, at);
+  }
+  return refuse(context, at, {
+    code: 'UnknownAlias',
+    what: `the alias \`*${name}\` has no anchor \`&${name}\` before it in this document`,
+    why: 'anchors are local to their document (YAML 1.2, 3.2.2.2)',
+    fix: `inline the value, or quote it if "*${name}" is a string`,
+  });
+}
+
+function rejectAliasBomb(context: BuildContext, at: number): ParsedValue {
+  if (context.exhausted) return parsedScalar(null, at);
+  context.exhausted = true;
+  return refuse(context, at, {
+    code: 'LimitExceeded',
+    what: `alias expansion limit: written out, the aliases of this file add more than ${context.limits.aliasExpansion} characters`,
+    why: 'nested aliases can expand a small file until memory runs out',
+    fix: 'inline the repeated values, or split the file',
+  });
+}
+
+/** Shares the anchor's value instead of copying it, and counts its expanded size to reject alias bombs. */
+function buildAlias(node: Alias.Parsed, context: BuildContext, depth: number): ParsedValue {
+  const at = context.start + node.range[0];
+  const anchor = context.anchors.get(node.source);
+  if (anchor === undefined) return unknownAlias(node.source, context, at);
+  const { built } = anchor;
+  if (built === undefined) {
+    return refuse(context, at, {
+      code: 'RecursiveAlias',
+      what: `the alias \`*${node.source}\` is inside its own anchor`,
+      why: 'a value cannot contain itself',
+      fix: 'inline the value, or put the anchor on another value',
+    });
+  }
+  if (depth + built.height > context.limits.depth) return rejectTooDeep(context, at);
+  if (context.expansion + built.size > context.limits.aliasExpansion) return rejectAliasBomb(context, at);
+  context.expansion += built.size;
+  return { ...built, marks: withStartOffset(built.marks, at) };
 }

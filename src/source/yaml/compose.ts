@@ -2,7 +2,27 @@ import { Composer, type ParsedNode, Parser, Schema } from 'yaml';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Limits } from '#source/limits.ts';
 import { lexemes } from './lexemes.ts';
-import { limitComposerErrors, TooManySyntaxErrors } from './limit-errors.ts';
+
+/** Aborts parsing a document with too many errors. */
+export class TooManySyntaxErrors extends Error {}
+
+/**
+ * Makes the composer throw after `most` errors, because it keeps a stack trace for each and could use
+ * gigabytes. Warnings are dropped, since tags and directives are checked later. This hooks a private handler;
+ * if the library changes, only the limit is lost.
+ */
+export function limitComposerErrors(composer: Composer, most: number): void {
+  const collect: unknown = Reflect.get(composer, 'onError');
+  if (typeof collect !== 'function') return;
+  let faults = 0;
+  const bounded = (source: unknown, code: unknown, message: unknown, warning: unknown): void => {
+    if (warning === true) return;
+    faults += 1;
+    if (faults > most) throw new TooManySyntaxErrors();
+    Reflect.apply(collect, composer, [source, code, message]);
+  };
+  Reflect.set(composer, 'onError', bounded);
+}
 
 export interface YamlSyntaxError {
   /** The parser's error code, such as `TAB_AS_INDENT`. */
@@ -12,7 +32,7 @@ export interface YamlSyntaxError {
   readonly at: number;
 }
 
-export interface ComposedDocument {
+interface ComposedDocument {
   /** Partial after an error, and then used only to identify the objects. */
   readonly contents: ParsedNode | null;
   /** Only the first error, because it usually causes the others. */
@@ -42,6 +62,7 @@ function newComposer(): Composer {
 }
 
 const FAULTS = 1000;
+const UNPARSABLE = { code: 'UNEXPECTED_TOKEN', message: 'the document cannot be parsed', at: 0 };
 
 function advance({ parser, composer, documents }: Stream, lexeme?: string): number {
   let faults = 0;
@@ -73,8 +94,7 @@ function run(stream: Stream, text: string, limits: Limits): ComposedDocument['li
     if (tokens > limits.tokens) return { at, name: 'tokens' };
     if (faults > FAULTS) throw new TooManySyntaxErrors();
   }
-  advance(stream);
-  stream.documents.push(...stream.composer.end(true, text.length));
+  finish(stream, text);
   return undefined;
 }
 
@@ -93,8 +113,7 @@ function compose(text: string, limits: Limits, lenient: boolean): ComposedDocume
   const stream: Stream = { lenient, parser: new Parser(), composer, documents: [] };
   try {
     const limit = run(stream, text, limits);
-    if (limit !== undefined)
-      return { contents: limit.name === 'depth' ? partialContents(stream, text) : null, limit };
+    if (limit !== undefined) return { contents: limit.name === 'depth' ? finish(stream, text) : null, limit };
   } catch (error) {
     if (!(error instanceof TooManySyntaxErrors)) throw error;
     stream.documents.push(...composer.end(true, text.length));
@@ -105,18 +124,12 @@ function compose(text: string, limits: Limits, lenient: boolean): ComposedDocume
   return omitUndefined({ contents: stream.documents[0]?.contents ?? null, fault, secondAt });
 }
 
-/** Returns the nodes parsed before a limit was reached. */
-function partialContents(stream: Stream, text: string): ParsedNode | null {
+/** Ends the stream, and returns the nodes parsed so far. */
+function finish(stream: Stream, text: string): ParsedNode | null {
   advance(stream);
   stream.documents.push(...stream.composer.end(true, text.length));
   return stream.documents[0]?.contents ?? null;
 }
-
-const UNPARSABLE: YamlSyntaxError = {
-  code: 'UNEXPECTED_TOKEN',
-  message: 'the document cannot be parsed',
-  at: 0,
-};
 
 function firstFault({ documents, unquoted }: Stream, text: string): YamlSyntaxError | undefined {
   let first: YamlSyntaxError | undefined;

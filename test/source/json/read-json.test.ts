@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseManifest } from '#source/parse.ts';
-import { parsed } from '#test/source/support.ts';
+import { parsed, parseManifest } from '#test/source/support.ts';
 
 const A = '{"apiVersion":"v1","kind":"A","metadata":{"name":"a"}}';
 const B = A.replace('"a"', '"b"');

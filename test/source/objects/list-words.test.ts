@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseManifest } from '#source/parse.ts';
+import { parseManifest } from '#test/source/support.ts';
 
 test.each([
   ['a number as items', 'apiVersion: v1\nkind: List\nitems: 5\n', 'items is the number 5, not a list', 3],

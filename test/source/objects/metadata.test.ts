@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseManifest } from '#source/parse.ts';
+import { parseManifest } from '#test/source/support.ts';
 
 function read(metadata: unknown): { readonly metadata: unknown; readonly found: readonly string[] } {
   const text = JSON.stringify({ apiVersion: 'v1', kind: 'A', metadata });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Composer, Parser } from 'yaml';
-import { limitComposerErrors, TooManySyntaxErrors } from '#source/yaml/limit-errors.ts';
+import { limitComposerErrors, TooManySyntaxErrors } from '#source/yaml/compose.ts';
 
 function compose(text: string, most: number): number {
   const composer = new Composer({ logLevel: 'silent', prettyErrors: false });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseManifest } from '#source/parse.ts';
+import { parseManifest } from '#test/source/support.ts';
 import { ACCEPTED, documentWith, REJECTED } from './kubectl-rows.ts';
 
 test.each(ACCEPTED)('reads %j as kubectl does and keeps later positions', (text, value) => {

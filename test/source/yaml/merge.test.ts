@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseManifest } from '#source/parse.ts';
+import { parseManifest } from '#test/source/support.ts';
 
 const HEAD = 'apiVersion: v1\nkind: A\nmetadata: {name: a}\nb: &b {k: 1, l: 1}\nc: &c {k: 2, m: 2}\n';
 

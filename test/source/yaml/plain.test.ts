@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scalarToJsonKey } from '#source/yaml/key-text.ts';
-import { coreSchemaValue, resolveKubectlScalar } from '#source/yaml/plain.ts';
+import { coreSchemaValue, resolveKubectlScalar, scalarToJsonKey } from '#source/yaml/plain.ts';
 
 function readValue(text: string): unknown {
   const reading = resolveKubectlScalar(text);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findUnquotedCron } from '#source/yaml/unquoted-cron.ts';
+import { findUnquotedCron } from '#source/yaml/explain-syntax-error.ts';
 
 describe('an unquoted cron expression', () => {
   it.each([
