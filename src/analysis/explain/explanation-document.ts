@@ -1,18 +1,23 @@
 import type { DueSlot } from '#analysis/past/due-slots.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toVerdictDocument } from '#core/change/verdict-document.ts';
+import { forecast } from '#core/forecast/forecast.ts';
 import { toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
+import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
+import { keyOf } from '#core/object/key.ts';
 import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
-import { formatIfSet, formatInstant, formatOrNull } from '#core/time/instant.ts';
-import type {
-  DueExplanation,
-  Explanation,
-  LastRun,
-  ManualRun,
-  MissingRunReason,
-  PreviousSlot,
-  RetentionExplanation,
-  TimingExplanation,
+import { apiVersionOf } from '#core/object/resource.ts';
+import type { PlannedOrder } from '#core/reconcile/orders.ts';
+import { formatIfSet, formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
+import {
+  EXPLAINED_SLOTS,
+  type Explanation,
+  type LastRun,
+  type ManualRun,
+  type MissingRunReason,
+  type PreviousSlot,
+  type RetentionExplanation,
+  type TimingExplanation,
 } from './explanation.ts';
 
 function toDueSlot({ slot, code, lateSeconds, by, runs, wantedUntil }: DueSlot) {
@@ -58,7 +63,7 @@ function toManualRun({ name, phase, phaseText, terminating, madeAt, finishedAt }
   return omitUndefined({ name, phase, phaseText, terminating, ...times });
 }
 
-function toDue({ count, oldest, latest, fates }: DueExplanation) {
+function toDue({ count, oldest, latest, fates }: NonNullable<Explanation['owed']>) {
   return omitUndefined({
     count,
     oldest: formatInstant(oldest),
@@ -120,5 +125,42 @@ export function toExplanationDocument(explanation: Explanation) {
     previous: explanation.previous.map(toPastSlot),
     next: explanation.next.map(toForecastSlotDocument),
     mayDiffer: explanation.mayDiffer,
+  });
+}
+
+export type ForecastOnlyDocument = ReturnType<typeof toForecastOnlyDocument>;
+
+/** The explanation of a forecast-only schedule. */
+export function toForecastOnlyDocument(external: ForecastEntry, now: Instant) {
+  return omitUndefined({
+    forecastOnly: true,
+    operator: external.kind.operator,
+    suspended: external.schedule.suspended,
+    expressions: external.triggers.map(({ name, written, timing, compiled, progress }) => ({
+      name,
+      field: timing.expressionPath.join('.'),
+      expression: written,
+      timeZone: compiled.zone.name,
+      jitterSeconds: timing.jitterSeconds ?? 0,
+      handledUntil: formatOrNull(progress?.anchor),
+      lastSuccess: formatOrNull(progress?.lastSuccess),
+    })),
+    next: forecast(external.triggers, now, EXPLAINED_SLOTS).map(toForecastSlotDocument),
+  });
+}
+
+export function toOrderDocument({ driver, work }: PlannedOrder, now: Instant) {
+  const { type, source, state, outcome, reason, detail, facts } = work;
+  return omitUndefined({
+    formatVersion: 1,
+    ...toObjectDocument(apiVersionOf(type), keyOf(source.object)),
+    now: formatInstant(now),
+    driver: driver.id,
+    state,
+    /** Set if the order is finished. */
+    outcome,
+    reason,
+    detail,
+    facts,
   });
 }

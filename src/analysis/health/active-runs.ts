@@ -77,11 +77,20 @@ function tooLong(
   return { ...diagnosis, ...explainRun(track, run, evidence) };
 }
 
+/** An active run that is being inspected. */
+interface Suspect extends HealthContext {
+  readonly name: string;
+  readonly track: RunSeries;
+  readonly run: Run;
+  readonly started: Instant;
+  readonly usual: number | undefined;
+}
+
 function cannotStart(what: string, since: Instant, now: Instant): Diagnosis {
   return { reason: 'PodCannotStart', message: `${what} for ${spanText(now - since)}`, since };
 }
 
-function withoutPods({ object }: Run, name: string, started: Instant, now: Instant): Diagnosis | undefined {
+function withoutPods({ run: { object }, name, started, now }: Suspect): Diagnosis | undefined {
   if (now - started < TIMEOUT_SECONDS.blocked) return undefined;
   // The Job controller sets the start time before it creates a pod.
   const hasNone = ['active', 'failed', 'succeeded'].every((field) => countOf(object, field) === 0);
@@ -90,17 +99,11 @@ function withoutPods({ object }: Run, name: string, started: Instant, now: Insta
     : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
 }
 
-function byOwnStatus(name: string, track: RunSeries, run: Run, now: Instant): Diagnosis | undefined {
+function byOwnStatus({ name, track, run, started: since, now }: Suspect): Diagnosis | undefined {
   const cause = (run.obstructed || (isUnstarted(run) && !run.parked)) && track.messageOf(run);
   if (!cause) return undefined;
-  const since = startOfRun(run) ?? now;
-  const message = `${name} has been waiting for ${spanText(now - since)}`;
-  return {
-    reason: now - since >= PENDING_ERROR_SECONDS ? 'RunPending' : 'RunNotReady',
-    message,
-    since,
-    cause,
-  };
+  const reason = now - since >= PENDING_ERROR_SECONDS ? 'RunPending' : 'RunNotReady';
+  return { reason, message: `${name} has been waiting for ${spanText(now - since)}`, since, cause };
 }
 
 /** Diagnoses a pod that reports no error, and that no kubelet has accepted. */
@@ -137,65 +140,43 @@ function notProgressing(
   if (memberAt(object.spec, 'suspend') === true)
     return { reason: 'RunNotReady', message: `${name} is suspended` };
   const { pods, cause } = inspectRun(track, run, evidence);
-  if (cause?.state === 'lingering') return withSidecar(name, cause, now - started - (usual ?? 0), now);
-  if (cause !== undefined) return byCause(name, cause, started, now);
-  if (pods?.length) return withQuietPods(name, pods, started, now);
-  if (isJob(run)) return withoutPods(run, name, started, now);
-  return notBegun({ name, track, run, usual, hasNoPod: pods !== undefined }, context);
+  const suspect = { ...context, name, track, run, started, usual };
+  if (cause !== undefined)
+    return cause.state === 'lingering' ? withSidecar(suspect, cause) : byCause(suspect, cause);
+  if (pods?.length) return withQuietPods(suspect, pods);
+  return isJob(run) ? withoutPods(suspect) : notBegun(suspect, pods !== undefined);
 }
 
 /** The remaining container may have work of its own, so the run is only stuck once it takes too long. */
-function withSidecar(
-  name: string,
-  { since, text, logs }: PodCause,
-  overrun: number,
-  now: Instant,
-): Diagnosis | undefined {
-  if (Math.min(overrun, now - (since ?? 0)) < SIDECAR_SECONDS) return undefined;
+function withSidecar({ name, started, usual = 0, now }: Suspect, cause: PodCause): Diagnosis | undefined {
+  const { since, text, logs } = cause;
+  if (Math.min(now - started - usual, now - (since ?? 0)) < SIDECAR_SECONDS) return undefined;
   const message = `${name} does not end; if the remaining container is a sidecar, make it an init container with restartPolicy: Always`;
   return { reason: 'RunNotReady', message, since, cause: text, logs };
 }
 
-interface Suspect {
-  readonly name: string;
-  readonly track: RunSeries;
-  readonly run: Run;
-  readonly usual: number | undefined;
-  /** False if its pods are not known. */
-  readonly hasNoPod: boolean;
-}
-
 /** Judges another operator's run for which no pod was found. */
-function notBegun(suspect: Suspect, context: HealthContext): Diagnosis | undefined {
-  const { name, track, run, usual, hasNoPod } = suspect;
-  const { now } = context;
-  const started = startOfRun(run) ?? now;
-  const own = byOwnStatus(name, track, run, now);
-  if (own || run.parked || now - started < (usual ?? 0)) return own;
-  const waiting = (hasNoPod ? stillWithoutPod : stillUnstarted)(suspect, context);
+function notBegun(suspect: Suspect, arePodsKnown: boolean): Diagnosis | undefined {
+  const { run, started, usual = 0, now } = suspect;
+  const own = byOwnStatus(suspect);
+  if (own || run.parked || now - started < usual) return own;
+  const waiting = arePodsKnown ? stillWithoutPod(suspect) : stillUnstarted(suspect);
   return waiting && now - started < TIMEOUT_SECONDS.waiting ? { ...waiting, reason: 'RunNotReady' } : waiting;
 }
 
 /** Judges a run whose pods report no error. */
-function withQuietPods(
-  name: string,
-  pods: readonly KubeObject[],
-  started: Instant,
-  now: Instant,
-): Diagnosis | undefined {
+function withQuietPods(suspect: Suspect, pods: readonly KubeObject[]): Diagnosis | undefined {
+  const { name, now } = suspect;
   const [waiting] = pods.flatMap(unacceptedCause);
-  if (waiting) return byCause(name, waiting, started, now);
+  if (waiting) return byCause(suspect, waiting);
   // A large image can take this long, so the run is not stuck yet.
   const isSlow = (pod: KubeObject): boolean =>
     isStarting(pod) && now - (createdAt(pod) ?? now) >= TIMEOUT_SECONDS.waiting;
   return pods.some(isSlow) ? { reason: 'RunNotReady', message: `${name} is waiting for its pod` } : undefined;
 }
 
-function stillWithoutPod(
-  { name, track, run, usual }: Suspect,
-  { now, evidence }: HealthContext,
-): Diagnosis | undefined {
-  const started = startOfRun(run) ?? now;
+function stillWithoutPod(suspect: Suspect): Diagnosis | undefined {
+  const { name, track, run, started, usual, now, evidence } = suspect;
   const isRequired = track.podsOf(run)?.isRequired;
   const cause = nearestWarning(track, run, evidence) ?? ((isRequired && track.messageOf(run)) || undefined);
   const podless: Diagnosis = {
@@ -211,24 +192,19 @@ function stillWithoutPod(
 }
 
 /** A warning from its first minute may have been resolved. */
-function stillUnstarted({ name, run }: Suspect, { now, evidence }: HealthContext): Diagnosis | undefined {
-  const since = startOfRun(run) ?? now;
+function stillUnstarted({ name, run, started: since, now, evidence }: Suspect): Diagnosis | undefined {
   const cause = isUnstarted(run) ? latestWarning(run.object, evidence, since + START_SECONDS) : undefined;
   const message = `${name} has been pending for ${spanText(now - since)}`;
   return cause === undefined ? undefined : { reason: 'RunPending', message, since, cause };
 }
 
-function byCause(name: string, cause: PodCause, started: Instant, now: Instant): Diagnosis {
+function byCause({ name, started, now }: Suspect, cause: PodCause): Diagnosis {
   const { state, since = started, text, logs } = cause;
   const isStuck = now - since >= TIMEOUT_SECONDS[state];
-  if (state === 'hung')
-    return {
-      reason: isStuck ? 'RunTooLong' : 'RunNotReady',
-      message: `${name} has failed, but its pod does not end`,
-      since,
-      cause: text,
-      logs,
-    };
+  if (state === 'hung') {
+    const message = `${name} has failed, but its pod does not end`;
+    return { reason: isStuck ? 'RunTooLong' : 'RunNotReady', message, since, cause: text, logs };
+  }
   if (isStuck)
     return { ...cannotStart(`${name} has been unable to start a pod`, since, now), cause: text, logs };
   const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
@@ -249,19 +225,13 @@ export function judgeActiveRuns(
   context: HealthContext,
 ): Diagnosis | undefined {
   const current = judgeRuns(track, outcomes, context);
-  if (
-    current?.reason === 'PodCannotStart' &&
-    (outcomes.activeRun?.since ?? Infinity) < (editedAt(track.object, context.now) ?? 0)
-  )
-    return {
-      ...current,
-      message: `${current.message}; it predates the last edit, so delete it if that was the fix`,
-    };
+  const since = outcomes.activeRun?.since ?? Infinity;
+  if (current?.reason === 'PodCannotStart' && since < (editedAt(track.object, context.now) ?? 0)) {
+    const message = `${current.message}; it predates the last edit, so delete it if that was the fix`;
+    return { ...current, message };
+  }
   const left = current ? undefined : judgeRuns(track, { ...outcomes, active: outcomes.leftovers }, context);
   if (left === undefined || !isUnhealthyReason(left)) return current;
-  return {
-    ...left,
-    reason: 'RunNotReady',
-    message: `${left.message}; a later run has succeeded, so delete this one`,
-  };
+  const message = `${left.message}; a later run has succeeded, so delete this one`;
+  return { ...left, reason: 'RunNotReady', message };
 }

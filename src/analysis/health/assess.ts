@@ -1,5 +1,5 @@
 import { withRecordedRuns } from '#analysis/history/recall.ts';
-import type { ScheduleHistory } from '#analysis/history/records.ts';
+import { type ScheduleHistory, seriesNamed } from '#analysis/history/records.ts';
 import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { splitLogs } from '#core/decide/pod-cause.ts';
@@ -64,11 +64,7 @@ function diagnose(
     referents: referentsOf(observed),
     evidence,
     isExcerpt,
-    recall: (series, runs) =>
-      withRecordedRuns(
-        runs,
-        stored?.series.find(({ name }) => name === series),
-      ),
+    recall: (series, runs) => withRecordedRuns(runs, seriesNamed(stored, series)),
     onSeries: (track) => track.object === entry?.schedule.object && seen.set(track.name, track),
   };
   const health =
@@ -84,13 +80,8 @@ function diagnose(
     return { reason: 'Unreadable', message: detail ?? 'its runs could not be read', history: stored };
   const starts = input.startsHistory === 'forecastOnly' ? !entry.decision : input.startsHistory;
   if (!(stored || starts) || seen.size === 0) return health;
-  const assessed = {
-    entry,
-    diagnosis: health,
-    isObserved: verdict.code === 'observed',
-    applied: input.applied?.get(id),
-    context,
-  };
+  const isObserved = verdict.code === 'observed';
+  const assessed = { entry, diagnosis: health, isObserved, applied: input.applied?.get(id), context };
   const judged = { ...health, ...withHistory(stored, [...seen.values()], assessed) };
   // The history may just have worked out that a deleted run failed.
   if (isSecondPass || !stored || !hasNewFailure(stored, judged.history)) return judged;
@@ -116,8 +107,4 @@ export function assessSchedule(schedule: ScheduleChanges, input: HealthInput): S
 
 export function worstFirst<T extends ScheduleHealth>(rows: readonly T[]): readonly T[] {
   return rows.toSorted((a, b) => HEALTH_STATES.indexOf(a.state) - HEALTH_STATES.indexOf(b.state));
-}
-
-export function assessHealth(input: HealthInput): readonly ScheduleHealth[] {
-  return worstFirst(input.changeSet.schedules.map((schedule) => assessSchedule(schedule, input)));
 }

@@ -93,22 +93,21 @@ export function nearestWarning(
   const jobs = track.podsOf(run)?.values ?? [];
   // A run without an object shares its names with earlier runs.
   const after = object === track.object ? (run.slot ?? 0) - 1 : 0;
-  const event =
-    jobs.length === 0
-      ? undefined
-      : warningsAbout(
-          evidence.warnings(namespaceOf(object)),
-          (name, kind) => kind === 'Job' && jobs.includes(name),
-        ).find((one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after);
-  if (event !== undefined) return eventText(event);
-  return includesRun ? latestWarning(object, evidence, after) : undefined;
+  const isOfJob = (name: string, kind: string): boolean => kind === 'Job' && jobs.includes(name);
+  const ofJobs = jobs.length === 0 ? undefined : latestWarning(object, evidence, after, isOfJob);
+  return ofJobs ?? (includesRun ? latestWarning(object, evidence, after) : undefined);
 }
 
-export function latestWarning(object: KubeObject, evidence: Evidence, after = 0): string | undefined {
-  const event = warningsAbout(
-    evidence.warnings(namespaceOf(object)),
-    (name, kind) => name === object.metadata.name && kind === object.kind,
-  ).find((one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after);
+/** @param isAbout selects other objects in the namespace instead of this one */
+export function latestWarning(
+  object: KubeObject,
+  evidence: Evidence,
+  after = 0,
+  isAbout = (name: string, kind: string) => name === object.metadata.name && kind === object.kind,
+): string | undefined {
+  const event = warningsAbout(evidence.warnings(namespaceOf(object)), isAbout).find(
+    (one) => !IGNORED_REASONS.includes(one['reason']) && (eventTime(one) ?? Infinity) > after,
+  );
   return event && eventText(event);
 }
 

@@ -7,7 +7,7 @@ import { mistypedHandover } from '#core/kind/handover.ts';
 import { typeId } from '#core/model/observed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
-import type { StartProblem } from '#core/run/start-problem.ts';
+import { type StartProblem, startProblemText } from '#core/run/start-problem.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, later, latestOf } from '#core/time/instant.ts';
@@ -18,11 +18,11 @@ import {
   type HealthContext,
   isUnhealthyReason,
   type RunFacts,
+  STATE_BY_REASON,
   SUSPENDED,
   withProblem,
 } from './health.ts';
 import { diagnoseSeries, runFactsOf } from './judge.ts';
-import { blockedStart, withUncertainStart } from './start-problems.ts';
 import { type RunSeries, START_FIELDS } from './track.ts';
 
 const MIN_TTL_SECONDS = 300;
@@ -138,13 +138,8 @@ function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
     return diagnoseSeries(track, context);
   const health = diagnoseSeries({ ...track, missed: undefined }, context);
   if (isUnhealthyReason(health) && health.reason !== 'RunPending') return health;
-  return {
-    ...health,
-    reason: 'Held',
-    message: `the due slot is held: ${holder.what}`,
-    since,
-    cause: undefined,
-  };
+  const message = `the due slot is held: ${holder.what}`;
+  return { ...health, reason: 'Held', message, since, cause: undefined };
 }
 
 /** Earlier successes do not make a schedule healthy if a setting is ignored or its runs do nothing. */
@@ -152,6 +147,32 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
   const message =
     schedule.findings.find(({ severity }) => severity === 'error')?.what ?? schedule.misconfiguration?.();
   return message === undefined ? undefined : { reason: 'Misconfigured', message };
+}
+
+function textOf(problems: readonly StartProblem[], ...effects: StartProblem['effect'][]): string {
+  return startProblemText(problems.filter(({ effect }) => effects.includes(effect)));
+}
+
+/** Earlier successes do not make a schedule healthy if its next run cannot start. */
+function blockedStart(problems: readonly StartProblem[]): Diagnosis | undefined {
+  const message = textOf(problems, 'fails', 'ignored');
+  return message ? { reason: 'Misconfigured', message } : undefined;
+}
+
+/** Adds stopped ticks, and the doubts that no success has settled. */
+function withUncertainStart(
+  health: Diagnosis & RunFacts,
+  problems: readonly StartProblem[],
+): Diagnosis & RunFacts {
+  if (problems.length === 0) return health;
+  const row = { ...health, unscheduled: textOf(problems, 'ignored', 'stopped') || undefined };
+  if (STATE_BY_REASON[health.reason] === 'suspended') return row;
+  const isBroken = isUnhealthyReason(health);
+  const idle = textOf(problems, 'stopped', 'late');
+  const doubts = (health.lastSuccess === undefined || isBroken) && textOf(problems, 'doubt');
+  const keepsReason = isBroken || !idle;
+  const message = [keepsReason && health.message, idle, doubts].filter(Boolean).join('; ');
+  return { ...row, message, reason: keepsReason ? health.reason : 'NoScheduler' };
 }
 
 const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };

@@ -123,11 +123,7 @@ function operatorProblem(
   { now, tolerance }: HealthContext,
 ): Diagnosis | undefined {
   const { error, failure, warning } = schedule;
-  const of = (
-    reason: Diagnosis['reason'],
-    message: string,
-    status: StatusMessage | undefined,
-  ): Diagnosis | undefined =>
+  const of = (reason: Diagnosis['reason'], message: string, status: StatusMessage | undefined) =>
     status && { reason, message, since: status.since, cause: excerpt(status.message) || undefined };
   // Operators retry, so a recent error may be transient.
   const isLasting = now - (error?.since ?? 0) > tolerance;
@@ -171,18 +167,10 @@ function worstSeries(entry: ForecastEntry, context: HealthContext): Health | und
  */
 function withDelegate(own: Health, cronJob: Health): Health {
   const facts = { lastSuccess: own.lastSuccess, activeRun: cronJob.activeRun ?? own.activeRun };
-  if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended')
-    return {
-      ...own,
-      ...withProblem(own, cronJob.reason === 'RunNotReady' ? cronJob : undefined),
-      ...facts,
-    };
-  return {
-    ...own,
-    ...cronJob,
-    ...facts,
-    cause: [cronJob.cause, own.cause].filter(Boolean).join('; ') || undefined,
-  };
+  if (cronJob.reason === 'RunNotReady') return { ...own, ...withProblem(own, cronJob), ...facts };
+  if (!isUnhealthyReason(cronJob) && cronJob.reason !== 'Suspended') return { ...own, ...facts };
+  const cause = [cronJob.cause, own.cause].filter(Boolean).join('; ') || undefined;
+  return { ...own, ...cronJob, ...facts, cause };
 }
 
 export function externalHealth(entry: ForecastEntry, context: HealthContext): Health {

@@ -1,14 +1,16 @@
 import { labelled } from '#core/change/mask.ts';
-import { excerpt } from '#core/decide/pod-cause.ts';
+import { eventTime, excerpt, warningsAbout } from '#core/decide/pod-cause.ts';
 import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import type { RunRecord, RunSource } from '#core/kind/forecast-kind.ts';
-import { isFinished, type Run } from '#core/run/phase.ts';
+import { textMember } from '#core/object/canonical.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
-import { deletedFailures } from './deleted-runs.ts';
-import type { HealthContext } from './health.ts';
+import type { Evidence, HealthContext } from './health.ts';
 import { hasLaterSuccess, type RunSeries, START_FIELDS } from './track.ts';
 
 /** The time between an operator's record of a start and the creation of the run. */
@@ -52,17 +54,35 @@ function statusRuns(
   const { object } = entry.schedule;
   const since = record?.active?.since ?? record?.anchor;
   if (record?.active === undefined || since === undefined) return [];
-  return [
-    {
-      object,
-      phase: 'running',
-      phaseText: '',
-      terminating: false,
-      manual: false,
-      slot: since,
-      startedAt: resumedAt(entry, record, since, context) ?? since,
-    },
-  ];
+  const startedAt = resumedAt(entry, record, since, context) ?? since;
+  return [{ ...inferredRun(object, 'running'), slot: since, startedAt }];
+}
+
+/** Returns the failed runs of a schedule that no longer exist, but whose events do. */
+function deletedFailures(
+  schedule: KubeObject,
+  { type, failureEvent }: RunSource,
+  existing: readonly Run[],
+  evidence: Evidence,
+): readonly Run[] {
+  if (failureEvent === undefined) return [];
+  const { name: own, namespace = '' } = schedule.metadata;
+  const slotOf = (name: string): number =>
+    name.startsWith(own) ? Number(/^-(\d{10})$/.exec(name.slice(own.length))?.[1]) : Number.NaN;
+  const seen = new Set(existing.map(({ object }) => object.metadata.name));
+  return warningsAbout(
+    evidence.warnings(namespace),
+    // An earlier slot belongs to a deleted schedule of the same name.
+    (name, kind) => kind === type.kind && slotOf(name) >= (createdAt(schedule) ?? 0),
+  ).flatMap((event): Run | [] => {
+    const name = textMember(event['regarding'] as Json, 'name') ?? '';
+    if (event['reason'] !== failureEvent || seen.has(name)) return [];
+    seen.add(name);
+    const slot = instant(slotOf(name));
+    const object = { apiVersion: apiVersionOf(type), kind: type.kind, metadata: { name, namespace } };
+    const message = [failureEvent, event['note']].filter(Boolean).join(': ');
+    return { ...inferredRun(object, 'failed'), slot, finishedAt: eventTime(event) ?? slot, message };
+  });
 }
 
 /** Looks for the events of deleted runs only if the last slot that has ended has no run. */

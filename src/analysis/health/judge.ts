@@ -47,11 +47,11 @@ interface Judged extends RunOutcomes {
   readonly context: HealthContext;
 }
 
-function findOverdue({
-  track,
-  next,
-  context,
-}: Pick<Judged, 'track' | 'next' | 'context'>): Diagnosis | undefined {
+export function findOverdue(
+  track: RunSeries,
+  context: HealthContext,
+  next = expectedSlots(track),
+): Diagnosis | undefined {
   const { now, tolerance, evidence } = context;
   const { missed, handled, object } = track;
   const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
@@ -136,17 +136,11 @@ function judgeCoverage(judged: Judged): Diagnosis {
     const slot = formatInstant(track.previous(upTo) ?? upTo);
     return { reason: 'NoOutcome', message: `the slot ${slot} was skipped, or its run was deleted` };
   }
-  const { warning } =
-    track.runs
-      .filter(({ phase }) => phase === 'succeeded')
-      .sort(byStart)
-      .at(-1) ?? {};
-  if (warning !== undefined)
-    return {
-      reason: 'BackupWarning',
-      message: 'the last run succeeded with a warning',
-      cause: excerpt(warning),
-    };
+  const warning = track.runs.toSorted(byStart).findLast(({ phase }) => phase === 'succeeded')?.warning;
+  if (warning !== undefined) {
+    const message = 'the last run succeeded with a warning';
+    return { reason: 'BackupWarning', message, cause: excerpt(warning) };
+  }
   return ((track.missed && next(track.missed)) ?? Infinity) <= edited
     ? { reason: 'NoOutcome', message: 'no run has started since the schedule was edited or resumed' }
     : SUCCEEDED;
@@ -161,10 +155,6 @@ export function runFactsOf(
   return { lastSuccess, consecutiveFailures, activeRun };
 }
 
-export function overdueSlot(track: RunSeries, context: HealthContext): Diagnosis | undefined {
-  return findOverdue({ track, next: expectedSlots(track), context });
-}
-
 /** Judges a valid schedule that is not suspended. */
 export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagnosis & RunFacts {
   const outcomes = outcomesOf(track);
@@ -175,7 +165,10 @@ export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagno
     running && isUnhealthyReason(running)
       ? running
       : withProblem(
-          findOverdue(judged) ?? findFailure(judged) ?? findSilentFailure(judged) ?? judgeCoverage(judged),
+          findOverdue(track, context, judged.next) ??
+            findFailure(judged) ??
+            findSilentFailure(judged) ??
+            judgeCoverage(judged),
           running,
         );
   // Mention the last failed run, because some operators hold later slots after a failure.

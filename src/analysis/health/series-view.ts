@@ -1,5 +1,5 @@
+import type { NoRun, SeriesView } from '#analysis/history/record-runs.ts';
 import type { SlotRecord } from '#analysis/history/records.ts';
-import type { NoRun, SeriesView } from '#analysis/history/view.ts';
 import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
@@ -9,7 +9,7 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { deletedJobWarning, explainRun } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
-import { overdueSlot } from './judge.ts';
+import { findOverdue } from './judge.ts';
 import { outcomesOf, type RunSeries } from './track.ts';
 
 /** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
@@ -50,33 +50,25 @@ function byVerdict(slot: Instant, verdict: AppliedVerdict | undefined, wasBusy: 
   return wasBusy ? BUSY : { outcome: 'missed', cause };
 }
 
+function forbidsOverlap(entry: AnyEntry): boolean {
+  return entry.decision !== undefined && entry.schedule.concurrency === 'Forbid';
+}
+
+/** Whether a recorded run began before the slot and lasted until `end`. */
+function lasted(records: readonly SlotRecord[], slot: Instant, end: number): boolean {
+  return records.some(({ startedAt = slot, seconds = 0 }) => startedAt < slot && startedAt + seconds >= end);
+}
+
 /** Whether an earlier run was active at the slot, and may have kept it from starting. */
-function isHeld(
-  { runs }: RunSeries,
-  entry: AnyEntry,
-  slot: Instant,
-  records: readonly SlotRecord[],
-): boolean {
-  if (entry.decision !== undefined && entry.schedule.concurrency !== 'Forbid') return false;
-  return (
-    runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot) ||
-    records.some(({ startedAt = slot, seconds = 0 }) => startedAt < slot && slot < startedAt + seconds)
-  );
+function isHeld({ runs }: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
+  if (entry.decision !== undefined && !forbidsOverlap(entry)) return false;
+  const isActive = runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot);
+  return isActive || lasted(records, slot, slot + 1);
 }
 
 /** Finds a run under Forbid that lasted until the following slot. After a shorter one, a late run may have gone unseen. */
-function heldThroughout(
-  { next }: RunSeries,
-  entry: AnyEntry,
-  slot: Instant,
-  records: readonly SlotRecord[],
-): NoRun | undefined {
-  if (entry.decision === undefined || entry.schedule.concurrency !== 'Forbid') return undefined;
-  const following = next(slot) ?? Infinity;
-  const isHeld = records.some(
-    ({ startedAt = slot, seconds = 0 }) => startedAt < slot && startedAt + seconds >= following,
-  );
-  return isHeld ? BUSY : undefined;
+function heldThroughout({ next }: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
+  return forbidsOverlap(entry) && lasted(records, slot, next(slot) ?? Infinity) ? BUSY : undefined;
 }
 
 function whyNoRun(
@@ -91,7 +83,7 @@ function whyNoRun(
   if (passed !== undefined || slot <= (track.handled ?? 0))
     return passed ?? heldThroughout(track, entry, slot, records);
   if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;
-  const overdue = isUnhealthyReason(diagnosis) ? overdueSlot(track, context) : undefined;
+  const overdue = isUnhealthyReason(diagnosis) ? findOverdue(track, context) : undefined;
   if (overdue?.since !== undefined && slot >= overdue.since)
     return { outcome: 'missed', cause: overdue.cause ?? diagnosis.cause };
   return wasBusy ? BUSY : undefined;

@@ -36,13 +36,8 @@ export function toHealthDocument(
   };
 }
 
-export function toStatusDocument({
-  rows,
-  now,
-  complete,
-  history,
-  isWhole = false,
-}: HealthReport): StatusDocument {
+export function toStatusDocument(report: HealthReport): StatusDocument {
+  const { rows, now, complete, history, isWhole = false } = report;
   const mask = newMask();
   return {
     formatVersion: 1,

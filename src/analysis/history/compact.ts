@@ -28,15 +28,13 @@ export function compacted(series: SeriesHistory): SeriesHistory {
   for (const [index, record] of records.entries()) {
     const before = merged.at(-1);
     const isOld = index < records.length - RECENT_RECORDS && record !== lastSuccess;
+    const isOldRun = isOld && record.outcome !== 'running';
     const mayJoin =
       before !== undefined &&
       isAlike(before, record) &&
       before.slot < series.since === record.slot < series.since &&
-      (isOfRun(before) || isOfRun(record)
-        ? isOld &&
-          record.outcome !== 'running' &&
-          Math.floor(before.slot / DAY) === Math.floor(record.last / DAY)
-        : true);
+      ((!isOfRun(before) && !isOfRun(record)) ||
+        (isOldRun && Math.floor(before.slot / DAY) === Math.floor(record.last / DAY)));
     if (mayJoin) merged[merged.length - 1] = joined(before, record);
     else merged.push(record);
   }

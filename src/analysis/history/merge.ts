@@ -1,6 +1,6 @@
 import { keyOfRecord } from './recall.ts';
 import { isMerged } from './record-runs.ts';
-import { hasResult, type ScheduleHistory, type SeriesHistory } from './records.ts';
+import { hasResult, type ScheduleHistory, type SeriesHistory, seriesNamed } from './records.ts';
 
 function withResultsOf(theirs: SeriesHistory, own: SeriesHistory | undefined): SeriesHistory {
   const settled = new Set(theirs.records.filter(hasResult).map(keyOfRecord));
@@ -20,11 +20,6 @@ function withResultsOf(theirs: SeriesHistory, own: SeriesHistory | undefined): S
 /** Keeps what an overlapping tick has stored meanwhile, and adds the results that only this tick saw. */
 export function mergeHistories(theirs: ScheduleHistory, own: ScheduleHistory): ScheduleHistory {
   if (theirs.uid !== own.uid) return theirs;
-  const series = theirs.series.map((one) =>
-    withResultsOf(
-      one,
-      own.series.find(({ name }) => name === one.name),
-    ),
-  );
+  const series = theirs.series.map((one) => withResultsOf(one, seriesNamed(own, one.name)));
   return { ...theirs, series };
 }

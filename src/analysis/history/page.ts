@@ -4,6 +4,7 @@ import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { keepNewest } from './compact.ts';
 import { packHistory, unpackHistory } from './encoding.ts';
+import type { SlotRecord } from './records.ts';
 
 /** Packed histories by `keyId`, oldest first. */
 export type Page = ReadonlyMap<string, unknown>;
@@ -53,26 +54,18 @@ function shrunk(id: string, packed: unknown, bytes: number): unknown {
   if (history === undefined) return undefined;
   const withNewest = (count: number) =>
     packHistory({ ...history, series: history.series.map((one) => keepNewest(one, count)) });
-  let [fits, exceeds] = [
-    MIN_RECORDS - 1,
-    Math.max(MIN_RECORDS + 1, ...history.series.map(({ records }) => records.length)),
-  ];
+  let fits = MIN_RECORDS - 1;
+  let exceeds = Math.max(MIN_RECORDS + 1, ...history.series.map(({ records }) => records.length));
   while (exceeds - fits > 1) {
     const count = Math.floor((fits + exceeds) / 2);
     if (bytesOf([id, withNewest(count)]) <= bytes) fits = count;
     else exceeds = count;
   }
   if (fits >= MIN_RECORDS) return withNewest(fits);
-  const series = history.series.map((one) => {
-    const kept = keepNewest(one, MIN_RECORDS);
-    return {
-      ...kept,
-      records: kept.records.map((record) => ({
-        ...record,
-        cause: record.cause?.slice(0, 40).toWellFormed(),
-      })),
-    };
-  });
+  const shortened = (record: SlotRecord) => ({ ...record, cause: record.cause?.slice(0, 40).toWellFormed() });
+  const series = history.series.map((one) =>
+    keepNewest({ ...one, records: one.records.map(shortened) }, MIN_RECORDS),
+  );
   const least = packHistory({ ...history, series });
   return bytesOf([id, least]) <= bytes ? least : undefined;
 }

@@ -1,6 +1,6 @@
 import { startOfRun } from '#core/decide/stuck-run.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { isFinished, type Run } from '#core/run/phase.ts';
+import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { hasResult, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
 
@@ -29,10 +29,7 @@ export function keyOfRun(run: Run): number {
 function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause }: SlotRecord): Run {
   const finishedAt: Instant | undefined = seconds === undefined ? undefined : instant(startedAt + seconds);
   return {
-    object: GONE,
-    phase: outcome === 'failed' ? 'failed' : 'succeeded',
-    phaseText: '',
-    terminating: false,
+    ...inferredRun(GONE, outcome === 'failed' ? 'failed' : 'succeeded'),
     manual: isManual === true,
     startedAt,
     recorded: { cause, isGone: true },

@@ -3,8 +3,36 @@ import { startOfRun } from '#core/decide/stuck-run.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { keyOfRecord, keyOfRun, slotOfRun } from './recall.ts';
-import { hasResult, isOfRun, type SlotRecord } from './records.ts';
-import type { SeriesView } from './view.ts';
+import { hasResult, isOfRun, type RunTotals, type SlotRecord } from './records.ts';
+
+export type NoRun = Pick<SlotRecord, 'outcome' | 'cause'>;
+
+/** What one tick knows about one series of slots. */
+export interface SeriesView {
+  readonly name: string;
+  readonly now: Instant;
+  /** How long a due slot may wait for its run, in seconds. */
+  readonly tolerance: number;
+  /** The runs that exist. Successful runs that are already recorded may be left out. */
+  readonly runs: readonly Run[];
+  /** The first slot after a time, and the last one at or before it. */
+  readonly next: (after: Instant) => Instant | undefined;
+  readonly previous: (at: Instant) => Instant | undefined;
+  /** The scheduler has handled the slots up to this time. */
+  readonly handled: Instant;
+  /** The last success in the status, its duration, and the numbers of all runs. */
+  readonly success: Instant | undefined;
+  readonly successSeconds: number | undefined;
+  readonly totals: RunTotals | undefined;
+  /** The status records every success, so a deleted run without one did not succeed. */
+  readonly recordsEverySuccess: boolean;
+  /** Says why a slot has no run, if the objects or the tick's decision prove that it has none. */
+  readonly whyNoRun: (slot: Instant, records: readonly SlotRecord[]) => NoRun | undefined;
+  /** The cause of a failed run, or of the active runs' lack of progress. */
+  readonly causeOf: (run: Run) => string | undefined;
+  /** The cause of a failure whose run is gone. */
+  readonly causeOfDeleted: (slot: Instant) => string | undefined;
+}
 
 const MAX_CAUSE = 300;
 /** Another operator's run is created within this many seconds of its slot, unless it is late or manual. */
@@ -66,10 +94,8 @@ function recordOf(
 ): SlotRecord {
   const slot = instant(Math.min(...runs.map((run) => slotOfRun(run) ?? 0)));
   const startedAt = instant(Math.min(...runs.map((run) => startOfRun(run) ?? slot)));
-  const [failed, active] = [
-    runs.find(({ phase }) => phase === 'failed'),
-    runs.find((run) => !isFinished(run)),
-  ];
+  const failed = runs.find(({ phase }) => phase === 'failed');
+  const active = runs.find((run) => !isFinished(run));
   const end = active ? undefined : latestOf(runs.map(({ finishedAt }) => finishedAt));
   const outcome = failed ? 'failed' : active ? 'running' : 'succeeded';
   const cause = (): string | undefined => {

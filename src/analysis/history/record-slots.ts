@@ -1,9 +1,8 @@
 import { instant, later, latestOf } from '#core/time/instant.ts';
 import { compacted } from './compact.ts';
 import { keyOfRecord } from './recall.ts';
-import { recordRuns, runsByKey, storedCause, withRunRecord } from './record-runs.ts';
+import { recordRuns, runsByKey, type SeriesView, storedCause, withRunRecord } from './record-runs.ts';
 import { hasResult, isOfRun, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
-import type { SeriesView } from './view.ts';
 
 /** The most slots that one tick records one by one. */
 const MAX_SLOTS = 1500;
@@ -100,10 +99,8 @@ function outcomeByTotals(
   { totals }: SeriesView,
 ): SlotRecord['outcome'] {
   if (totals === undefined || before.totals === undefined) return 'unknown';
-  const [succeeded, failed] = [
-    totals.succeeded - before.totals.succeeded,
-    totals.failed - before.totals.failed,
-  ];
+  const succeeded = totals.succeeded - before.totals.succeeded;
+  const failed = totals.failed - before.totals.failed;
   if (succeeded === count && failed === 0) return 'succeeded';
   return failed === count && succeeded === 0 ? 'failed' : 'unknown';
 }
@@ -130,11 +127,8 @@ function recordDeletedRuns(
     const isFailure =
       counted === 'failed' || (view.recordsEverySuccess && hasStarted && success < slot && !one.isManual);
     if (!isFailure) return { ...one, outcome: 'unknown' };
-    return {
-      ...one,
-      outcome: 'failed',
-      cause: one.cause ?? storedCause(view.causeOfDeleted(slot)) ?? DELETED,
-    };
+    const cause = one.cause ?? storedCause(view.causeOfDeleted(slot)) ?? DELETED;
+    return { ...one, outcome: 'failed', cause };
   };
   return ended.reduce((records, one) => {
     const resolved = resolve(one);

@@ -62,6 +62,10 @@ export function shortUid(uid = ''): string {
   return uid.slice(0, 13);
 }
 
+export function seriesNamed(history: ScheduleHistory | undefined, name: string): SeriesHistory | undefined {
+  return history?.series.find((series) => series.name === name);
+}
+
 export function hasResult({ outcome }: SlotRecord): boolean {
   return outcome === 'succeeded' || outcome === 'failed';
 }

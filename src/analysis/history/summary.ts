@@ -1,20 +1,11 @@
 import { type Instant, instant, later } from '#core/time/instant.ts';
-import { RECENT_RECORDS, type ScheduleHistory, type SlotOutcome, type SlotRecord } from './records.ts';
+import { RECENT_RECORDS, type ScheduleHistory, type SlotRecord } from './records.ts';
 
-export interface HistorySummary {
-  /** The counts cover the slots from this time on. */
-  readonly since: Instant;
-  readonly counts: Readonly<Record<SlotOutcome, number>>;
-  /** The share of successes among the slots that succeeded, failed or were missed. */
-  readonly successRate: number | undefined;
-  /** The median duration of the recent successes. */
-  readonly usualSeconds: number | undefined;
-  /** The records of the last ten slots or manual runs, oldest first. One of several slots is repeated. */
-  readonly slots: readonly SlotRecord[];
-}
+export type HistorySummary = NonNullable<ReturnType<typeof summarize>>;
 
 const SHOWN_SLOTS = 10;
 
+/** The records of the last ten slots or manual runs, oldest first. One of several slots is repeated. */
 function lastSlots(records: readonly SlotRecord[]): readonly SlotRecord[] {
   const last = records.slice(-SHOWN_SLOTS);
   if (last.every(({ count }) => count === 1)) return last;
@@ -24,7 +15,7 @@ function lastSlots(records: readonly SlotRecord[]): readonly SlotRecord[] {
 }
 
 /** Describes the schedule's main series. Manual runs do not count as slots. */
-export function summarize(history: ScheduleHistory | undefined): HistorySummary | undefined {
+export function summarize(history: ScheduleHistory | undefined) {
   if (history?.series[0] === undefined) return undefined;
   const { records, since } = history.series[0];
   const counts = { succeeded: 0, failed: 0, running: 0, missed: 0, skipped: 0, unknown: 0 };
@@ -36,9 +27,11 @@ export function summarize(history: ScheduleHistory | undefined): HistorySummary 
   const sorted = durations.slice(-RECENT_RECORDS).sort((a, b) => a - b);
   const expected = counts.succeeded + counts.failed + counts.missed;
   return {
+    /** The counts cover the slots from this time on. */
     since: records.find(({ slot }) => slot >= since)?.slot ?? since,
     counts,
     successRate: expected === 0 ? undefined : counts.succeeded / expected,
+    /** The median duration of the recent successes. */
     usualSeconds: sorted[Math.floor(sorted.length / 2)],
     // Before `since`, the slots whose runs were deleted have no record, and those are often the failed ones.
     slots: lastSlots(records.filter(({ slot, isManual }) => isManual || slot >= since)),

@@ -4,7 +4,15 @@ import { memberAt } from '#core/object/value-at.ts';
 import { APPLICATION, APPLICATION_SET } from './argo-cd.ts';
 import { KUSTOMIZATION, RESOURCE_SET } from './flux.ts';
 import { HELM_RELEASE } from './helm.ts';
-import { type Inventory, isSameObject, itemsOf, type ManifestRef, type Sides } from './inventory.ts';
+import {
+  type Inventory,
+  indexManifests,
+  isSameObject,
+  itemsOf,
+  type ManifestRef,
+  perObject,
+  type Sides,
+} from './inventory.ts';
 import type { Controller, Step } from './rule.ts';
 
 const CONTROLLERS: ReadonlyMap<string, readonly [group: string, Controller]> = new Map([
@@ -92,4 +100,24 @@ export function waitsFor(
   const found = new Set(direct(waiter && side.get(waiter)));
   for (const one of found) for (const next of direct(one)) found.add(next);
   return [...found].some((one) => isSameObject(one, other));
+}
+
+export interface InterimInput extends Sides {
+  /** What each changed or removed owner of the base renders from the files of the head. */
+  readonly interim: ReadonlyMap<Manifest, readonly Manifest[]>;
+}
+
+/** Returns what an owner of the base applies if it sees the new revision before its parent has updated it. */
+export type InterimFinder = (owner: Manifest) => Inventory | undefined;
+
+export function interimFinder(input: InterimInput, isRejected: (object: Manifest) => boolean): InterimFinder {
+  return perObject<Inventory | undefined>(undefined, (owner) => {
+    const objects = input.interim.get(owner);
+    if (objects === undefined || exceptionTo('sync', owner, owner, input)) return undefined;
+    const isNew = (one: Manifest): boolean => input.base.get(one)?.text !== one.text;
+    // Argo CD does not sync an Application that would become empty.
+    const isRefused =
+      objects.length === 0 ? owner.key.kind === 'Application' : objects.filter(isNew).some(isRejected);
+    return isRefused ? undefined : indexManifests(objects);
+  });
 }

@@ -1,8 +1,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
-import { controllerOf, exceptionOnMerge, exceptionTo, waitsFor } from './controllers.ts';
-import type { InterimFinder } from './interim.ts';
+import { controllerOf, exceptionOnMerge, exceptionTo, type InterimFinder, waitsFor } from './controllers.ts';
 import { changedChildren, hasSameContent, isSameObject, perObject, type Sides } from './inventory.ts';
 import type { Controller } from './rule.ts';
 import { isContents } from './unrendered.ts';
@@ -39,8 +38,6 @@ export interface DeletionInput extends Sides {
   readonly interimOf: InterimFinder;
 }
 
-const STAYS: Fate = {};
-
 function protectionsOf(owner: Manifest, object: Manifest, step: 'prune' | 'delete'): readonly string[] {
   return [controllerOf(owner)?.protection(owner, object, step) ?? []].flat();
 }
@@ -49,13 +46,9 @@ function protectionsOf(owner: Manifest, object: Manifest, step: 'prune' | 'delet
 function worst(fates: readonly Fate[]): Fate {
   const deletions = fates.flatMap(({ deletion }) => deletion ?? []);
   const first = deletions.find(({ isCertain }) => isCertain) ?? deletions[0];
-  if (first === undefined) return fates.find(({ kept }) => kept) ?? STAYS;
-  return {
-    deletion: {
-      ...first,
-      protections: [...new Set(deletions.flatMap(({ protections = [] }) => protections))],
-    },
-  };
+  if (first === undefined) return fates.find(({ kept }) => kept) ?? {};
+  const protections = [...new Set(deletions.flatMap((one) => one.protections ?? []))];
+  return { deletion: { ...first, protections } };
 }
 
 /** Finds the objects of the base that the change deletes. */
@@ -103,15 +96,8 @@ export function fateFinder(input: DeletionInput): (old: Manifest) => Fate {
       !exception &&
       !(controller?.racesWithOwnSpec && exceptionTo('prune', owner, old, input)) &&
       !mayBeProtected('prune', old, owner);
-    return {
-      deletion: {
-        isCertain: isSure,
-        why,
-        by: next,
-        subject: old,
-        protections: protectionsOf(owner, old, 'prune'),
-      },
-    };
+    const protections = protectionsOf(owner, old, 'prune');
+    return { deletion: { isCertain: isSure, why, by: next, subject: old, protections } };
   }
 
   function replacement(old: Manifest, fresh: Manifest, owner: Manifest): Deletion | undefined {

@@ -2,8 +2,13 @@ import type { Manifest } from '#core/model/manifest.ts';
 import { isPostponed, undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
 import { memberAt } from '#core/object/value-at.ts';
-import { controllerOf, dependenciesOf, exceptionOnMerge, type Hold } from './controllers.ts';
-import type { InterimFinder } from './interim.ts';
+import {
+  controllerOf,
+  dependenciesOf,
+  exceptionOnMerge,
+  type Hold,
+  type InterimFinder,
+} from './controllers.ts';
 import { fieldOf, hasSameContent, itemsOf, perObject, type Sides } from './inventory.ts';
 import type { Step } from './rule.ts';
 
@@ -46,14 +51,10 @@ export function findHolds(input: HoldInput): Holds {
   const jobsOf = perObject<readonly Manifest[]>([], (owner) =>
     head.childrenOf(owner).filter(({ key }) => key.group === 'batch' && key.kind === 'Job'),
   );
-  const doubtIn = perObject<Hold | undefined>(undefined, (owner) =>
-    unless(
-      head
-        .childrenOf(owner)
-        .map((one) => doubtful.get(one))
-        .find(Boolean),
-    ),
-  );
+  const doubtIn = perObject<Hold | undefined>(undefined, (owner) => {
+    const conditions = head.childrenOf(owner).map((one) => doubtful.get(one));
+    return unless(conditions.find(Boolean));
+  });
 
   /** The new Job that a dependency's health checks wait for. */
   function awaitedJob(dependency: Manifest): Manifest | undefined {

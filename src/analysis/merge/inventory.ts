@@ -109,12 +109,7 @@ export function indexManifests(manifests: readonly Manifest[]): Inventory {
   );
   const all = [...byId.values()].flatMap((same) => same.slice(-1));
   const namespaces = new Map(
-    [
-      ...Map.groupBy(
-        all.filter(({ key }) => key.kind === 'Namespace'),
-        ({ cluster }) => cluster,
-      ),
-    ].map(([cluster, found]) => [cluster, new Map(found.map((one) => [one.key.name, one]))]),
+    all.filter(({ key }) => key.kind === 'Namespace').map((one) => [`${one.cluster} ${one.key.name}`, one]),
   );
   const definitionOf = ({ cluster, key }: ManifestRef): Manifest | undefined => {
     if (definitions.size === 0) return undefined;
@@ -133,7 +128,9 @@ export function indexManifests(manifests: readonly Manifest[]): Inventory {
     containersOf: (object) => {
       const definition = definitionOf(object);
       const isNamespaced = definition === undefined || fieldOf(definition, 'spec.scope') !== 'Cluster';
-      const namespace = isNamespaced ? namespaces.get(object.cluster)?.get(object.key.namespace) : undefined;
+      const namespace = isNamespaced
+        ? namespaces.get(`${object.cluster} ${object.key.namespace}`)
+        : undefined;
       return [namespace, definition].flatMap((one) => one ?? []);
     },
     definitionOf,

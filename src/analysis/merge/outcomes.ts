@@ -2,10 +2,9 @@ import type { Manifest } from '#core/model/manifest.ts';
 import { isPostponed, type Undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
-import { controllerOf, type Hold } from './controllers.ts';
+import { controllerOf, type Hold, type InterimInput, interimFinder } from './controllers.ts';
 import { type Deletion, type DeletionInput, fateFinder } from './deletions.ts';
 import { findHolds, type Holds } from './holds.ts';
-import { type InterimInput, interimFinder } from './interim.ts';
 import { hasSameContent, type ManifestRef, perObject, type Sides } from './inventory.ts';
 import { type MountInput, missingMounts } from './mounts.ts';
 import { buildProblem, type Problem } from './problem.ts';
@@ -162,15 +161,8 @@ function outcomeFinder(
     if (deletion === undefined) {
       const hold = after && calm === 'applied' ? holds.ofObject(after) : undefined;
       const isRejected = after !== undefined && rejected.has(after) && isCertainlyHeld(hold);
-      return {
-        key,
-        cluster,
-        before,
-        after,
-        isRejected,
-        ...withHold([calm], hold),
-        ...(!after && { undeployed: kept }),
-      };
+      const held = { ...withHold([calm], hold), ...(!after && { undeployed: kept }) };
+      return { key, cluster, before, after, isRejected, ...held };
     }
     const results: Results = [...afterDeletion(before), ...(deletion.isCertain ? [] : [calm])];
     return { key, cluster, before, after, deletion, ...withHold(results, holdOfDeletion(before)) };
@@ -204,11 +196,10 @@ export function predictMerge(input: MergeInput): Merge {
     ...unmetRequirements({ ...input, fateOf }),
     ...missingMounts({ ...input, fateOf }),
   ];
-  const {
-    parent = [],
-    itself = [],
-    later = [],
-  } = Object.groupBy(problems, ({ severity, blocks }) => (severity === 'error' && blocks) || 'nothing');
+  const blocking = (what: Problem['blocks']): readonly Manifest[] =>
+    problems
+      .filter(({ severity, blocks }) => severity === 'error' && blocks === what)
+      .map(({ object }) => object);
   // An owner fails once a Namespace or CRD that its objects need is gone.
   const homeless = base.all.flatMap((old) => {
     const { container } = fateOf(old).deletion ?? {};
@@ -219,7 +210,7 @@ export function predictMerge(input: MergeInput): Merge {
     owners.map((one) => [one, isCertain] as const);
   const failedSyncs = syncFailures(input);
   const rejected = new Set([
-    ...parent.map(({ object }) => object),
+    ...blocking('parent'),
     ...input.rejected,
     ...failedSyncs.flatMap((one) => one.rejected ?? []),
   ]);
@@ -232,8 +223,8 @@ export function predictMerge(input: MergeInput): Merge {
       problems.flatMap(({ object, condition }) => (condition ? [[object, condition] as const] : [])),
     ),
     failing: new Map([
-      ...failingOwners([...homeless, ...later.map(({ object }) => object)], false),
-      ...failingOwners([...input.failing, ...itself.map(({ object }) => object)], true),
+      ...failingOwners([...homeless, ...blocking('later')], false),
+      ...failingOwners([...input.failing, ...blocking('itself')], true),
     ]),
   });
   const outcomes = [

@@ -7,12 +7,10 @@ import type { Finding, ScheduleKind } from '#core/kind/kind.ts';
 import { writerOf } from '#core/kind/writer.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { RunPlan } from '#core/run/plan.ts';
-import type { StartProblem } from '#core/run/start-problem.ts';
-import { isCertainProblem, startProblemText } from '#core/run/start-problem.ts';
-import { podNeeds, unmetNeeds } from './needs.ts';
-import type { Scheduler } from './scheduler.ts';
-import { bindingNeeds, exclusionOf, outageOf } from './scheduler.ts';
+import { isCertainProblem, type Need, type StartProblem, startProblemText } from '#core/run/start-problem.ts';
+import { bindingNeeds, exclusionOf, outageOf, type Scheduler } from './scheduler.ts';
 
 export interface NextRunInput extends OrderInput {
   /** Includes those that are turned off. */
@@ -45,6 +43,59 @@ export function mayRun(
   { drivers, settings }: Pick<NextRunInput, 'drivers' | 'settings'>,
 ): boolean {
   return !!rehearsingDriver(kind, drivers) || writerOf(kind, schedule.object, settings).state === 'ours';
+}
+
+/** Where a volume, a variable or an `envFrom` item names an object: its kind, the path, and the field with the name. */
+const REFERENCES = [
+  ['Secret', ['secret'], 'secretName'],
+  ['Secret', ['secretRef'], 'name'],
+  ['Secret', ['valueFrom', 'secretKeyRef'], 'name'],
+  ['ConfigMap', ['configMap'], 'name'],
+  ['ConfigMap', ['configMapRef'], 'name'],
+  ['ConfigMap', ['valueFrom', 'configMapKeyRef'], 'name'],
+  ['PersistentVolumeClaim', ['persistentVolumeClaim'], 'claimName'],
+] as const;
+
+/** The objects without which a Job's pod does not start. */
+function podNeeds({ spec = {} }: KubeObject): readonly Need[] {
+  const pod = valueAt(spec, ['template', 'spec']);
+  const containers = [...itemsAt(pod, 'initContainers'), ...itemsAt(pod, 'containers')];
+  const items = [
+    ...itemsAt(pod, 'volumes'),
+    ...containers.flatMap((one) => [...itemsAt(one, 'envFrom'), ...itemsAt(one, 'env')]),
+  ];
+  const fix = 'the pod cannot start without it';
+  const needs = items.flatMap((item) =>
+    REFERENCES.flatMap(([kind, path, field]) => {
+      const name = textAt(item, ...path, field);
+      return name && !valueAt(item, [...path, 'optional']) ? { kind, names: [name], fix } : [];
+    }),
+  );
+  const classes = items.flatMap(
+    (one) => textAt(one, 'ephemeral', 'volumeClaimTemplate', 'spec', 'storageClassName') || [],
+  );
+  const account = textAt(pod, 'serviceAccountName') || 'default';
+  const priority = textAt(pod, 'priorityClassName');
+  return [
+    ...needs,
+    ...classes.map((name) => ({ group: 'storage.k8s.io', kind: 'StorageClass', names: [name], fix })),
+    ...(account === 'default' ? [] : [{ kind: 'ServiceAccount', names: [account], fix }]),
+    ...(priority ? [{ group: 'scheduling.k8s.io', kind: 'PriorityClass', names: [priority], fix }] : []),
+  ];
+}
+
+function unmetNeeds(
+  needs: readonly Need[],
+  namespace: string,
+  find: Live['object'],
+): readonly StartProblem[] {
+  const distinct = new Map(needs.map((one) => [`${one.kind} ${one.names}`, one]));
+  return [...distinct.values()].flatMap(({ group = '', kind, names, effect = 'fails', fix }) => {
+    const keys = names.map((name) => ({ group, kind, namespace, name }));
+    if (!keys.map((key) => find({ ...key, isMetadataOnly: true })).every(({ state }) => state === 'missing'))
+      return [];
+    return { effect, what: `there is no ${kind} ${names.join(' or ')}`, fix, missing: keys[0] };
+  });
 }
 
 /** Explains a schedule that has no target. The targets are other objects, so it counts as one that is missing. */
@@ -94,14 +145,8 @@ export function startObstacle(problems: StartProblems | undefined, schedule: Obj
   return startProblemText(problems?.get(keyId(schedule))?.filter(isCertainProblem) ?? []) || undefined;
 }
 
-export function startFinding({
-  effect,
-  what,
-  fix,
-  code,
-  severity,
-  path = ['metadata', 'name'],
-}: StartProblem): Finding {
+export function startFinding(problem: StartProblem): Finding {
+  const { effect, what, fix, code, severity, path = ['metadata', 'name'] } = problem;
   const isDoubt = effect === 'doubt';
   return {
     code: code ?? (isDoubt ? 'ReferentUnusable' : 'CannotStart'),

@@ -4,11 +4,9 @@ import type { Driver } from '#core/kind/driver.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { Need, StartProblem } from '#core/run/start-problem.ts';
-import { isCertainProblem } from '#core/run/start-problem.ts';
+import { isCertainProblem, type Need, type StartProblem } from '#core/run/start-problem.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
-import type { Instant } from '#core/time/instant.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** What is known about the installed ticks. An undefined field cannot be seen. */
 export interface Scheduler {
@@ -99,14 +97,8 @@ export function bindingNeeds(scheduled: Scheduled, { permissions, namespace }: S
   const isBound = permissions?.workloadNamespaces.includes(scheduled.object.metadata.namespace ?? '');
   if (!isBound || !createsJobs(scheduled)) return [];
   const fix = 'upgrade the Helm release, so that ticks may create Jobs there again';
-  return [
-    {
-      group: 'rbac.authorization.k8s.io',
-      kind: 'RoleBinding',
-      names: [`minutehand.${namespace}.workloads`],
-      fix,
-    },
-  ];
+  const names = [`minutehand.${namespace}.workloads`];
+  return [{ group: 'rbac.authorization.k8s.io', kind: 'RoleBinding', names, fix }];
 }
 
 const OUTAGES = {

@@ -1,11 +1,7 @@
 import * as z from 'zod/mini';
 import { HEALTH_STATES } from '#analysis/health/health.ts';
-import { EVENT_STATUSES } from '#analysis/notify/outbox.ts';
-import { count, published, time } from '#core/change/schema-parts.ts';
-
-function described<T extends z.ZodMiniType>(schema: T, description: string): T {
-  return schema.check(z.describe(description));
-}
+import { count, described, published, time } from '#core/change/schema-parts.ts';
+import { EVENT_STATUSES } from './outbox.ts';
 
 /** The body that a sink of the type `webhook` receives. */
 function notificationSchema() {

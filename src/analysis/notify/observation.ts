@@ -10,16 +10,12 @@ import { groupOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** A schedule's health as notifications use it. */
-export interface HealthObservation {
-  readonly key: ObjectKey;
+export interface HealthObservation
+  extends Pick<ScheduleHealth, 'key' | 'message' | 'cause' | 'logs' | 'isLongUnknown'> {
   readonly health: HealthState;
   readonly reason: string;
-  readonly message: string;
-  readonly cause?: string | undefined;
-  readonly logs?: string | undefined;
   readonly labels: Readonly<Record<string, string>>;
   readonly isMuted: boolean;
-  readonly isLongUnknown?: boolean | undefined;
 }
 
 export function needsAttention({ health, isLongUnknown = false }: HealthObservation): boolean {

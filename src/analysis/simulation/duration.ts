@@ -1,8 +1,9 @@
+import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { OrderSummary } from './orders/order-recorder.ts';
 
 /** A schedule's run duration and its source. */
 export interface RunDuration {
@@ -23,7 +24,7 @@ type StartOf = (run: KubeObject) => Instant | undefined;
 
 /** Measures from creation to end, which is how long a run can hold a slot. */
 function secondsOf({ object, finishedAt }: Run, startOf?: StartOf): number | undefined {
-  const created = startOf?.(object) ?? timeOf(readTimeValue(object.metadata.creationTimestamp));
+  const created = startOf?.(object) ?? createdAt(object);
   if (created === undefined || finishedAt === undefined || finishedAt < created) return undefined;
   return finishedAt - created;
 }
@@ -35,9 +36,16 @@ function median(values: readonly number[]): number {
   return Math.round((low + high) / 2);
 }
 
-/** Returns the median duration of finished managed Jobs, if there are any. */
-export function medianJobDuration(ended: readonly number[]): RunDuration | undefined {
-  return ended.length === 0 ? undefined : { seconds: median(ended), from: 'parts', runs: ended.length };
+/** Returns the median duration of the finished managed Jobs, or else the one from the history. */
+export function measuredDuration(
+  orders: readonly OrderSummary[],
+  initial: RunDuration | undefined,
+): RunDuration | undefined {
+  const took = orders.flatMap(({ made, endedAt }) =>
+    made === undefined || endedAt === undefined ? [] : endedAt - made,
+  );
+  if (took.length > 0) return { seconds: median(took), from: 'parts', runs: took.length };
+  return initial?.from === 'history' ? initial : undefined;
 }
 
 /**

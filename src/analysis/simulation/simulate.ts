@@ -1,40 +1,33 @@
+import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { Entry } from '#core/decide/settle.ts';
-import { asDecidedEntry } from '#core/forecast/entries.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import type { RetentionForecast, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
+import { reconcile } from '#core/reconcile/reconcile.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { newSimulatedCluster } from './cluster.ts';
 import { mayHaveLostSlotsToPool, withLostSlots } from './dropped-runs.ts';
-import { type Durations, durationOf, medianJobDuration, type RunDuration } from './duration.ts';
-import { dropCompletedRuns } from './forget-completed.ts';
+import { type Durations, durationOf, measuredDuration, type RunDuration } from './duration.ts';
 import type { OrderSummary } from './orders/order-recorder.ts';
 import { newOrderSimulator } from './orders/orders.ts';
-import { recordRemainingWaits, startQueued } from './pools.ts';
-import { finishDueRuns, scheduleInitialRunEnds } from './run-ends.ts';
+import { finishDueRuns, recordRemainingWaits, scheduleInitialRunEnds, startQueued } from './runs.ts';
 import { newSlotRecorder, type SlotOutcomeSummary } from './slot-recorder.ts';
-import {
-  addToSetMap,
-  type SimState,
-  type SimulatedSchedule,
-  type SimulationInput,
-  watchKey,
-} from './state.ts';
+import { type SimState, type SimulatedSchedule, type SimulationInput, watchKey } from './state.ts';
 import type { QueuedRuns } from './tally.ts';
-import { dueSlotsOf, nextWakeTime } from './wake.ts';
-import { everyMinuteTicks, newWakeQueue } from './wake-queue.ts';
-import { applyScheduleChanges } from './write-schedule.ts';
+import { runTick } from './tick.ts';
+import { addToSetMap, newWakeQueue } from './wake-queue.ts';
 
 export interface ScheduleSimulation {
   readonly type: ResourceType;
   readonly key: ObjectKey;
-  readonly zone: Zone | undefined;
+  readonly zone?: Zone;
   /** Omitted if the schedule could not be decided, or if none of its managed Jobs finished. */
   readonly duration?: RunDuration;
   /** Its runs are managed Jobs, which end with their pods. */
@@ -65,97 +58,43 @@ function simulatedSettings(settings: Settings, kinds: readonly ScheduleKind[]): 
   return { ...settings, writers: { ...settings.writers, ...writers }, retention: {} };
 }
 
-function decideTick(
-  { input, cluster: world }: Pick<SimState, 'input' | 'cluster'>,
-  now: Instant,
-  ids?: ReadonlySet<string>,
-): Reconciliation {
-  return reconcile({ ...world.read(ids), settings: input.settings, now });
-}
-
-function lookAhead(sim: SimState, id: string, entry: Entry, tick: Instant): void {
-  const { agenda, waiting, input, tickAt } = sim;
-  const type = typeId(entry.kind.run);
-  const isWaiting = entry.decision.state !== 'suspended' && dueSlotsOf(entry.decision) !== undefined;
-  if (isWaiting) addToSetMap(waiting, type, id);
-  else waiting.get(type)?.delete(id);
-  agenda.wake(id, tickAt(nextWakeTime(entry, input.settings.graceSeconds, tick)));
-}
-
-function runTick(sim: SimState, tick: Instant, ids?: ReadonlySet<string>): void {
-  const { schedules: lines, agenda, tickAt } = sim;
-  const reconciliation = decideTick(sim, tick, ids);
-  const { schedules, diagnostics } = reconciliation.changeSet;
-  // Deferred changes are retried in the next tick, and the diagnostic does not identify their schedule.
-  const isShort = diagnostics.some(({ code }) => code === 'BudgetExhausted');
-  for (const schedule of schedules) {
-    const id = keyId(schedule.key);
-    const entry = reconciliation.entries.get(id);
-    const line = lines.get(id);
-    if (entry?.decision === undefined || line === undefined) continue;
-    const { decision } = entry;
-    line.recorder.record(tick, entry, schedule);
-    if ('timing' in decision) line.zone = decision.timing?.zone;
-    const wrote = applyScheduleChanges(sim, reconciliation, schedule, tick);
-    const isLeftOver = isShort || decision.state === 'deferred';
-    if (!isLeftOver) dropCompletedRuns(sim, entry);
-    if (wrote || isLeftOver) agenda.wake(id, tickAt(instant(tick + 1)));
-    else lookAhead(sim, id, entry, tick);
-  }
-}
-
-function initialSchedules(
-  { changeSet, entries }: Reconciliation,
+function initialSchedule(
+  changes: ScheduleChanges,
+  entry: Entry | undefined,
   durations: Durations,
   referents: Referents,
-): ReadonlyMap<string, SimulatedSchedule> {
-  return new Map(
-    changeSet.schedules.map((changes) => {
-      const id = keyId(changes.key);
-      const entry = asDecidedEntry(entries.get(id));
-      const queue = entry?.kind.lifecycle.queue;
-      const duration =
-        entry &&
-        durationOf(
-          entry.kind,
-          entry.runs,
-          durations,
-          (run) => queue?.poolOf(run, referents) && queue.startedAt(run),
-        );
-      return [
-        id,
-        {
-          changes,
-          recorder: newSlotRecorder(),
-          schedule: entry?.schedule,
-          duration,
-          queued: new Map(),
-          zone: undefined,
-        },
-      ];
-    }),
-  );
+): SimulatedSchedule {
+  const queue = entry?.kind.lifecycle.queue;
+  const startOf = (run: KubeObject) => queue?.poolOf(run, referents) && queue.startedAt(run);
+  const duration = entry && durationOf(entry.kind, entry.runs, durations, startOf);
+  const recorder = newSlotRecorder();
+  return { changes, recorder, schedule: entry?.schedule, duration, queued: new Map(), zone: undefined };
 }
 
-function initialState(input: SimulationInput, beginning: Instant, tickAt: SimState['tickAt']): SimState {
-  const world = newSimulatedCluster(input.observed, input.kinds, input.played?.driver.orders);
-  const first = decideTick({ input, cluster: world }, beginning);
+function initialState(input: SimulationInput): SimState {
+  const { tickOffsetSeconds: offset, settings, durations, played } = input;
+  const tickAt = (at: number): Instant => instant(Math.ceil((at - offset) / 60) * 60 + offset);
+  const cluster = newSimulatedCluster(input.observed, input.kinds, played?.driver.orders);
+  const first = reconcile({ ...cluster.read(), settings, now: tickAt(input.from) });
+  const schedules = new Map(
+    first.changeSet.schedules.map((changes) => [
+      keyId(changes.key),
+      initialSchedule(changes, decidedEntry(first, changes.key), durations, cluster.referents),
+    ]),
+  );
   const open: Omit<SimState, 'orders'> = {
     input,
-    cluster: world,
+    cluster,
     agenda: newWakeQueue(),
-    schedules: initialSchedules(first, input.durations, world.referents),
+    schedules,
     watchers: new Map(),
     waiting: new Map(),
     endings: new Map(),
     pools: new Map(),
     tickAt,
+    tickAfter: (tick) => tickAt(tick + 1),
   };
-  const { played } = input;
-  const sim: SimState = {
-    ...open,
-    orders: played === undefined ? undefined : newOrderSimulator(open, played),
-  };
+  const sim = { ...open, orders: played && newOrderSimulator(open, played) };
   for (const [id, { kind, schedule, decision }] of first.entries) {
     if (decision === undefined) continue;
     for (const key of schedule.ownKeys) addToSetMap(sim.watchers, watchKey(typeId(kind.run), key), id);
@@ -180,12 +119,11 @@ export function simulate(given: SimulationInput): Simulation {
 export function* simulateStepwise(given: SimulationInput): Generator<Instant, Simulation> {
   const { from, until, kinds } = given;
   const input = { ...given, settings: simulatedSettings(given.settings, kinds) };
-  const grid = everyMinuteTicks(input.tickOffsetSeconds);
-  const beginning = grid.tickAt(from);
-  const sim = initialState(input, beginning, grid.tickAt);
+  const sim = initialState(input);
+  const beginning = sim.tickAt(from);
   const { orders } = sim;
   let decidedTicks = 0;
-  for (let tick = beginning; tick < until; tick = grid.after(tick)) {
+  for (let tick = beginning; tick < until; tick = sim.tickAfter(tick)) {
     finishDueRuns(sim, tick);
     startQueued(sim, tick);
     orders?.finishPods(tick);
@@ -201,63 +139,33 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
   recordRemainingWaits(sim);
   const accounts = orders?.close(until) ?? [];
   const bySchedule = Map.groupBy(accounts, ({ schedule }) => schedule && keyId(schedule));
-  const schedules = [...sim.schedules].map(([id, line]) =>
-    withRetention(concluded(line, bySchedule.get(id) ?? [], until), line, input),
-  );
+  const schedules = [...sim.schedules].map(([id, line]) => concluded(line, bySchedule.get(id) ?? [], input));
   const unlimited = schedules.some(mayHaveLostSlotsToPool)
     ? simulate({ ...given, ignoresPools: true }).schedules
     : [];
-  return {
-    from,
-    until,
-    decidedTicks,
-    schedules: withLostSlots(schedules, unlimited),
-    orders: accounts,
-  };
-}
-
-/** Replaces the assumed duration with the measured one for managed Jobs. */
-function measured(
-  line: SimulatedSchedule,
-  orders: readonly OrderSummary[],
-): Pick<ScheduleSimulation, 'duration' | 'byParts'> {
-  const byParts = orders.length > 0;
-  const took = orders.flatMap(({ made, endedAt }) =>
-    made === undefined || endedAt === undefined ? [] : [endedAt - made],
-  );
-  const recorded = line.duration?.from === 'history' ? line.duration : undefined;
-  const duration = byParts ? (medianJobDuration(took) ?? recorded) : line.duration;
-  return { ...(duration === undefined ? {} : { duration }), ...(byParts ? { byParts } : {}) };
+  return { from, until, decidedTicks, schedules: withLostSlots(schedules, unlimited), orders: accounts };
 }
 
 function concluded(
   line: SimulatedSchedule,
   orders: readonly OrderSummary[],
-  until: Instant,
-): ScheduleSimulation {
-  const { changes, recorder: ledger, zone } = line;
-  const { type, key, verdict } = changes;
-  const isIdle = line.duration === undefined || verdict.code === 'invalid' || verdict.code === 'deleting';
-  return {
-    type,
-    key,
-    zone,
-    ...measured(line, orders),
-    account: ledger.close(until),
-    queued: [...line.queued.values()].sort((a, b) => b.longestSeconds - a.longestSeconds),
-    ...(isIdle ? { idle: verdict } : {}),
-  };
-}
-
-function withRetention(
-  result: ScheduleSimulation,
-  { schedule }: SimulatedSchedule,
   { end, until }: SimulationInput,
 ): ScheduleSimulation {
-  if (schedule?.forecastRetention === undefined) return result;
-  const ends = result.account.started.map(({ at }) => instant(at + (result.duration?.seconds ?? 0)));
-  return {
-    ...result,
-    retention: schedule.forecastRetention(end === 'succeeded' ? ends.filter((at) => at < until) : []),
-  };
+  const { type, key, verdict } = line.changes;
+  const isIdle = line.duration === undefined || verdict.code === 'invalid' || verdict.code === 'deleting';
+  const account = line.recorder.close(until);
+  const byParts = orders.length > 0 || undefined;
+  const duration = byParts ? measuredDuration(orders, line.duration) : line.duration;
+  const ends = account.started.map(({ at }) => instant(at + (duration?.seconds ?? 0)));
+  return omitUndefined({
+    type,
+    key,
+    zone: line.zone,
+    duration,
+    byParts,
+    account,
+    queued: [...line.queued.values()].sort((a, b) => b.longestSeconds - a.longestSeconds),
+    idle: isIdle ? verdict : undefined,
+    retention: line.schedule?.forecastRetention?.(end === 'succeeded' ? ends.filter((at) => at < until) : []),
+  });
 }

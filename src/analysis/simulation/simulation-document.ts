@@ -4,10 +4,11 @@ import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { RunEnd } from '#core/run/lifecycle.ts';
 import { formatIfSet, formatInstant } from '#core/time/instant.ts';
-import { toJobsDocument } from './orders/order-document.ts';
+import type { PodSpan } from './orders/kept-spans.ts';
+import { type OrderSummary, orderTotals } from './orders/order-recorder.ts';
 import type { ScheduleSimulation, Simulation } from './simulate.ts';
 import type { MissedSlots, TimeSeriesSummary } from './tally.ts';
-import { simulationTotals } from './totals.ts';
+import { type SimulationTotals, simulationTotals } from './totals.ts';
 
 export type SimulationDocument = ReturnType<typeof toSimulationDocument>;
 
@@ -53,7 +54,7 @@ function inOrder<T>(record: Readonly<Partial<Record<string, T>>>): Readonly<Reco
   return Object.fromEntries(entries.sort(([a], [b]) => compareText(a, b)));
 }
 
-type Counted = Pick<ReturnType<typeof simulationTotals>, 'fates' | 'held' | 'heldBy' | 'runs' | 'replaced'>;
+type Counted = Pick<SimulationTotals, 'fates' | 'held' | 'heldBy' | 'runs' | 'replaced'>;
 
 function countsDocument({ fates, held, heldBy, runs, replaced }: Counted, pending: number) {
   /** Counts by outcome. They sum to the number of due slots. */
@@ -62,15 +63,9 @@ function countsDocument({ fates, held, heldBy, runs, replaced }: Counted, pendin
 }
 
 function queueDocument({ pool, runs, longestSeconds }: ScheduleSimulation['queued'][number]) {
-  const { kind, namespace, name } = pool.key;
-  return omitUndefined({
-    kind,
-    namespace: namespace || undefined,
-    name,
-    limit: pool.limit,
-    runs,
-    longestSeconds,
-  });
+  const { key, limit } = pool;
+  const { kind, name } = key;
+  return omitUndefined({ kind, namespace: key.namespace || undefined, name, limit, runs, longestSeconds });
 }
 
 function scheduleDocument(
@@ -101,7 +96,60 @@ function scheduleDocument(
   });
 }
 
-export interface SimulationDocumentOptions {
+/** Maximum Jobs listed individually. The totals include all Jobs. */
+const MOST_ORDERS = 200;
+
+function podDocument({ name, place, from, until, end, exitCode, disrupted, restarts }: PodSpan) {
+  return omitUndefined({
+    name,
+    index: place,
+    from: formatInstant(from),
+    until: formatIfSet(until),
+    end,
+    exitCode,
+    /** The pod failed because of a disruption. */
+    disrupted,
+    restarts: restarts || undefined,
+  });
+}
+
+function jobDocument(order: OrderSummary) {
+  return omitUndefined({
+    ...toObjectDocument(apiVersionOf(order.type), order.key),
+    schedule: order.schedule?.name,
+    seenAt: formatInstant(order.seen),
+    state: order.state,
+    outcome: order.outcome,
+    reason: order.reason,
+    detail: order.detail,
+    /** The tick in which the outcome was decided. Pods can end later. */
+    decidedAt: formatIfSet(order.decidedAt),
+    endedAt: formatIfSet(order.endedAt),
+    /** Set if it was deleted, by TTL, by a history limit or before finishing. */
+    deletedAt: formatIfSet(order.deletedAt),
+    status: order.status,
+    pods: order.parts,
+    restarts: order.restarts,
+    backoffWaits: order.waits,
+    podList: order.spans.map(podDocument),
+    /** Pods that are counted and not listed. */
+    podsLeftOut: order.parts.started - order.spans.length || undefined,
+  });
+}
+
+/** Managed Jobs in the JSON output of `simulate`. */
+function toJobsDocument(orders: readonly OrderSummary[]) {
+  const { orders: jobs, parts, waits, succeeded, failed, deleted, notOver, restarts } = orderTotals(orders);
+  return omitUndefined({
+    /** `deleted` counts the Jobs that were deleted before finishing. */
+    totals: { jobs, succeeded, failed, deleted, notOver, pods: parts, restarts, backoffWaits: waits },
+    list: orders.slice(0, MOST_ORDERS).map(jobDocument),
+    /** Jobs that are counted and not listed. */
+    leftOut: orders.length > MOST_ORDERS ? orders.length - MOST_ORDERS : undefined,
+  });
+}
+
+interface SimulationDocumentOptions {
   readonly tickOffsetSeconds: number;
   readonly outcome: RunEnd;
   readonly remarksOf: (schedule: ScheduleSimulation) => SimulationRemarks;

@@ -1,12 +1,11 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
-import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
+import { dueSlotsOf, dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { Decision } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
 import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { COUNT_LIMIT, type DueSlots } from '#core/slot/decide-slot.ts';
-import type { DueWindow } from '#core/slot/due-window.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import {
   addToTimeSeries,
@@ -17,7 +16,6 @@ import {
   type StartedSlot,
   type TimeSeriesSummary,
 } from './tally.ts';
-import { dueSlotsOf } from './wake.ts';
 
 /** The outcomes of one schedule's slots in a simulation. */
 export interface SlotOutcomeSummary {
@@ -35,12 +33,7 @@ export interface SlotOutcomeSummary {
   readonly failures: number;
 }
 
-/** Records a schedule's outcomes per tick, ignoring repeated verdicts. */
-export interface SlotRecorder {
-  readonly record: (at: Instant, entry: Entry, changes: ScheduleChanges) => void;
-  readonly ended: (at: Instant, succeeded: boolean) => void;
-  readonly close: (until: Instant) => SlotOutcomeSummary;
-}
+export type SlotRecorder = ReturnType<typeof newSlotRecorder>;
 
 /** The latest due slot, while it waits to start. */
 interface Waiting {
@@ -50,12 +43,6 @@ interface Waiting {
   readonly hold: { readonly why: string; readonly since: Instant } | undefined;
   readonly heldSeconds: number;
   readonly reasons: ReadonlySet<string>;
-}
-
-/** Why a slot stopped waiting: a superseding slot or its last verdict. */
-interface Dropped {
-  readonly by?: Instant;
-  readonly verdict?: Verdict;
 }
 
 function fresh(slot: Instant, verdict: Verdict): Waiting {
@@ -80,13 +67,17 @@ function isPause({ state }: Decision): boolean {
   return state === 'suspended' || state === 'resumed';
 }
 
-/** Returns undefined if the decision found no due slots. */
-function dueWindowFor(entry: Entry): DueWindow | undefined {
-  const timing = timingOf(entry.decision);
-  return timing === undefined ? undefined : dueWindowOfEntry(entry, timing);
+function verdictDetails({ reason, detail, runs }: Verdict): Pick<MissedSlots, 'reason' | 'detail' | 'runs'> {
+  return omitUndefined({ reason, detail, runs: runs && unlessEmpty(runs) });
 }
 
-export function newSlotRecorder(): SlotRecorder {
+function asMissed({ slot, verdict, heldSeconds, reasons }: Waiting, fate: OutcomeCode): MissedSlots {
+  const held = reasons.size > 0 && { heldSeconds };
+  return { fate, first: slot, last: slot, count: 1, ...verdictDetails(verdict), ...held };
+}
+
+/** Records a schedule's outcomes per tick, ignoring repeated verdicts. */
+export function newSlotRecorder() {
   const fates: Partial<Record<OutcomeCode, number>> = {};
   const started: StartedSlot[] = [];
   const missed: MissedSlots[] = [];
@@ -123,67 +114,29 @@ export function newSlotRecorder(): SlotRecorder {
     return { ...one, hold: undefined, heldSeconds: one.heldSeconds + seconds, reasons };
   }
 
-  function heldPart({ heldSeconds, reasons }: Waiting): Pick<MissedSlots, 'heldSeconds'> {
-    return reasons.size === 0 ? {} : { heldSeconds };
-  }
-
-  function verdictDetails({
-    reason,
-    detail,
-    runs: names,
-  }: Verdict): Pick<MissedSlots, 'reason' | 'detail' | 'runs'> {
-    return omitUndefined({ reason, detail, runs: names && unlessEmpty(names) });
-  }
-
   /** Records a waiting slot that ended without a run. */
-  function drop(one: Waiting, at: Instant, fate: OutcomeCode, { by, verdict }: Dropped = {}): void {
-    const over = released(one, at);
-    const { slot } = over;
-    miss({
-      fate,
-      first: slot,
-      last: slot,
-      count: 1,
-      settledAt: at,
-      ...(by === undefined ? {} : { by }),
-      ...verdictDetails(over.verdict),
-      ...(verdict === undefined ? {} : verdictDetails(verdict)),
-      ...heldPart(over),
-    });
+  function drop(one: Waiting, at: Instant, fate: OutcomeCode, more?: Partial<MissedSlots>): void {
+    miss({ ...asMissed(released(one, at), fate), settledAt: at, ...more });
     waiting = undefined;
   }
 
   /** Records the unseen slots before the latest one. */
   function olderSlots(at: Instant, owed: DueSlots, entry: Entry): void {
-    const isOnly =
-      owed.count === 1 || (lastSeen !== undefined && owed.count === 2 && lastSeen === owed.oldest);
-    if (isOnly) return;
-    const dueWindow = dueWindowFor(entry);
-    if (dueWindow === undefined) return;
-    const before = instant(owed.slot - 1);
-    const { expired } = owed;
-    if (isPause(entry.decision)) batch({ at, dueWindow, upTo: before }, 'suspended');
-    else if (expired !== undefined) {
-      const upTo = expired.latest < owed.slot ? expired.latest : before;
-      batch({ at, dueWindow, upTo }, 'expired');
+    const timing = timingOf(entry.decision);
+    if (timing === undefined || owed.count === 1 || (owed.count === 2 && lastSeen === owed.oldest)) return;
+    const dueWindow = dueWindowOfEntry(entry, timing);
+    function missUpTo(upTo: number, fate: OutcomeCode, by?: Instant): void {
+      const first = lastSeen === undefined ? dueWindow.first : dueWindow.next(lastSeen);
+      const last = dueWindow.latest(instant(Math.min(upTo, owed.slot - 1)));
+      if (first === undefined || last === undefined || first > last) return;
+      const seen = lastSeen === undefined ? 0 : dueWindow.count(lastSeen, COUNT_LIMIT);
+      const slots = dueWindow.count(last, COUNT_LIMIT) - seen;
+      miss(omitUndefined({ fate, first, last, count: slots, settledAt: at, by }));
+      lastSeen = last;
     }
-    batch({ at, dueWindow, upTo: before }, 'superseded', owed.slot);
-  }
-
-  interface Batch {
-    readonly at: Instant;
-    readonly dueWindow: DueWindow;
-    readonly upTo: Instant;
-  }
-
-  function batch({ at, dueWindow, upTo }: Batch, fate: OutcomeCode, by?: Instant): void {
-    const first = lastSeen === undefined ? dueWindow.first : dueWindow.next(lastSeen);
-    const last = dueWindow.latest(upTo);
-    if (first === undefined || last === undefined || first > last) return;
-    const seen = lastSeen === undefined ? 0 : dueWindow.count(lastSeen, COUNT_LIMIT);
-    const slots = dueWindow.count(last, COUNT_LIMIT) - seen;
-    miss({ fate, first, last, count: slots, settledAt: at, ...(by === undefined ? {} : { by }) });
-    lastSeen = last;
+    if (isPause(entry.decision)) missUpTo(owed.slot, 'suspended');
+    else if (owed.expired !== undefined) missUpTo(owed.expired.latest, 'expired');
+    missUpTo(owed.slot, 'superseded', owed.slot);
   }
 
   function superseded(at: Instant, owed: DueSlots, { decision }: Entry): void {
@@ -203,7 +156,7 @@ export function newSlotRecorder(): SlotRecorder {
       if (waiting !== undefined) released(waiting, at);
       waiting = undefined;
       count(entry.decision.state === 'done' ? 'ran' : 'fired');
-    } else drop(waiting ?? fresh(slot, verdict), at, verdict.code, { verdict });
+    } else drop(waiting ?? fresh(slot, verdict), at, verdict.code, verdictDetails(verdict));
   }
 
   function waits(at: Instant, { decision }: Entry, verdict: Verdict, slot: Instant): Waiting {
@@ -215,7 +168,7 @@ export function newSlotRecorder(): SlotRecorder {
   }
 
   return {
-    record(at, entry, { verdict, changes }) {
+    record(at: Instant, entry: Entry, { verdict, changes }: ScheduleChanges): void {
       const owed = dueSlotsOf(entry.decision);
       if (owed !== undefined) {
         superseded(at, owed, entry);
@@ -233,23 +186,12 @@ export function newSlotRecorder(): SlotRecorder {
         starts = addToTimeSeries(starts, at);
       }
     },
-    ended(at, succeeded) {
+    ended(at: Instant, succeeded: boolean): void {
       if (succeeded) successes = addToTimeSeries(successes, at);
       else failures += 1;
     },
-    close(until) {
-      const open = waiting === undefined ? undefined : released(waiting, until);
-      const pending =
-        open === undefined
-          ? undefined
-          : {
-              fate: open.verdict.code,
-              first: open.slot,
-              last: open.slot,
-              count: 1,
-              ...verdictDetails(open.verdict),
-              ...heldPart(open),
-            };
+    close(until: Instant): SlotOutcomeSummary {
+      const pending = waiting && asMissed(released(waiting, until), waiting.verdict.code);
       return { fates, started, missed, pending, held, heldBy, runs, replaced, starts, successes, failures };
     },
   };

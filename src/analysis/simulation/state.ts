@@ -45,15 +45,6 @@ export interface SimulatedSchedule {
   zone: Zone | undefined;
 }
 
-export interface ScheduledRunEnd {
-  /** `typeId` of the run. */
-  readonly type: string;
-  readonly id: string;
-  readonly uid: string | undefined;
-  readonly at: Instant;
-  readonly line: SimulatedSchedule | undefined;
-}
-
 export interface RunLaunch {
   readonly kind: ScheduleKind;
   readonly run: KubeObject;
@@ -64,7 +55,7 @@ export interface RunLaunch {
 /** The runs that occupy a pool or wait for it. Entries stay until they are found to be finished or deleted. */
 export interface PoolState {
   readonly pool: ConcurrencyPool;
-  active: readonly RunLaunch[];
+  active: RunLaunch[];
   readonly queued: (RunLaunch & { readonly since: Instant })[];
 }
 
@@ -78,11 +69,13 @@ export interface SimState {
   /** Schedules with a waiting slot, by run type. Any run of that type can affect them. */
   readonly waiting: Map<string, Set<string>>;
   /** Keyed by the first tick that sees them. */
-  readonly endings: Map<Instant, ScheduledRunEnd[]>;
+  readonly endings: Map<Instant, Set<RunLaunch & { readonly at: Instant }>>;
   /** By the pool's `keyId`. */
   readonly pools: Map<string, PoolState>;
   /** The first tick at or after an instant. */
   readonly tickAt: (at: Instant) => Instant;
+  /** The first tick that sees what this tick writes. */
+  readonly tickAfter: (tick: Instant) => Instant;
   readonly orders: OrderSimulator | undefined;
 }
 
@@ -90,32 +83,10 @@ export function watchKey(type: string, key: string): string {
   return `${type} ${key}`;
 }
 
-export function addToSetMap<K>(sets: Map<K, Set<string>>, key: K, id: string): void {
-  const ids = sets.get(key);
-  if (ids === undefined) sets.set(key, new Set([id]));
-  else ids.add(id);
-}
-
-/** Schedules an evaluation of every schedule that watches these runs. */
-export function wakeWatchers(
-  { watchers, waiting, agenda }: Pick<SimState, 'watchers' | 'waiting' | 'agenda'>,
-  changes: readonly RunChange[],
-  tick: Instant,
-): void {
-  for (const { type, keys } of changes) {
-    const concerned = keys.flatMap((key) => [...(watchers.get(watchKey(type, key)) ?? [])]);
-    for (const id of [...concerned, ...(waiting.get(type) ?? [])]) agenda.wake(id, tick);
-  }
-}
-
-export function scheduleRunEnd(
-  { endings, tickAt }: Pick<SimState, 'endings' | 'tickAt'>,
-  ending: ScheduledRunEnd,
-): void {
-  const tick = tickAt(ending.at);
-  const known = endings.get(tick);
-  if (known === undefined) endings.set(tick, [ending]);
-  else known.push(ending);
+/** Schedules an evaluation of every schedule that watches the run. */
+export function wakeWatchers(sim: Omit<SimState, 'orders'>, { type, keys }: RunChange, tick: Instant): void {
+  const concerned = keys.flatMap((key) => [...(sim.watchers.get(watchKey(type, key)) ?? [])]);
+  for (const id of [...concerned, ...(sim.waiting.get(type) ?? [])]) sim.agenda.wake(id, tick);
 }
 
 export interface OrderToSimulate {

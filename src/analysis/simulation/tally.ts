@@ -1,4 +1,5 @@
 import type { VerdictCode } from '#core/model/verdict.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ConcurrencyPool } from '#core/run/lifecycle.ts';
 import type { Instant } from '#core/time/instant.ts';
 
@@ -58,16 +59,8 @@ export interface TimeSeriesSummary {
 export const EMPTY_TIME_SERIES: TimeSeriesSummary = { count: 0 };
 
 export function addToTimeSeries(moments: TimeSeriesSummary, at: Instant): TimeSeriesSummary {
-  const { count, first = at, last, longestGap } = moments;
-  const gap = last === undefined ? undefined : { from: last, until: at };
-  const longest =
-    gap === undefined || (longestGap !== undefined && longestGap.until - longestGap.from >= at - gap.from)
-      ? longestGap
-      : gap;
-  return {
-    count: count + 1,
-    first,
-    last: at,
-    ...(longest === undefined ? {} : { longestGap: longest }),
-  };
+  const { count, first = at, last, longestGap: gap } = moments;
+  const isLongest = last !== undefined && (gap === undefined || at - last > gap.until - gap.from);
+  const longestGap = isLongest ? { from: last, until: at } : gap;
+  return omitUndefined({ count: count + 1, first, last: at, longestGap });
 }

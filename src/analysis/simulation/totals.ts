@@ -1,19 +1,7 @@
 import type { ScheduleSimulation } from './simulate.ts';
-import type { SlotOutcomeSummary } from './slot-recorder.ts';
-import type { HeldTime, OutcomeCode } from './tally.ts';
+import type { HeldTime } from './tally.ts';
 
-export interface SimulationTotals {
-  readonly schedules: number;
-  readonly fates: Readonly<Partial<Record<OutcomeCode, number>>>;
-  /** Slots that wait at the end. */
-  readonly pending: number;
-  readonly held: HeldTime;
-  readonly heldBy: Readonly<Record<string, HeldTime>>;
-  readonly runs: number;
-  readonly replaced: number;
-  /** The schedule with the longest gap between starts. */
-  readonly longestGap: ScheduleSimulation | undefined;
-}
+export type SimulationTotals = ReturnType<typeof simulationTotals>;
 
 function gapSeconds({ account: { starts } }: ScheduleSimulation): number {
   return starts.longestGap === undefined ? 0 : starts.longestGap.until - starts.longestGap.from;
@@ -23,11 +11,7 @@ function addHeld(a: HeldTime | undefined, b: HeldTime): HeldTime {
   return { slots: (a?.slots ?? 0) + b.slots, seconds: (a?.seconds ?? 0) + b.seconds };
 }
 
-function sum(accounts: readonly SlotOutcomeSummary[], of: (account: SlotOutcomeSummary) => number): number {
-  return accounts.reduce((total, account) => total + of(account), 0);
-}
-
-export function simulationTotals(schedules: readonly ScheduleSimulation[]): SimulationTotals {
+export function simulationTotals(schedules: readonly ScheduleSimulation[]) {
   const accounts = schedules.map(({ account }) => account);
   const fates: Partial<Record<string, number>> = {};
   const heldBy: Record<string, HeldTime> = {};
@@ -42,11 +26,13 @@ export function simulationTotals(schedules: readonly ScheduleSimulation[]): Simu
   return {
     schedules: schedules.length,
     fates,
+    /** Slots that wait at the end. */
     pending: accounts.filter(({ pending }) => pending !== undefined).length,
     held: accounts.reduce<HeldTime>((total, { held }) => addHeld(total, held), { slots: 0, seconds: 0 }),
     heldBy,
-    runs: sum(accounts, ({ runs }) => runs),
-    replaced: sum(accounts, ({ replaced }) => replaced),
+    runs: accounts.reduce((sum, { runs }) => sum + runs, 0),
+    replaced: accounts.reduce((sum, { replaced }) => sum + replaced, 0),
+    /** The schedule with the longest gap between starts. */
     longestGap: longest,
   };
 }

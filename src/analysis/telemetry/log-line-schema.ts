@@ -1,11 +1,10 @@
 import * as z from 'zod/mini';
 import { HEALTH_STATES } from '#analysis/health/health.ts';
-import { TICK_PHASES } from '#analysis/telemetry/tick-record.ts';
-import { CHANGE_VERBS } from '#analysis/telemetry/tick-totals.ts';
 import { CHANGE_STATES } from '#core/change/applied.ts';
 import {
   count,
   type DocumentOf,
+  described,
   diagnosticShape,
   objectRef,
   published,
@@ -16,22 +15,24 @@ import { CHANGE_REASONS } from '#core/model/change.ts';
 import { SEVERITIES } from '#core/model/diagnostic.ts';
 import { REQUEST_VERBS, RESPONSE_CLASSES } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
+import { TICK_PHASES } from './tick-record.ts';
+import { CHANGE_VERBS } from './tick-totals.ts';
+
+function optional<T extends z.ZodMiniType>(schema: T, description: string) {
+  return z.optional(described(schema, description));
+}
 
 function head() {
+  const milliseconds = z.string().check(z.regex(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/));
   return {
-    time: z
-      .string()
-      .check(
-        z.regex(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/),
-        z.describe('When the line was written, in UTC'),
-      ),
+    time: described(milliseconds, 'When the line was written, in UTC'),
     level: z.enum(['info', 'warn', 'error']),
-    msg: z.string().check(z.describe('Human-readable message; its wording may change')),
+    msg: described(z.string(), 'Human-readable message; its wording may change'),
   };
 }
 
 function counts<const Word extends string>(words: readonly Word[], description: string) {
-  return z.partialRecord(z.enum(words), count()).check(z.describe(description));
+  return described(z.partialRecord(z.enum(words), count()), description);
 }
 
 function exactly<const Word extends string>(words: readonly Word[]) {
@@ -41,21 +42,19 @@ function exactly<const Word extends string>(words: readonly Word[]) {
 function tick() {
   const lag = z.strictObject({
     lastCompleted: z.optional(time()),
-    seconds: z.optional(z.int().check(z.describe('Seconds since the last completed tick'))),
+    seconds: optional(z.int(), 'Seconds since the last completed tick'),
     missedMinutes: count(),
     missed: z.optional(z.strictObject({ first: time(), last: time() })),
-    secondsBack: count().check(
-      z.describe('Seconds by which the clock is earlier than the last completed tick'),
-    ),
+    secondsBack: described(count(), 'Seconds by which the clock is earlier than the last completed tick'),
   });
   return z.strictObject({
     ...head(),
     type: z.literal('tick'),
     version: z.string(),
-    now: z.optional(time().check(z.describe('Time of the tick'))),
+    now: optional(time(), 'Time of the tick'),
     exitCode: count(),
-    completed: z.boolean().check(z.describe('Whether the tick ran to completion, with exit code 0 or 3')),
-    dryRun: z.optional(z.literal(true).check(z.describe('The server checked every write and stored none'))),
+    completed: described(z.boolean(), 'Whether the tick ran to completion, with exit code 0 or 3'),
+    dryRun: optional(z.literal(true), 'The server checked every write and stored none'),
     shard: z.optional(z.strictObject({ index: count(), count: count() })),
     lag: z.optional(lag),
     durationMs: z.strictObject(exactly([...TICK_PHASES, 'total'])),
@@ -84,7 +83,7 @@ function tick() {
           'Counts by response class; 4xx excludes 429, and none means no response',
         ),
         retries: count(),
-        throttled: count().check(z.describe('Number of 429 responses')),
+        throttled: described(count(), 'Number of 429 responses'),
       }),
     ),
     health: z.optional(
@@ -101,32 +100,24 @@ function tick() {
 }
 
 function change() {
-  const owner = (description: string) =>
-    z.optional(z.strictObject(objectRef()).check(z.describe(description)));
+  const owner = (description: string) => optional(z.strictObject(objectRef()), description);
   return z.strictObject({
     ...head(),
     type: z.literal('change'),
     schedule: owner('Schedule that owns the change; each line has one of schedule, order and policy'),
     order: owner('BackupJob, RestoreJob or managed Job that owns the change'),
     policy: owner('Retention policy that caused the delete'),
-    verdict: z.optional(
-      z
-        .enum(VERDICT_CODES)
-        .check(
-          z.describe(
-            'Final verdict of the schedule; set on its status write, and on runs and events for the same slot',
-          ),
-        ),
+    verdict: optional(
+      z.enum(VERDICT_CODES),
+      'Final verdict of the schedule; set on its status write, and on runs and events for the same slot',
     ),
-    state: z.optional(z.enum(ORDER_STATES).check(z.describe('Final state of the order'))),
-    reason: z.optional(z.string().check(z.describe('Reason, as in the conditions and events of the kind'))),
-    slot: z.optional(
-      time().check(z.describe('Slot of the run or event, or of the verdict for a status write')),
-    ),
-    lateSeconds: z.optional(z.int().check(z.describe('Delay between the slot and the tick'))),
+    state: optional(z.enum(ORDER_STATES), 'Final state of the order'),
+    reason: optional(z.string(), 'Reason, as in the conditions and events of the kind'),
+    slot: optional(time(), 'Slot of the run or event, or of the verdict for a status write'),
+    lateSeconds: optional(z.int(), 'Delay between the slot and the tick'),
     verb: z.enum(CHANGE_VERBS),
     because: z.enum(CHANGE_REASONS),
-    object: z.strictObject(objectRef()).check(z.describe('Object that was written')),
+    object: described(z.strictObject(objectRef()), 'Object that was written'),
     outcome: z.enum(CHANGE_STATES),
     message: z.optional(z.string()),
   });

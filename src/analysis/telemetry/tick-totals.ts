@@ -22,21 +22,19 @@ export const CHANGE_VERBS = Object.keys(VERBS) as readonly Verb[];
 
 export type Table<Row extends string, Column extends string> = ReadonlyMap<Row, ReadonlyMap<Column, number>>;
 
-function add<Row extends string, Column extends string>(
-  table: Map<Row, Map<Column, number>>,
-  row: Row,
-  column: Column,
-): void {
-  const counts = table.get(row) ?? new Map<Column, number>();
-  counts.set(column, (counts.get(column) ?? 0) + 1);
-  table.set(row, counts);
+function tableOf<Row extends string, Column extends string>(
+  cells: readonly (readonly [Row, Column])[],
+): Table<Row, Column> {
+  const table = new Map<Row, Map<Column, number>>();
+  for (const [row, column] of cells) {
+    const counts = table.get(row) ?? new Map<Column, number>();
+    table.set(row, counts.set(column, (counts.get(column) ?? 0) + 1));
+  }
+  return table;
 }
 
 /** Returns each schedule's kind and its verdict after apply. */
-export function finalVerdicts({ changeSet, report }: Pick<TickOutcome, 'changeSet' | 'report'>): readonly {
-  readonly kind: string;
-  readonly verdict: Verdict;
-}[] {
+export function finalVerdicts({ changeSet, report }: Pick<TickOutcome, 'changeSet' | 'report'>) {
   const after = new Map(report.schedules.map(({ schedule, verdict }) => [keyId(schedule.key), verdict]));
   return changeSet.schedules.map(({ key, verdict }) => ({
     kind: key.kind,
@@ -45,9 +43,7 @@ export function finalVerdicts({ changeSet, report }: Pick<TickOutcome, 'changeSe
 }
 
 export function verdictTable(verdicts: ReturnType<typeof finalVerdicts>): Table<string, Verdict['code']> {
-  const table = new Map<string, Map<Verdict['code'], number>>();
-  for (const { kind, verdict } of verdicts) add(table, kind, verdict.code);
-  return table;
+  return tableOf(verdicts.map(({ kind, verdict }) => [kind, verdict.code]));
 }
 
 /** Counts the expired slots by kind. */
@@ -61,27 +57,21 @@ export function countExpiredSlots(verdicts: ReturnType<typeof finalVerdicts>): R
 }
 
 export function changeTable({ report }: Pick<TickOutcome, 'report'>): Table<Verb, Outcome> {
-  const table = new Map<Verb, Map<Outcome, number>>();
-  for (const { applied } of [...report.schedules, ...report.retention, ...report.works]) {
-    for (const { change, state } of applied) add(table, change.verb, state);
-  }
-  return table;
+  const all = [...report.schedules, ...report.retention, ...report.works].flatMap(({ applied }) => applied);
+  return tableOf(all.map(({ change, state }) => [change.verb, state]));
 }
 
 /**
  * Counts orders by their state after apply. Failed orders stay `failed`. Completed orders that a tick need
  * not read are excluded.
  */
-export function orderTable({
-  works,
-  report,
-}: Pick<TickOutcome, 'works' | 'report'>): Table<string, OrderState> {
+export function orderTable({ works, report }: TickOutcome): Table<string, OrderState> {
   const after = new Map(report.works.map(({ work, state }) => [keyId(work.key), state]));
-  const table = new Map<string, Map<OrderState, number>>();
-  for (const [id, planned] of works) {
-    if (isCompletedOrder(planned)) continue;
-    const { work } = planned;
-    add(table, work.source.object.kind, countedState(work, after.get(id) ?? work.state));
-  }
-  return table;
+  const counted = [...works].filter(([, planned]) => !isCompletedOrder(planned));
+  return tableOf(
+    counted.map(([id, { work }]) => [
+      work.source.object.kind,
+      countedState(work, after.get(id) ?? work.state),
+    ]),
+  );
 }

@@ -1,3 +1,4 @@
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { baseSlotOf } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -60,13 +61,7 @@ export interface MarkLayoutInput {
 function markOf(slot: TimelineSlot, { timing, notes }: MarkLayoutInput): SlotMark {
   const base = slot.until === undefined ? baseSlotOf(timing, slot.slot)?.base : undefined;
   const note = notes.get(base ?? slot.slot);
-  const spread = timing.spread !== undefined && base !== undefined;
-  return {
-    shape: 'mark',
-    ...slot,
-    ...(spread ? { base } : {}),
-    ...(note === undefined ? {} : { note }),
-  };
+  return { shape: 'mark', ...slot, ...omitUndefined({ base: timing.spread && base, note }) };
 }
 
 function stepOf(slots: readonly TimelineSlot[]): number | undefined {
@@ -87,12 +82,10 @@ function grouped(
   belongs: (slot: TimelineSlot, before: TimelineSlot) => boolean,
 ): readonly (readonly TimelineSlot[])[] {
   const groups: TimelineSlot[][] = [];
-  let before: TimelineSlot | undefined;
   for (const slot of slots) {
-    const group = groups.at(-1);
-    if (group !== undefined && before !== undefined && belongs(slot, before)) group.push(slot);
+    const before = groups.at(-1)?.at(-1);
+    if (before !== undefined && belongs(slot, before)) groups.at(-1)?.push(slot);
     else groups.push([slot]);
-    before = slot;
   }
   return groups;
 }
@@ -158,8 +151,6 @@ export function marksByDay(
   return input.days.map((day) => {
     const first = next;
     while (next < slots.length && (slots[next]?.slot ?? day.end) < day.end) next += 1;
-    const marks = marksOfDay(slots.slice(first, next), input);
-    const rests = ranged.length === 0 ? [] : restsIn(day, ranged);
-    return rests.length === 0 ? marks : [...rests, ...marks];
+    return [...restsIn(day, ranged), ...marksOfDay(slots.slice(first, next), input)];
   });
 }

@@ -42,17 +42,12 @@ const MINUTES = 1440;
 const SHOWN = 5;
 
 /** Counts starts per minute without storing the slots. */
-export interface StartCounter {
-  readonly add: (slots: readonly TimelineSlot[]) => void;
-  readonly result: (sources: readonly StartSource[]) => StartHistogram;
-}
-
-export function newStartCounter({ from, end }: TimelineWindow, zone: Zone): StartCounter {
+export function newStartCounter({ from, end }: TimelineWindow, zone: Zone) {
   const first = Math.floor(from / 60);
   const counts = new Uint32Array(Math.max(0, Math.ceil(end / 60) - first));
   let unplaced = 0;
   return {
-    add(slots) {
+    add(slots: readonly TimelineSlot[]): void {
       for (const slot of slots) {
         if (!startsRun(slot)) continue;
         if (slot.until !== undefined) unplaced += 1;
@@ -62,7 +57,7 @@ export function newStartCounter({ from, end }: TimelineWindow, zone: Zone): Star
         }
       }
     },
-    result(sources) {
+    result(sources: readonly StartSource[]): StartHistogram {
       const minutes = minutesOf(counts, first, zone);
       const known = minutes.filter((minute) => minute !== undefined);
       return {

@@ -2,7 +2,7 @@ import { assessSchedule } from '#analysis/health/assess.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { EventIndex } from '#analysis/past/events.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
-import { type AnyEntry, asDecidedEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
+import { asDecidedEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { emptyForecastReason } from '#core/forecast/forecast.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
@@ -10,7 +10,6 @@ import type { VerdictCode } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { type CalendarDay, daysOf } from './days.ts';
@@ -61,18 +60,8 @@ type TimelineInput = EntryList & {
 const DAY = 86_400;
 /** Above this limit, each schedule gets one band per day. */
 const MAX_MARKS = 40_000;
-const NO_MARKS: readonly TimelineMark[] = [];
 
-interface Read {
-  readonly schedule: ScheduleChanges;
-  readonly entry: AnyEntry | undefined;
-  readonly timing: Timing | undefined;
-  readonly source: StartSource;
-  readonly health: ScheduleHealth;
-  readonly slots: readonly TimelineSlot[];
-}
-
-function read(schedule: ScheduleChanges, input: TimelineInput, window: TimelineWindow): Read {
+function read(schedule: ScheduleChanges, input: TimelineInput, window: TimelineWindow) {
   const { changeSet, entries } = input;
   const { now, graceSeconds } = changeSet;
   const { key, verdict } = schedule;
@@ -87,29 +76,15 @@ function read(schedule: ScheduleChanges, input: TimelineInput, window: TimelineW
 
 type Calendar = Pick<Timeline, 'zone' | 'days' | 'from' | 'end' | 'now'>;
 
-/** Returns clock change notes by base slot, and the notes for skipped slots. */
-function notesOf(
-  entry: AnyEntry | undefined,
-  { from, end }: TimelineWindow,
-): { readonly all: readonly string[]; readonly bySlot: ReadonlyMap<Instant, string> } {
+function rowOf(found: ReturnType<typeof read>, calendar: Calendar, near: number): TimelineRow {
+  const { schedule, entry, timing, slots, health } = found;
+  const { type, key, verdict } = schedule;
+  const { from, end } = calendar;
   // Widen the range, because a change just outside the window can repeat an hour inside it.
   const notes = triggerDstNotes(triggersOf(entry), instant(from - DAY), instant(end + DAY)).filter(
-    ({ at, instants }) => (at >= from && at < end) || instants.some((slot) => slot >= from && slot < end),
+    ({ at, instants }) => [at, ...instants].some((time) => time >= from && time < end),
   );
-  const bySlot = new Map(
-    notes.flatMap(({ instants, what }) => instants.map((slot) => [slot, what] as const)),
-  );
-  return { all: notes.map(({ what }) => what), bySlot };
-}
-
-function rowOf(
-  { schedule, entry, timing, slots, health }: Read,
-  calendar: Calendar,
-  near: number,
-): TimelineRow {
-  const { type, key, verdict } = schedule;
-
-  const notes = notesOf(entry, calendar);
+  const bySlot = new Map(notes.flatMap(({ instants, what }) => instants.map((slot) => [slot, what])));
   const row = {
     type,
     key,
@@ -125,9 +100,9 @@ function rowOf(
     count: slots.length,
     days:
       timing === undefined
-        ? calendar.days.map(() => NO_MARKS)
-        : marksByDay(slots, { timing, ...calendar, notes: notes.bySlot, near }),
-    notes: notes.all,
+        ? calendar.days.map(() => [])
+        : marksByDay(slots, { timing, ...calendar, notes: bySlot, near }),
+    notes: notes.map(({ what }) => what),
   };
   return slots.length > 0 ? row : { ...row, why: emptyForecastReason(schedule, timing) };
 }

@@ -1,9 +1,10 @@
-import { explain } from '#analysis/explain/explain.ts';
-import { explainRetention } from '#analysis/explain/explain-retention.ts';
-import type { Explanation } from '#analysis/explain/explanation.ts';
-import { toExplanationDocument } from '#analysis/explain/explanation-document.ts';
-import { type ForecastOnlyDocument, toForecastOnlyDocument } from '#analysis/explain/external-document.ts';
-import { toOrderDocument } from '#analysis/explain/order-document.ts';
+import { type Explanation, explain, explainRetention } from '#analysis/explain/explanation.ts';
+import {
+  type ForecastOnlyDocument,
+  toExplanationDocument,
+  toForecastOnlyDocument,
+  toOrderDocument,
+} from '#analysis/explain/explanation-document.ts';
 import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { toHealthDocument } from '#analysis/health/status-document.ts';

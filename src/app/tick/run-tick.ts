@@ -1,11 +1,10 @@
-import type { Scheduler } from '#analysis/next-run/scheduler.ts';
-import { forbidsJobsIn } from '#analysis/next-run/scheduler.ts';
+import { forbidsJobsIn, type Scheduler } from '#analysis/next-run/scheduler.ts';
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { prepareStore, type Session } from '#app/load/session.ts';
 import { readOwnScheduler } from '#app/next-run/read-scheduler.ts';
 import type { Optional } from '#app/options.ts';
 import { diagnosticError, MinutehandError, notice } from '#app/result.ts';
-import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
+import { dropUnsafeChanges } from '#core/change/check.ts';
 import { TOO_LARGE, typeId } from '#core/model/observed.ts';
 import type { Store } from '#store/port.ts';
 import { type EvaluateOptions, type Evaluation, evaluate, noteEmptySelection } from './evaluate.ts';

@@ -1,10 +1,16 @@
 import type { Loaded } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError } from '#app/result.ts';
-import { type StatusOf, wasApplied } from '#core/change/applied-plan.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
-import { parseSavedPlan, planDifferences, planOutline, type SavedPlan } from '#core/change/saved-plan.ts';
+import {
+  parseSavedPlan,
+  planDifferences,
+  planOutline,
+  type SavedPlan,
+  type StatusOf,
+  wasApplied,
+} from '#core/change/saved-plan.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -1,13 +1,23 @@
 import type { LiveObject } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { ListError, Listing } from '#core/model/observed.ts';
-import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { type ListError, type Listing, typeId } from '#core/model/observed.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { Json, KubeObject, ManagedFieldsEntry, SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { EVENT } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { CAPTURE_FORMAT, CAPTURE_KIND, type Capture, type CapturedObject, type Origin } from './capture.ts';
+import {
+  CAPTURE_FORMAT,
+  CAPTURE_KIND,
+  type Capture,
+  type CapturedList,
+  type CapturedObject,
+  type CapturedSearch,
+  type Origin,
+} from './capture.ts';
 import { type PlacesDocument, toPlacesDocument } from './places.ts';
 import { newRedactor, type Redactor } from './redact.ts';
-import { dropUnrelatedEvents, isSecret, trimManagedFields } from './trim.ts';
 
 interface SourcedDocument {
   readonly object: KubeObject;
@@ -42,23 +52,76 @@ export interface CaptureDocument {
   readonly failedReads: boolean;
   readonly lists: readonly (ListingDocument & { readonly group: string; readonly kind: string })[];
   readonly found: readonly (LiveObject & CapturedObject['reference'])[];
-  readonly labelled: readonly (ListingDocument & {
-    readonly group: string;
-    readonly kind: string;
-    readonly namespace: string;
-    readonly labels: Readonly<Record<string, string>>;
-  })[];
+  readonly labelled: readonly (ListingDocument & Omit<CapturedSearch, 'listing'>)[];
+}
+
+/** Reduces a managedFields entry to the top-level status fields that it owns. */
+function trimEntry(entry: ManagedFieldsEntry): ManagedFieldsEntry {
+  const { manager, operation, subresource, time } = entry;
+  const status = entry.fieldsV1?.['f:status'];
+  const fieldsV1 = isObject(status)
+    ? { 'f:status': Object.fromEntries(Object.keys(status).map((field) => [field, {}])) }
+    : undefined;
+  return omitUndefined({ manager, operation, subresource, time, fieldsV1 });
+}
+
+function trimManagedFields(object: KubeObject): KubeObject {
+  const { managedFields, ...metadata } = object.metadata;
+  if (managedFields === undefined) return object;
+  return { ...object, metadata: { ...metadata, managedFields: managedFields.map(trimEntry) } };
+}
+
+/** The suffix that `eventName` appends to the owner's name. */
+const SUFFIX = /\.[0-9a-f]{16}$/;
+
+/** Matches events about the owners, and events whose names could collide with theirs. */
+function eventFilter(owners: readonly KubeObject[]): (source: SourcedObject) => boolean {
+  const uids = new Set(owners.map(({ metadata }) => metadata.uid));
+  const names = new Set(owners.map(({ metadata }) => metadata.name));
+  const longNames = [...names].filter((name) => name.length > 200);
+  return ({ object }) => {
+    const uid = textMember(object.regarding as Json, 'uid');
+    const { name } = object.metadata;
+    const stem = name.replace(SUFFIX, '');
+    return (
+      (uid !== undefined && uids.has(uid)) ||
+      names.has(stem) ||
+      longNames.some((long) => stem !== name && long.startsWith(stem))
+    );
+  };
+}
+
+/**
+ * Drops events about objects for which a tick emits none.
+ * @param owners the `typeId`s of objects that get events
+ */
+function dropUnrelatedEvents(
+  lists: readonly CapturedList[],
+  owners: ReadonlySet<string>,
+): readonly CapturedList[] {
+  const eventOwners = lists.flatMap((list) =>
+    owners.has(typeId(list)) && list.listing.state === 'read'
+      ? list.listing.objects.map(({ object }) => object)
+      : [],
+  );
+  const isWanted = eventFilter(eventOwners);
+  return lists.map((list) => {
+    const { listing } = list;
+    if (typeId(list) !== typeId(EVENT) || listing.state !== 'read') return list;
+    return { ...list, listing: { ...listing, objects: listing.objects.filter(isWanted) } };
+  });
+}
+
+/** Whether the object is a core Secret. Captures never include one. */
+function isSecret(object: KubeObject): boolean {
+  const { group, kind } = keyOf(object);
+  return group === '' && kind === 'Secret';
 }
 
 function sourcedDocument(source: SourcedObject, redactor: Redactor): SourcedDocument {
-  const { object, provisional, assumedCreation } = source;
-  const places = toPlacesDocument(source);
-  return omitUndefined({
-    object: redactor.object(trimManagedFields(object)),
-    places,
-    provisional,
-    assumedCreation,
-  });
+  const { provisional, assumedCreation } = source;
+  const object = redactor.object(trimManagedFields(source.object));
+  return omitUndefined({ object, places: toPlacesDocument(source), provisional, assumedCreation });
 }
 
 function faultOf({ reason, server, fix, denied }: ListError, text: Redactor['text']): ListError {
@@ -139,11 +202,7 @@ export function toCaptureDocument(capture: Capture, owners: ReadonlySet<string>)
     config,
     findings: { input: redactAll(findings.input), store: redactAll(findings.store) },
     failedReads,
-    lists: lists.map(({ group, kind, listing }) => ({
-      group,
-      kind,
-      ...listingDocument(listing, redactor),
-    })),
+    lists: lists.map(({ group, kind, listing }) => ({ group, kind, ...listingDocument(listing, redactor) })),
     found: found.map(({ reference, answer }) => ({ ...reference, ...answerDocument(answer, redactor) })),
     labelled: labelled.map(({ group, kind, namespace, labels, listing }) => ({
       group,

@@ -47,16 +47,11 @@ function readPlace(text: string, { file, document }: PlacesDocument): Place | un
   return document === undefined || other !== undefined ? at : { ...at, document };
 }
 
-interface Mark {
-  readonly key: Place;
-  readonly value: Place;
-}
-
-function readMark(text: string, document: PlacesDocument): Mark | undefined {
+function readMark(text: string, document: PlacesDocument): Record<'key' | 'value', Place> | undefined {
   const [first = '', second = first] = text.split(' | ');
   const key = readPlace(first, document);
   const value = readPlace(second, document);
-  return key === undefined || value === undefined ? undefined : { key, value };
+  return key && value && { key, value };
 }
 
 export function malformedPlaces(document: PlacesDocument): readonly string[] {
@@ -67,7 +62,7 @@ export function malformedPlaces(document: PlacesDocument): readonly string[] {
 
 /** Rebuilds the position lookup. A missing field resolves to its nearest parent's key. */
 export function placeLookupFrom(document: PlacesDocument): PlaceOf {
-  const markAt = (path: FieldPath): Mark | undefined => {
+  const markAt = (path: FieldPath) => {
     const text = document.fields[pointerOf(path)];
     return text === undefined ? undefined : readMark(text, document);
   };

@@ -1,7 +1,8 @@
 import { type Mask, maskSecrets, maskText, newMask } from '#core/change/mask.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
-import type { Json, KubeObject, Metadata } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject, Metadata } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
 
 /** Redacts secrets. Use one instance per capture, so that equal values stay equal. */
 export interface Redactor {
@@ -42,11 +43,7 @@ function collectNames(value: unknown, names: Set<string>, isNamed: (member: stri
 const DATA = /^\s*[[{]/;
 
 function isData(text: string): boolean {
-  try {
-    return typeof JSON.parse(text) === 'object';
-  } catch {
-    return false;
-  }
+  return typeof parseJson(text) === 'object';
 }
 
 /** A string that contains JSON must remain valid JSON, because decisions read it. */
@@ -72,20 +69,14 @@ function redact(value: Json, mask: Mask): Json {
 /** Only annotations are redacted. Other metadata is needed to identify objects. */
 function redactMetadata({ annotations, ...metadata }: Metadata, mask: Mask): Metadata {
   if (annotations === undefined) return metadata;
-  const redacted = redact(annotations, mask);
-  return { ...metadata, annotations: redacted as typeof annotations };
+  return { ...metadata, annotations: redact(annotations, mask) as typeof annotations };
 }
 
 function redactObject({ apiVersion, kind, metadata, ...rest }: KubeObject, mask: Mask): KubeObject {
   // The fields other than metadata are plain JSON, so the cast is safe.
   const members = Object.entries(rest).filter(([, value]) => value !== undefined);
-  const redacted = redact(Object.fromEntries(members) as { [key: string]: Json }, mask);
-  return {
-    ...(isObject(redacted) ? redacted : {}),
-    apiVersion,
-    kind,
-    metadata: redactMetadata(metadata, mask),
-  };
+  const redacted = redact(Object.fromEntries(members) as JsonObject, mask) as JsonObject;
+  return { ...redacted, apiVersion, kind, metadata: redactMetadata(metadata, mask) };
 }
 
 /** @param objects all captured objects; their names and references are not treated as secrets */

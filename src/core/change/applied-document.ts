@@ -1,13 +1,8 @@
 import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { apiVersionOf, EVENT } from '#core/object/resource.ts';
-import type {
-  AppliedChange,
-  AppliedOrder,
-  AppliedRetention,
-  AppliedSchedule,
-  ApplyReport,
-} from './applied.ts';
+import type { AppliedChange, ApplyReport } from './applied.ts';
 import { toObjectDocument } from './change-document.ts';
+import type { ChangeOwner } from './change-set.ts';
 import { toDiagnosticDocument } from './diagnostic-document.ts';
 import { maskText, newMask } from './mask.ts';
 import { toVerdictDocument } from './verdict-document.ts';
@@ -25,28 +20,13 @@ function toAppliedChange({ change, state, message }: AppliedChange) {
   });
 }
 
-function toAppliedSchedule({ schedule, verdict, applied }: AppliedSchedule) {
-  return omitUndefined({
-    ...toObjectDocument(apiVersionOf(schedule.type), schedule.key),
-    verdict: toVerdictDocument(verdict),
-    applied: applied.map(toAppliedChange),
-  });
-}
-
-function toAppliedRetention({ owner, applied }: AppliedRetention) {
-  return omitUndefined({
-    ...toObjectDocument(apiVersionOf(owner.type), owner.key),
-    applied: applied.map(toAppliedChange),
-  });
-}
-
-function toAppliedOrder({ work, state, applied }: AppliedOrder) {
-  return omitUndefined({
-    ...toObjectDocument(apiVersionOf(work.type), work.key),
-    driver: work.driver,
-    state,
-    applied: applied.map(toAppliedChange),
-  });
+function toAppliedOwner<const Result extends object>(
+  { type, key }: ChangeOwner,
+  result: Result,
+  applied: readonly AppliedChange[],
+) {
+  const changes: readonly ReturnType<typeof toAppliedChange>[] = applied.map(toAppliedChange);
+  return { ...toObjectDocument(apiVersionOf(type), key), ...result, applied: changes } as const;
 }
 
 export function countApplied(report: ApplyReport): Readonly<Record<AppliedChange['state'], number>> {
@@ -62,9 +42,13 @@ export function toAppliedDocument(report: ApplyReport) {
     formatVersion: 1,
     partial: report.partial,
     counts: countApplied(report),
-    schedules: report.schedules.map(toAppliedSchedule),
-    retention: unlessEmpty(report.retention)?.map(toAppliedRetention),
-    works: unlessEmpty(report.works)?.map(toAppliedOrder),
+    schedules: report.schedules.map(({ schedule, verdict, applied }) =>
+      toAppliedOwner(schedule, { verdict: toVerdictDocument(verdict) }, applied),
+    ),
+    retention: unlessEmpty(report.retention)?.map(({ owner, applied }) => toAppliedOwner(owner, {}, applied)),
+    works: unlessEmpty(report.works)?.map(({ work, state, applied }) =>
+      toAppliedOwner(work, { driver: work.driver, state }, applied),
+    ),
     diagnostics: report.diagnostics.map(toDiagnosticDocument),
   });
 }

@@ -1,8 +1,8 @@
-import type { Change, ChangeReason, OrderChange } from '#core/model/change.ts';
+import type { ApplyChange, Change, OrderChange } from '#core/model/change.ts';
 import type { Json, JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
-import { formatIfSet, type Instant } from '#core/time/instant.ts';
+import { apiVersionOf, EVENT } from '#core/object/resource.ts';
+import { formatIfSet } from '#core/time/instant.ts';
 import type { ChangeDocument } from './change-set-schema.ts';
 import { type FieldDiff, fieldDiffs } from './field-diff.ts';
 import { type Mask, maskSecrets } from './mask.ts';
@@ -19,56 +19,39 @@ export function toMaskedJson(object: KubeObject, mask: Mask): Json {
   return maskSecrets(Object.fromEntries(members) as JsonObject, mask);
 }
 
-function common(
-  change: { readonly key: ObjectKey; readonly reason: ChangeReason; readonly slot?: Instant },
-  type: ResourceType,
-): Pick<ChangeDocument, 'object' | 'reason' | 'slot'> {
-  const { key, reason, slot } = change;
-  return omitUndefined({
-    object: toObjectDocument(apiVersionOf(type), key),
-    reason,
-    slot: formatIfSet(slot),
-  });
-}
-
 export function toChangeDocument(change: Change | OrderChange, mask: Mask): ChangeDocument {
-  switch (change.verb) {
+  const { verb, key, reason } = change;
+  const common = omitUndefined({
+    object: toObjectDocument(apiVersionOf(verb === 'event' ? EVENT : change.type), key),
+    reason,
+    slot: 'slot' in change ? formatIfSet(change.slot) : undefined,
+  });
+  switch (verb) {
     case 'create':
-      return { verb: 'create', ...common(change, change.type), body: toMaskedJson(change.object, mask) };
-    case 'delete':
-      return omitUndefined({
-        verb: 'delete',
-        ...common(change, change.type),
-        precondition: change.precondition,
-        marks: 'marks' in change ? change.marks : undefined,
-      });
-    case 'annotate': {
-      const { precondition, annotations } = change;
-      return { verb: 'annotate', ...common(change, change.type), precondition, annotations };
+    case 'event':
+      return { verb, ...common, body: toMaskedJson(change.object, mask) };
+    case 'delete': {
+      const marks = 'marks' in change ? change.marks : undefined;
+      return omitUndefined({ verb, ...common, precondition: change.precondition, marks });
     }
+    case 'annotate':
+      return { verb, ...common, precondition: change.precondition, annotations: change.annotations };
     case 'apply':
       return omitUndefined({
-        verb: 'apply',
-        ...common(change, change.type),
+        verb,
+        ...common,
         subresource: 'status',
         precondition: change.precondition,
         fields: maskSecrets(change.fields, mask),
         annotations: 'annotations' in change ? change.annotations : undefined,
         diff: statusDiff(change, mask),
       });
-    case 'release': {
-      const { precondition, finalizers } = change;
-      return { verb: 'release', ...common(change, change.type), precondition, finalizers };
-    }
-    case 'event':
-      return { verb: 'event', ...common(change, EVENT), body: toMaskedJson(change.object, mask) };
+    case 'release':
+      return { verb, ...common, precondition: change.precondition, finalizers: change.finalizers };
   }
 }
 
 /** Diffs a status write, with paths relative to the object's root. */
-export function statusDiff(
-  change: Pick<Extract<Change, { readonly verb: 'apply' }>, 'before' | 'fields'>,
-  mask: Mask,
-): readonly FieldDiff[] {
+export function statusDiff(change: Pick<ApplyChange, 'before' | 'fields'>, mask: Mask): readonly FieldDiff[] {
   return fieldDiffs({ status: change.before }, { status: change.fields }, mask);
 }

@@ -3,7 +3,6 @@ import { ORDER_STATES } from '#core/kind/driver.ts';
 import { CHANGE_REASONS } from '#core/model/change.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
 import type { Json } from '#core/object/object.ts';
-
 import {
   count,
   type DocumentOf,
@@ -75,9 +74,11 @@ function changeSetSchema() {
     reason: z.optional(z.string()),
     detail: z.optional(z.string()),
   });
+  // Optional counts are omitted if they are zero.
   const works = z.strictObject({
     orders: count(),
     states: z.partialRecord(z.enum(ORDER_STATES), count()),
+    /** Orders that failed in earlier ticks, not included in `orders`. */
     failedEarlier: z.optional(count()),
     creates: count(),
     statuses: count(),

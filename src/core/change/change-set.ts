@@ -2,18 +2,27 @@ import type { OrderState } from '#core/kind/driver.ts';
 import type { Change, DeleteChange, OrderChange } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
-import { keyId } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import { keyId, keyOf } from '#core/object/key.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { ChangeSetDocument } from './change-set-schema.ts';
 
-/** The planned changes for one schedule. */
-export interface ScheduleChanges {
+/** The schedule, retention policy or order that some changes belong to. */
+export interface ChangeOwner {
   readonly type: ResourceType;
   readonly key: ObjectKey;
   /** Empty if the object is not in the store yet. */
   readonly uid: string;
   readonly resourceVersion: string;
+}
+
+export function changeOwner(type: ResourceType, object: KubeObject): ChangeOwner {
+  const { uid = '', resourceVersion = '' } = object.metadata;
+  return { type, key: keyOf(object), uid, resourceVersion };
+}
+
+export interface ScheduleChanges extends ChangeOwner {
   readonly verdict: Verdict;
   /** In apply order. */
   readonly changes: readonly Change[];
@@ -21,19 +30,11 @@ export interface ScheduleChanges {
   readonly backfill?: true;
 }
 
-export interface RetentionChanges {
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly uid: string;
-  readonly resourceVersion: string;
+export interface RetentionChanges extends ChangeOwner {
   readonly changes: readonly DeleteChange[];
 }
 
-export interface OrderChanges {
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly uid: string;
-  readonly resourceVersion: string;
+export interface OrderChanges extends ChangeOwner {
   readonly driver: string;
   readonly state: OrderState;
   readonly reason?: string;
@@ -42,34 +43,10 @@ export interface OrderChanges {
   readonly changes: readonly OrderChange[];
 }
 
-/** Totals for orders. Their creates are not included in the schedules' totals. */
-export interface OrderCounts {
-  readonly orders: number;
-  readonly states: Readonly<Partial<Record<OrderState, number>>>;
-  /** Orders that failed in earlier ticks, not included in `orders`. Omitted if zero. */
-  readonly failedEarlier?: number;
-  readonly creates: number;
-  readonly statuses: number;
-  readonly releases: number;
-  readonly annotations?: number;
-  /** Omitted if zero. */
-  readonly deletes?: number;
-  readonly events: number;
-}
-
 /** Verdict counts sum to the number of schedules, and verb counts to the number of changes. */
-export interface ChangeCounts {
-  readonly schedules: number;
-  readonly verdicts: Readonly<Partial<Record<VerdictCode, number>>>;
-  readonly creates: number;
-  readonly deletes: number;
-  /** Omitted if zero. */
-  readonly annotations?: number;
-  readonly statuses: number;
-  readonly events: number;
-  /** Omitted if there are no orders. */
-  readonly works?: OrderCounts;
-}
+export type ChangeCounts = Omit<ChangeSetDocument['counts'], 'unchanged'>;
+/** Totals for orders. Their creates are not included in the schedules' totals. */
+export type OrderCounts = NonNullable<ChangeCounts['works']>;
 
 /** The complete plan of a tick. */
 export interface ChangeSet {

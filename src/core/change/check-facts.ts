@@ -24,22 +24,16 @@ export interface SelfCheckContext {
   readonly drivers: readonly Driver[];
   readonly referents: Referents;
   readonly kindOf: (schedule: ScheduleChanges) => ScheduleKind | undefined;
-  readonly schedule: (key: ObjectKey, uid: string) => KubeObject | undefined;
-  /** Finds a run, workload, order or pod. */
-  readonly run: (key: ObjectKey, uid: string) => KubeObject | undefined;
+  /** Finds a schedule, retention policy, run, workload, order or pod. */
+  readonly find: (key: ObjectKey, uid: string) => KubeObject | undefined;
 }
 
 function identity(key: ObjectKey, uid: string): string {
   return `${keyId(key)}#${uid}`;
 }
 
-export function checkContextOf({
-  observed,
-  kinds,
-  settings,
-  drivers = [],
-  besides = [],
-}: SelfCheckInput): SelfCheckContext {
+export function checkContextOf(input: SelfCheckInput): SelfCheckContext {
+  const { observed, kinds, settings, drivers = [], besides = [] } = input;
   const byType = new Map(kinds.map((kind) => [typeId(kind.resource), kind]));
   const types = new Map(typesOf(kinds, drivers).map((type) => [typeId(type), type]));
   const referents = referentsOf(observed);
@@ -51,13 +45,5 @@ export function checkContextOf({
       found?.state === 'found' && (found.object.metadata.uid ?? '') === uid ? found.object : undefined;
     return others.get(identity(key, uid)) ?? listed;
   }
-  return {
-    settings,
-    kinds,
-    drivers,
-    referents,
-    kindOf: ({ type }) => byType.get(typeId(type)),
-    schedule: find,
-    run: find,
-  };
+  return { settings, kinds, drivers, referents, kindOf: ({ type }) => byType.get(typeId(type)), find };
 }

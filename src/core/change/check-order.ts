@@ -56,7 +56,7 @@ function checkApply(change: OrderApply, context: Case): string[] {
 function checkEnd(change: OrderRelease | OrderDelete, { work, order, driver, facts }: Case): string[] {
   const { verb, key, precondition } = change;
   const isOrder = keyId(key) === keyId(work.key);
-  const object = isOrder ? order : facts.run(key, precondition.uid);
+  const object = isOrder ? order : facts.find(key, precondition.uid);
   if (object === undefined) return [`a ${verb} of an object that was not read`];
   const { uid, resourceVersion } = object.metadata;
   if (precondition.uid !== uid || precondition.resourceVersion !== resourceVersion)
@@ -68,7 +68,8 @@ function checkEnd(change: OrderRelease | OrderDelete, { work, order, driver, fac
 
 function checkAnnotate({ key, precondition, annotations }: AnnotateChange, { work, facts }: Case): string[] {
   if (key.namespace !== work.key.namespace) return ['an annotation in another namespace'];
-  if (facts.run(key, precondition.uid) === undefined) return ['an annotation on an object that was not read'];
+  if (facts.find(key, precondition.uid) === undefined)
+    return ['an annotation on an object that was not read'];
   return Object.keys(annotations).every((name) => name.startsWith(ANNOTATION_PREFIX))
     ? []
     : ['an annotation that is not ours'];
@@ -94,7 +95,7 @@ function checkChange(change: OrderChange, context: Case): string[] {
 export function checkOrderChanges(work: OrderChanges, facts: SelfCheckContext): readonly string[] {
   const driver = facts.drivers.find(({ id }) => id === work.driver);
   if (driver === undefined) return ['a job with an unknown driver'];
-  const order = facts.run(work.key, work.uid);
+  const order = facts.find(work.key, work.uid);
   if (order === undefined) return ['a job that was not read'];
   const { changes, state } = work;
   const isWritten = changes.some(({ verb }) => verb !== 'event');

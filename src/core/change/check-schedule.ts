@@ -3,9 +3,9 @@ import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import type { AnnotateChange, ApplyChange, Change, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { typeId } from '#core/model/observed.ts';
 import { SLOT_ANNOTATION, UNRECORDED_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { sameValue, textMember } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
@@ -39,7 +39,7 @@ function checkCreate(change: CreateChange, { schedule, kind }: Case): string[] {
 
 function checkDelete(change: DeleteChange, context: Case): string[] {
   const { schedule, kind, facts, creates } = context;
-  const object = facts.run(change.key, change.precondition.uid);
+  const object = facts.find(change.key, change.precondition.uid);
   if (object === undefined) return ['a delete of an object that was not read'];
   const replaced = change.reason === 'Replaced';
   const problems = versionProblems(change, object);
@@ -84,13 +84,13 @@ export function checkRetention(
   const kind = facts.kinds.find(
     ({ retention }) => retention !== undefined && typeId(retention.resource) === typeId(type),
   );
-  const owner = facts.schedule(key, uid);
+  const owner = facts.find(key, uid);
   if (kind?.retention === undefined || owner === undefined)
     return ['deletes for an object that was not read'];
   const { governs } = kind.retention;
   const isSuperseded = supersededTest(kind, owner, changes, facts);
   return changes.flatMap((change) => {
-    const object = facts.run(change.key, change.precondition.uid);
+    const object = facts.find(change.key, change.precondition.uid);
     if (object === undefined) return ['a delete of an object that was not read'];
     const problems = [...versionProblems(change, object), ...markProblems(change, kind)];
     if (change.reason !== 'Retention') problems.push('a non-retention delete for a retention policy');
@@ -161,7 +161,7 @@ function checkApply(change: ApplyChange, { schedule, kind }: Case): string[] {
 /** An annotate change may only remove Minutehand's markers from the schedule's own runs. */
 function checkAnnotate({ key, precondition, annotations }: AnnotateChange, context: Case): string[] {
   const { schedule, kind, facts } = context;
-  const object = facts.run(key, precondition.uid);
+  const object = facts.find(key, precondition.uid);
   if (object === undefined) return ['an annotation of an object that was not read'];
   const known = [
     UNRECORDED_ANNOTATION,
@@ -188,8 +188,7 @@ function checkChange(change: Change, context: Case): string[] {
     case 'apply':
       return checkApply(change, context);
     case 'event': {
-      const { regarding } = change.object;
-      const about = isObject(regarding) ? regarding.name : undefined;
+      const about = textMember(change.object.regarding as Json, 'name');
       return about === context.schedule.key.name ? [] : ['an event about another object'];
     }
   }
@@ -211,14 +210,9 @@ function rankOf(change: Change): number {
   }
 }
 
-function slotOf(change: Change): Instant | undefined {
-  return change.verb === 'apply' || change.verb === 'annotate' ? undefined : change.slot;
-}
-
 /** Only changes made for a future slot count. Existing runs can be in the future if the clock was set back. */
 function namesFuture(change: Change, now: Instant): boolean {
-  const slot = slotOf(change);
-  return change.verb !== 'delete' && slot !== undefined && slot > now;
+  return (change.verb === 'create' || change.verb === 'event') && (change.slot ?? now) > now;
 }
 
 /** Allows one create per target and slot, and one slot per tick. A backfill may cover several slots. */
@@ -248,7 +242,7 @@ export function checkSchedule(
   if (changes.length === 0) return problems;
   const kind = facts.kindOf(schedule);
   if (kind === undefined) return [...problems, 'changes for an unknown kind'];
-  const object = facts.schedule(key, uid);
+  const object = facts.find(key, uid);
   if (object === undefined) return [...problems, 'changes for a schedule that was not read'];
   const finishesHandBack = ({ verb, reason }: Change): boolean =>
     verb === 'apply' ? kind.rules.handover?.activeField !== undefined : reason === 'Recorded';

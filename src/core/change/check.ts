@@ -1,56 +1,34 @@
-import type { Schedule, Settings } from '#core/kind/kind.ts';
+import type { Settings } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
-import type { Observed } from '#core/model/observed.ts';
-import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { type ChangeSet, countChanges, deletedKeyIds, type ScheduleChanges } from './change-set.ts';
+import { type ChangeOwner, type ChangeSet, countChanges, deletedKeyIds } from './change-set.ts';
 import { checkContextOf, type SelfCheckContext, type SelfCheckInput } from './check-facts.ts';
 import { checkOrderChanges } from './check-order.ts';
 import { checkRetention, checkSchedule } from './check-schedule.ts';
 
-interface Opening {
-  readonly facts: SelfCheckContext;
-  readonly set: ChangeSet;
-  readonly referents: Referents;
-}
-
-function opened(changes: ScheduleChanges, { facts, set, referents }: Opening): Schedule | undefined {
-  const kind = facts.kindOf(changes);
-  const object = facts.schedule(changes.key, changes.uid);
-  if (kind === undefined || object === undefined) return undefined;
-  const { settings } = facts;
-  const read = openSchedule(kind, { object }, { settings, now: set.now, referents });
-  return read.state === 'open' ? read.schedule : undefined;
-}
-
 /** Reports lanes that exceed the per-lane create budget. */
-function checkLanes(
-  set: ChangeSet,
-  facts: SelfCheckContext,
-  { observed, settings: { maxCreatesPerLane } }: { readonly observed: Observed; readonly settings: Settings },
-): readonly string[] {
-  if (maxCreatesPerLane === undefined) return [];
-  const opening = { facts, set, referents: referentsOf(observed) };
-  const counts = new Map<string, { readonly lane: ObjectKey; readonly creates: number }>();
-  for (const changes of set.schedules) {
-    const creates = changes.changes.flatMap((change) => (change.verb === 'create' ? [change.object] : []));
-    const schedule = creates.length === 0 ? undefined : opened(changes, opening);
-    for (const lane of creates.flatMap((object) => schedule?.lanes(object) ?? [])) {
-      const id = keyId(lane);
-      counts.set(id, { lane, creates: (counts.get(id)?.creates ?? 0) + 1 });
-    }
-  }
-  return [...counts.values()]
-    .filter(({ creates }) => creates > maxCreatesPerLane)
-    .map(
-      ({ lane, creates }) => `${creates} creates for ${keyText(lane)}, the budget is ${maxCreatesPerLane}`,
-    );
+function checkLanes({ schedules, now }: ChangeSet, facts: SelfCheckContext): SelfCheckViolation[] {
+  const { settings, referents } = facts;
+  const budget = settings.maxCreatesPerLane;
+  if (budget === undefined) return [];
+  const lanes = schedules.flatMap((schedule) => {
+    const creates = schedule.changes.filter((change) => change.verb === 'create');
+    if (creates.length === 0) return [];
+    const [kind, object] = [facts.kindOf(schedule), facts.find(schedule.key, schedule.uid)];
+    const opened = kind && object && openSchedule(kind, { object }, { settings, now, referents });
+    return opened?.state === 'open' ? creates.flatMap((create) => opened.schedule.lanes(create.object)) : [];
+  });
+  return [...Map.groupBy(lanes, keyId).values()].flatMap((uses) => {
+    const [lane] = uses;
+    if (lane === undefined || uses.length <= budget) return [];
+    return { what: `${uses.length} creates for ${keyText(lane)}, the budget is ${budget}` };
+  });
 }
 
-export interface SelfCheckViolation {
+interface SelfCheckViolation {
   readonly key?: ObjectKey;
   /** The `keyId` of each schedule or order that caused the violation. Omitted for totals, such as a budget. */
   readonly owners?: readonly string[];
@@ -64,8 +42,7 @@ function problemOf(key: ObjectKey, what: string): SelfCheckViolation {
 /** Recounts the changes instead of trusting the reported counts. */
 function checkCounts(set: ChangeSet, { maxCreates, maxDeletes }: Settings): SelfCheckViolation[] {
   // Orders that failed in earlier ticks are not in the change set, so their count is taken as reported.
-  const { failedEarlier } = set.counts.works ?? {};
-  const counts = countChanges(set.schedules, set.retention, set.works, failedEarlier);
+  const counts = countChanges(set.schedules, set.retention, set.works, set.counts.works?.failedEarlier);
   const problems: SelfCheckViolation[] = [];
   if (!sameValue(counts, set.counts)) problems.push({ what: 'counts that do not add up' });
   if (maxCreates !== undefined && counts.creates > maxCreates)
@@ -120,7 +97,7 @@ function checkExpiries({ works, now }: ChangeSet, facts: SelfCheckContext): Self
   return facts.drivers.flatMap(({ id, checkExpiry }) => {
     const objects = marking
       .filter(({ driver }) => driver === id)
-      .flatMap(({ key, uid }) => facts.run(key, uid) ?? []);
+      .flatMap(({ key, uid }) => facts.find(key, uid) ?? []);
     return [...(checkExpiry?.(objects, { ...facts, now }) ?? [])].map(([object, what]) => ({
       key: keyOf(object),
       owners,
@@ -129,7 +106,7 @@ function checkExpiries({ works, now }: ChangeSet, facts: SelfCheckContext): Self
   });
 }
 
-export function violationDiagnostic(
+function violationDiagnostic(
   { key, what }: SelfCheckViolation,
   why = 'none of the changes are applied',
 ): Diagnostic {
@@ -142,26 +119,63 @@ export function violationDiagnostic(
   };
 }
 
-export function findViolations(set: ChangeSet, input: SelfCheckInput): readonly SelfCheckViolation[] {
+function findViolations(set: ChangeSet, input: SelfCheckInput): readonly SelfCheckViolation[] {
   const facts = checkContextOf(input);
-  const problems = set.schedules.flatMap((schedule) =>
-    checkSchedule(schedule, set.now, facts).map((what) => problemOf(schedule.key, what)),
-  );
-  for (const one of set.retention)
-    problems.push(...checkRetention(one, facts).map((what) => problemOf(one.key, what)));
-  for (const one of set.works)
-    problems.push(...checkOrderChanges(one, facts).map((what) => problemOf(one.key, what)));
-  problems.push(...checkLanes(set, facts, input).map((what): SelfCheckViolation => ({ what })));
-  problems.push(
+  const blame = ({ key }: ChangeOwner, problems: readonly string[]) =>
+    problems.map((what) => problemOf(key, what));
+  return [
+    ...set.schedules.flatMap((one) => blame(one, checkSchedule(one, set.now, facts))),
+    ...set.retention.flatMap((one) => blame(one, checkRetention(one, facts))),
+    ...set.works.flatMap((one) => blame(one, checkOrderChanges(one, facts))),
+    ...checkLanes(set, facts),
     ...checkReported(set),
     ...checkDeleted(set),
     ...checkDuplicates(set),
     ...checkExpiries(set, facts),
-  );
-  return [...problems, ...checkCounts(set, input.settings)];
+    ...checkCounts(set, input.settings),
+  ];
 }
 
 /** The self-check that runs before every apply. Any problem is a bug in Minutehand. */
 export function checkChangeSet(set: ChangeSet, input: SelfCheckInput): readonly Diagnostic[] {
   return findViolations(set, input).map((problem) => violationDiagnostic(problem));
+}
+
+export interface SafeChanges {
+  /** Undefined if nothing may be applied. */
+  readonly changeSet: ChangeSet | undefined;
+  readonly problems: readonly Diagnostic[];
+}
+
+const OTHERS_GO_ON =
+  'this is a bug in Minutehand; the changes for this object are skipped, and other objects are not affected';
+
+/**
+ * Drops the changes of the blamed objects. It also drops all retention deletes, because a run may be the only
+ * evidence of a slot that was not recorded.
+ */
+function withoutBlamed(set: ChangeSet, blamed: ReadonlySet<string>): ChangeSet {
+  const verdict = { code: 'failed', detail: 'its changes failed the self-check' } as const;
+  const schedules = set.schedules.map((one) =>
+    blamed.has(keyId(one.key)) ? { ...one, verdict, changes: [] } : one,
+  );
+  const works = set.works.filter(({ key }) => !blamed.has(keyId(key)));
+  const counts = countChanges(schedules, [], works, set.counts.works?.failedEarlier);
+  return { ...set, schedules, retention: [], works, counts };
+}
+
+/**
+ * Removes the schedules and orders that fail the self-check, so that the others can proceed. Nothing is
+ * applied if a problem has no owner or the remainder still fails.
+ */
+export function dropUnsafeChanges(set: ChangeSet, input: SelfCheckInput): SafeChanges {
+  const problems = findViolations(set, input);
+  if (problems.length === 0) return { changeSet: set, problems: [] };
+  const blamed = new Set(problems.flatMap(({ owners = [] }) => owners));
+  const rest = withoutBlamed(set, blamed);
+  const isApart =
+    problems.every(({ owners }) => owners !== undefined) && findViolations(rest, input).length === 0;
+  return isApart
+    ? { changeSet: rest, problems: problems.map((one) => violationDiagnostic(one, OTHERS_GO_ON)) }
+    : { changeSet: undefined, problems: problems.map((one) => violationDiagnostic(one)) };
 }

@@ -8,13 +8,8 @@ import { toDiagnosticDocument } from './diagnostic-document.ts';
 import { newMask } from './mask.ts';
 import { toVerdictDocument } from './verdict-document.ts';
 
-function toOwnerDocument({
-  type,
-  key,
-  uid,
-  resourceVersion,
-  changes,
-}: ScheduleChanges | RetentionChanges | OrderChanges): Omit<ScheduleDocument, 'verdict'> {
+function toOwnerDocument(owner: ScheduleChanges | RetentionChanges | OrderChanges) {
+  const { type, key, uid, resourceVersion, changes } = owner;
   // Each schedule has its own mask numbering, so that its output does not depend on other schedules.
   const mask = newMask();
   return omitUndefined({

@@ -1,4 +1,4 @@
-import { createPatch, type Operation, Pointer } from 'rfc6902';
+import { createPatch, Pointer } from 'rfc6902';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
@@ -17,11 +17,6 @@ export interface FieldDiff {
 
 export function pointerKeys(pointer: string): readonly string[] {
   return Pointer.fromJSON(pointer).tokens.slice(1);
-}
-
-/** `Pointer` is not used here because it skips keys such as `constructor`. */
-function at(root: Json, pointer: string): Json | undefined {
-  return valueAt(root, pointerKeys(pointer));
 }
 
 /** Identifies list items: conditions by type, references by name. */
@@ -68,12 +63,6 @@ function listDiffs(from: readonly Json[], to: readonly Json[], path: string): re
   return found.length === 0 ? whole : found;
 }
 
-function fieldDiff({ op, path }: Operation, from: Json, to: Json, root: string): FieldDiff {
-  const old = op === 'add' ? undefined : at(from, path);
-  const value = op === 'remove' ? undefined : at(to, path);
-  return omitUndefined({ path: root + path, before: old, after: value });
-}
-
 function valueDiffs(from: Json, to: Json, root: string): readonly FieldDiff[] {
   const lists: FieldDiff[] = [];
   const patch = createPatch(from, to, (before: unknown, after: unknown, pointer) => {
@@ -81,7 +70,15 @@ function valueDiffs(from: Json, to: Json, root: string): readonly FieldDiff[] {
     lists.push(...listDiffs(before, after, root + pointer.toString()));
     return [];
   });
-  return [...patch.map((operation) => fieldDiff(operation, from, to, root)), ...lists];
+  const fields = patch.map(({ op, path }) =>
+    omitUndefined({
+      path: root + path,
+      // `Pointer.get` is not used here because it skips keys such as `constructor`.
+      before: op === 'add' ? undefined : valueAt(from, pointerKeys(path)),
+      after: op === 'remove' ? undefined : valueAt(to, pointerKeys(path)),
+    }),
+  );
+  return [...fields, ...lists];
 }
 
 /** Returns the differing fields, sorted by path. Both values are masked first, so a diff never contains a secret. */

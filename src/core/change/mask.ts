@@ -56,28 +56,10 @@ function masked(value: string, mask: Mask): string {
   return mask.standIn(number, value);
 }
 
-/** The secrets found in one string. They are numbered at the end, because one can contain another. */
-interface Findings {
-  readonly hide: (secret: string) => string;
-  readonly reveal: (text: string, show: (secret: string) => string) => string;
-}
-
 /** Temporary placeholders are delimited by Unicode noncharacters, which no pattern treats as part of a word. */
 const HIDDEN = /\uFDD0(\d+)\uFDD1/g;
 /** Noncharacters in the input must not be mistaken for placeholders. */
 const NONCHARACTER = /[\uFDD0\uFDD1]/g;
-
-function newFindings(): Findings {
-  const secrets: string[] = [];
-  return {
-    hide: (secret) => `\uFDD0${secrets.push(secret) - 1}\uFDD1`,
-    reveal: (text, show) =>
-      text.replace(HIDDEN, (token, index: string) => {
-        const secret = secrets[Number(index)];
-        return secret === undefined ? token : show(secret);
-      }),
-  };
-}
 
 function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name) && !REFERENCE_NAME.test(name);
@@ -90,7 +72,7 @@ function looksSecret(value: string): boolean {
 }
 
 /** For `--flag=value`, checks only the value. Trailing `=` padding is part of a key. */
-function hideWord(word: string, { hide }: Findings, { isName }: Mask): string {
+function hideWord(word: string, hide: (secret: string) => string, { isName }: Mask): string {
   const [, name = '', value = word] = /^([\w-]+=)(?!=*$)(.+)$/.exec(word) ?? [];
   return looksSecret(value) && !isName(value) ? name + hide(value) : word;
 }
@@ -99,8 +81,14 @@ function hideWord(word: string, { hide }: Findings, { isName }: Mask): string {
 export function maskText(text: string, mask: Mask): string {
   if (text.length < SHORTEST_KEY && !SUSPECT.test(text)) return text;
   if (text.includes(PEM)) return masked(text, mask);
-  const findings = newFindings();
-  const { hide, reveal } = findings;
+  // The secrets are numbered at the end, because one can contain another.
+  const secrets: string[] = [];
+  const hide = (secret: string): string => `\uFDD0${secrets.push(secret) - 1}\uFDD1`;
+  const reveal = (part: string, show: (secret: string) => string): string =>
+    part.replace(HIDDEN, (token, index: string) => {
+      const secret = secrets[Number(index)];
+      return secret === undefined ? token : show(secret);
+    });
   const hidden = text
     .replace(NONCHARACTER, '\uFFFD')
     .replace(USER_INFO, (_whole, before: string, secret: string) => before + hide(secret))
@@ -108,7 +96,7 @@ export function maskText(text: string, mask: Mask): string {
       !isSecretName(name) || MASKED.test(secret) ? whole : name + between + hide(secret),
     )
     .replace(WEB_TOKEN, hide)
-    .replace(LONG_WORD, (word) => hideWord(word, findings, mask));
+    .replace(LONG_WORD, (word) => hideWord(word, hide, mask));
   const whole = (secret: string): string => reveal(secret, whole);
   return reveal(hidden, (secret) => masked(whole(secret), mask));
 }

@@ -1,4 +1,4 @@
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
@@ -20,31 +20,32 @@ export type SavedPlanResult =
   | { readonly state: 'noPlan'; readonly what: string };
 
 const FORMAT: ChangeSetDocument['formatVersion'] = 1;
+const NO_PLAN: SavedPlanResult = { state: 'noPlan', what: 'it is not the output of plan -o json' };
 
 export function parseSavedPlan(value: unknown): SavedPlanResult {
   if (!isObject(value)) return { state: 'noPlan', what: 'it is not a JSON object' };
   const { formatVersion, now } = value;
-  const isLike = formatVersion !== undefined && value.changeSet === undefined;
-  if (!isLike) return { state: 'noPlan', what: 'it is not the output of plan -o json' };
+  if (formatVersion === undefined || value.changeSet !== undefined) return NO_PLAN;
   if (formatVersion !== FORMAT)
     return { state: 'otherFormat', version: JSON.stringify(formatVersion).slice(0, 40) };
   const at = typeof now === 'string' ? parseInstant(now) : undefined;
-  if (at === undefined || !Array.isArray(value.schedules))
-    return { state: 'noPlan', what: 'it is not the output of plan -o json' };
+  if (at === undefined || !Array.isArray(value.schedules)) return NO_PLAN;
   return { state: 'read', plan: { now: at, document: value } };
 }
 
-export const PLAN_LIST_FIELDS = ['schedules', 'retention', 'works'] as const;
+const PLAN_LIST_FIELDS = ['schedules', 'retention', 'works'] as const;
 const TOP = ['now', 'graceSeconds'] as const;
 
-export type PlanEntries = ReadonlyMap<string, JsonObject>;
+type PlanEntries = ReadonlyMap<string, JsonObject>;
 
-function nameOf({ kind, namespace, name }: JsonObject): string {
-  const text = (value: Json | undefined): string => (typeof value === 'string' ? value : '');
-  return `${text(kind)} ${namespace === undefined ? '' : `${text(namespace)}/`}${text(name)}`;
+function nameOf(entry: JsonObject): string {
+  const [kind, namespace, name] = ['kind', 'namespace', 'name'].map(
+    (field) => textMember(entry, field) ?? '',
+  );
+  return `${kind} ${entry.namespace === undefined ? '' : `${namespace}/`}${name}`;
 }
 
-export function indexPlanEntries(list: Json | undefined): PlanEntries {
+function indexPlanEntries(list: Json | undefined): PlanEntries {
   const entries = Array.isArray(list) ? list.filter(isObject) : [];
   return new Map(entries.map((entry) => [`${String(entry.apiVersion)} ${nameOf(entry)}`, entry]));
 }
@@ -64,10 +65,6 @@ function codeOf({ verdict, state }: JsonObject): Json | undefined {
 
 function slotOf({ verdict }: JsonObject): Json | undefined {
   return isObject(verdict) ? verdict.slot : undefined;
-}
-
-export function verdictCodeAndSlot(entry: JsonObject): Json {
-  return [codeOf(entry) ?? null, slotOf(entry) ?? null];
 }
 
 function entryText(saved: JsonObject | undefined, current: JsonObject | undefined): string | undefined {
@@ -187,4 +184,51 @@ export function planOutline(document: JsonObject): JsonObject {
   const lists = { schedules, retention, works };
   const given = Object.entries(lists).filter((entry): entry is [string, Json] => entry[1] !== undefined);
   return Object.fromEntries(given.map(([name, list]) => [name, withoutIdentity(withoutProse(list))]));
+}
+
+/** Returns the current status of the object that a plan entry refers to. */
+export type StatusOf = (entry: JsonObject) => Json | undefined;
+
+function changesOf({ changes }: JsonObject): readonly JsonObject[] {
+  return Array.isArray(changes) ? changes.filter(isObject) : [];
+}
+
+/** Whether `held` contains `wanted`. Extra fields that the store assigned, such as a run's uid, are allowed. */
+function containsValue(held: Json | undefined, wanted: Json): boolean {
+  if (Array.isArray(wanted)) {
+    if (!Array.isArray(held) || held.length !== wanted.length) return false;
+    return wanted.every((one, index) => containsValue(held[index], one));
+  }
+  if (!isObject(wanted)) return sameValue(held, wanted);
+  return isObject(held) && Object.entries(wanted).every(([name, value]) => containsValue(held[name], value));
+}
+
+/** Whether the entry has no remaining changes and its effects are visible. */
+function isDone(saved: JsonObject, current: JsonObject | undefined, status: Json | undefined): boolean {
+  const changes = changesOf(saved);
+  if (current !== undefined && changesOf(current).length > 0) return false;
+  if (changes.every(({ verb }) => verb === 'delete')) return true;
+  if (current === undefined || !sameValue(saved.uid, current.uid)) return false;
+  const writes = changes.filter(({ verb }) => verb === 'apply');
+  // Without a status write as evidence, the decision itself must be unchanged.
+  return writes.length === 0
+    ? [codeOf, slotOf].every((read) => sameValue(read(saved) ?? null, read(current) ?? null))
+    : writes.every(({ fields = {} }) => containsValue(status ?? {}, fields));
+}
+
+/**
+ * Whether a saved plan was already applied: its objects need no more changes and have the planned statuses.
+ * The runs may have been deleted since.
+ */
+export function wasApplied(saved: JsonObject, current: JsonObject, statusOf: StatusOf): boolean {
+  let any = false;
+  for (const list of PLAN_LIST_FIELDS) {
+    const now = indexPlanEntries(current[list]);
+    for (const [id, entry] of indexPlanEntries(saved[list])) {
+      if (changesOf(entry).length === 0) continue;
+      any = true;
+      if (!isDone(entry, now.get(id), statusOf(entry))) return false;
+    }
+  }
+  return any;
 }

@@ -29,6 +29,10 @@ export function published(schema: z.ZodMiniType, name: string): object {
   return { $schema, $id, title: `Minutehand ${name}, format 1`, ...rest };
 }
 
+export function described<T extends z.ZodMiniType>(schema: T, description: string): T {
+  return schema.check(z.describe(description));
+}
+
 export function time() {
   return z.string().check(z.regex(/^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z$/));
 }

@@ -1,18 +1,16 @@
-import type { Decision } from '#core/kind/kind.ts';
+import type { Decision, Firing } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { UnmetTarget } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-type DueFields = Pick<Verdict, 'slot' | 'lateSeconds' | 'superseded' | 'expired' | 'next'>;
-
 function withNext(next: Instant | undefined): Pick<Verdict, 'next'> {
   return next === undefined ? {} : { next };
 }
 
 /** Returns the verdict's slot fields. The superseded and expired counts exclude the latest slot. */
-function dueFields({ slot, oldest, count, lateSeconds, next, expired }: DueSlots): DueFields {
+function dueFields({ slot, oldest, count, lateSeconds, next, expired }: DueSlots): Omit<Verdict, 'code'> {
   const gone = expired === undefined ? 0 : expired.count - (expired.latest === slot ? 1 : 0);
   const older = count - 1 - gone;
   const first = gone > 0 ? expired?.next : oldest;
@@ -91,7 +89,7 @@ export function verdictOf(decision: Decision): Verdict {
   }
 }
 
-function firedVerdict(decision: Decision & { readonly state: 'fire' }): Verdict {
+function firedVerdict(decision: Firing): Verdict {
   const { creates, existing, unmet, plan, owed } = decision;
   const started = [...names(existing), ...creates.map(({ key }) => key.name)];
   const { runs = started, code } = unmetVerdict(unmet);

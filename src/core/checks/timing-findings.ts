@@ -1,45 +1,23 @@
 import type { BaseSchedule, Decision, Finding } from '#core/kind/kind.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { countBits } from '#core/slot/bits.ts';
 import { splitWords } from '#core/slot/blanks.ts';
-import type { Timing, TimingProblem } from '#core/slot/timing.ts';
+import type { Timing } from '#core/slot/timing.ts';
 
-type TimedSchedule = Pick<BaseSchedule, 'timing'>;
-
-function problemFinding(schedule: TimedSchedule, problem: TimingProblem): Finding {
-  const path = problem.code === 'UnknownTimeZone' ? schedule.timing.zonePath : schedule.timing.expressionPath;
-  const fix = problem.fix === undefined ? {} : { fix: problem.fix };
-  return { code: problem.code, severity: 'error', path, what: problem.what, why: problem.why, ...fix };
-}
-
-function neverFinding(schedule: TimedSchedule, timing: Timing): Finding {
-  return {
-    code: 'NeverFires',
-    severity: 'error',
-    path: schedule.timing.expressionPath,
-    what: `the schedule ${JSON.stringify(timing.expression)} does not match any future time`,
-    why: 'no run would ever be started',
-    fix: 'use a date that exists and at least one value in every field',
-  };
-}
+/** A finding about the expression. */
+type Remark = Omit<Finding, 'path'>;
 
 /** The API server now rejects a TZ prefix in a CronJob schedule, but still honours stored ones. */
-function prefixFindings(schedule: TimedSchedule, timing: Timing): Finding[] {
-  if (!timing.storedPrefix) return [];
-  const [prefix = ''] = timing.expression.split(' ');
-  return [
-    {
-      code: 'UnsupportedSchedule',
-      severity: 'error',
-      path: schedule.timing.expressionPath,
-      what: `the schedule begins with the zone prefix ${JSON.stringify(prefix)}; ${timing.zone.name} is used`,
-      why: 'the API server rejects this on create; an existing schedule still works, and its time zone field is ignored',
-      fix: 'remove the prefix and set the time zone field',
-    },
-  ];
-}
-
-function minutesOf({ fields }: Timing): number {
-  return countBits(fields.minutesLow) + countBits(fields.minutesHigh);
+function prefixRemark({ storedPrefix, expression, zone }: Timing): Remark | undefined {
+  if (!storedPrefix) return undefined;
+  const [prefix = ''] = expression.split(' ');
+  return {
+    code: 'UnsupportedSchedule',
+    severity: 'error',
+    what: `the schedule begins with the zone prefix ${JSON.stringify(prefix)}; ${zone.name} is used`,
+    why: 'the API server rejects this on create; an existing schedule still works, and its time zone field is ignored',
+    fix: 'remove the prefix and set the time zone field',
+  };
 }
 
 function fieldsOf({ expression }: Timing): readonly string[] {
@@ -47,10 +25,7 @@ function fieldsOf({ expression }: Timing): readonly string[] {
 }
 
 /** Matches `* 3 * * *` and `* * * * 0`. A range such as `* 9-17 * * *` is a deliberate period of activity. */
-function everyMinuteFinding(
-  { timing: { expressionPath } }: TimedSchedule,
-  timing: Timing,
-): Finding | undefined {
+function everyMinuteRemark(timing: Timing): Remark | undefined {
   const [minute, hour = '', ...days] = fieldsOf(timing);
   const named = hour === '*' ? days.filter((field) => field !== '*' && field !== '?') : [hour];
   if (minute !== '*' || named.length === 0 || named.some((field) => /-|^\*\/1$/.test(field)))
@@ -58,7 +33,6 @@ function everyMinuteFinding(
   return {
     code: 'EveryMinute',
     severity: 'warning',
-    path: expressionPath,
     what: 'the minute field is *, so the schedule fires 60 times in each hour that matches',
     why: 'a * matches every value, even if a later field is restricted',
     fix: 'set the minute to a number such as 0, or to 0-59 if every minute is intended',
@@ -72,62 +46,56 @@ const STEP_FIELDS = [
   { name: 'day', size: 31, period: 'month' },
 ] as const;
 
-function largeStepFindings({ timing: { expressionPath } }: TimedSchedule, timing: Timing): Finding[] {
+function largeStepRemarks(timing: Timing): Remark[] {
   const fields = fieldsOf(timing);
-  return STEP_FIELDS.flatMap(({ name, size, period }, index): Finding[] => {
+  return STEP_FIELDS.flatMap(({ name, size, period }, index): Remark[] => {
     const field = fields[index] ?? '';
     if (!(Number(/^\*\/(\d+)$/.exec(field)?.[1]) > size)) return [];
     const what = `the ${name} field ${field} matches once every ${period}`;
     const why = `a step restarts every ${period}, so it cannot span several`;
     const fix = 'use a single value, and put the interval in a later field';
-    return [{ code: 'StepTooLarge', severity: 'warning', path: expressionPath, what, why, fix }];
+    return [{ code: 'StepTooLarge', severity: 'warning', what, why, fix }];
   });
 }
 
-function oftenFindings(
-  { timing: { oftenBecause, expressionPath } }: TimedSchedule,
-  timing: Timing,
-): Finding[] {
-  const minutes = oftenBecause === undefined ? 0 : minutesOf(timing);
-  if (oftenBecause === undefined || minutes <= 1) return [];
-  return [
-    {
-      code: 'FiresOften',
-      severity: 'warning',
-      path: expressionPath,
-      what: `the schedule ${JSON.stringify(timing.expression)} fires ${minutes} times an hour`,
-      why: oftenBecause,
-    },
-  ];
+function oftenRemark({ fields, expression }: Timing, why: string | undefined): Remark | undefined {
+  const minutes = countBits(fields.minutesLow) + countBits(fields.minutesHigh);
+  if (why === undefined || minutes <= 1) return undefined;
+  const what = `the schedule ${JSON.stringify(expression)} fires ${minutes} times an hour`;
+  return { code: 'FiresOften', severity: 'warning', what, why };
 }
 
-function noteFindings(schedule: TimedSchedule, timing: Timing): Finding[] {
-  const notes = timing.notes.map(
-    (note): Finding => ({
-      code: note.code,
-      severity: 'note',
-      path: schedule.timing.expressionPath,
-      what: note.what,
-    }),
-  );
-  const everyMinute = everyMinuteFinding(schedule, timing);
-  return [
-    ...prefixFindings(schedule, timing),
-    ...(everyMinute ? [everyMinute] : oftenFindings(schedule, timing)),
-    ...largeStepFindings(schedule, timing),
-    ...notes,
-  ];
+function neverRemark({ expression }: Timing): Remark {
+  return {
+    code: 'NeverFires',
+    severity: 'error',
+    what: `the schedule ${JSON.stringify(expression)} does not match any future time`,
+    why: 'no run would ever be started',
+    fix: 'use a date that exists and at least one value in every field',
+  };
 }
 
-export function timingFindings(schedule: TimedSchedule, decision: Decision): readonly Finding[] {
-  switch (decision.state) {
-    case 'deleting':
-      return [];
-    case 'badTiming':
-      return [problemFinding(schedule, decision.problem)];
-    case 'never':
-      return [neverFinding(schedule, decision.timing)];
-    default:
-      return decision.timing === undefined ? [] : noteFindings(schedule, decision.timing);
+function remarksOn(timing: Timing, oftenBecause: string | undefined): readonly Remark[] {
+  return [
+    prefixRemark(timing),
+    everyMinuteRemark(timing) ?? oftenRemark(timing, oftenBecause),
+    ...largeStepRemarks(timing),
+    ...timing.notes.map(({ code, what }): Remark => ({ code, severity: 'note', what })),
+  ].filter((remark) => remark !== undefined);
+}
+
+export function timingFindings(
+  schedule: Pick<BaseSchedule, 'timing'>,
+  decision: Decision,
+): readonly Finding[] {
+  const { expressionPath, zonePath, oftenBecause } = schedule.timing;
+  if (decision.state === 'badTiming') {
+    const { code, what, why, fix } = decision.problem;
+    const path = code === 'UnknownTimeZone' ? zonePath : expressionPath;
+    return [omitUndefined({ code, severity: 'error', path, what, why, fix })];
   }
+  if (decision.state === 'deleting' || decision.timing === undefined) return [];
+  const { timing } = decision;
+  const remarks = decision.state === 'never' ? [neverRemark(timing)] : remarksOn(timing, oftenBecause);
+  return remarks.map(({ code, severity, ...text }) => ({ code, severity, path: expressionPath, ...text }));
 }

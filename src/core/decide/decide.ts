@@ -1,36 +1,33 @@
 import { reportTimingPlaceholder } from '#core/checks/unfilled-field.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
-import type { BaseSchedule, Decision, ScheduleKind } from '#core/kind/kind.ts';
+import type { BaseSchedule, Decision, Firing, ScheduleKind } from '#core/kind/kind.ts';
 import type { CreateChange } from '#core/model/change.ts';
+import type { Referents } from '#core/model/referents.ts';
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
 import { activeRuns, decideConcurrency } from '#core/run/concurrency.ts';
 import type { Run } from '#core/run/phase.ts';
-import type { PlannedRun, RunPlan } from '#core/run/plan.ts';
-import { type DueSlots, decideSlot, type LatenessRule, type SlotDecision } from '#core/slot/decide-slot.ts';
+import type { PlannedRun } from '#core/run/plan.ts';
+import { type DueSlots, decideSlot } from '#core/slot/decide-slot.ts';
 import { compileTiming, type Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { planReplacementDeletes } from './delete-run.ts';
-import { classifySlotRuns, type DecideInput, type SlotRunStates } from './slot-runs.ts';
+import { latenessOf } from './entry-timing.ts';
+import { classifySlotRuns, type ScheduleRuns, type SlotRunStates } from './slot-runs.ts';
+
+interface DecideInput extends ScheduleRuns {
+  /** Called only if a slot is due. */
+  readonly others: () => readonly Run[];
+  readonly proved: Instant | undefined;
+  readonly referents: Referents;
+  readonly graceSeconds: number;
+  readonly now: Instant;
+}
 
 export function compileSchedule({ timing }: Pick<BaseSchedule, 'timing'>): ReturnType<typeof compileTiming> {
   const compiled =
     timing.refused === undefined ? compileTiming(timing) : { ok: false as const, problem: timing.refused };
   return compiled.ok ? compiled : { ok: false, problem: reportTimingPlaceholder(timing, compiled.problem) };
-}
-
-function lateness({ kind, schedule, graceSeconds }: DecideInput): LatenessRule {
-  const { deadlineSeconds } = schedule;
-  const { exactlyOnDeadline, expiredBacklog } = kind.rules;
-  return { deadlineSeconds, graceSeconds, exactlyOnDeadline, expiredBacklog };
-}
-
-function dueSlotsOf(slots: SlotDecision): DueSlots | undefined {
-  return slots.state === 'due' || slots.state === 'expired' ? slots : undefined;
-}
-
-function nextOf(slots: SlotDecision): Instant | undefined {
-  return slots.state === 'never' ? undefined : slots.next;
 }
 
 /** Decides the outcome of a schedule's latest due slot. The first matching rule wins. */
@@ -46,26 +43,23 @@ export function decide(input: DecideInput): Decision {
   }
   const { timing } = compiled;
   const { anchor, pin } = schedule;
-  const slots = decideSlot(timing, { anchor, pin, proved: input.proved }, now, lateness(input));
-  const hidden = kind.rules.suspendHides.includes('InvalidSchedule');
-  if (schedule.suspended && (slots.state !== 'never' || hidden))
-    return { state: 'suspended', timing, owed: dueSlotsOf(slots), next: nextOf(slots) };
-  switch (slots.state) {
-    case 'never':
-      return { state: 'never', timing };
-    case 'none':
-      return waiting(timing, slots);
-    case 'due':
-    case 'expired':
-      return decideDue(input, timing, slots);
-  }
-}
-
-function waiting(timing: Timing, { next, overlooked }: SlotDecision & { readonly state: 'none' }): Decision {
-  return { state: 'waiting', timing, next, ...(overlooked === undefined ? {} : { overlooked }) };
+  const slots = decideSlot(
+    timing,
+    { anchor, pin, proved: input.proved },
+    now,
+    latenessOf(input, input.graceSeconds),
+  );
+  if (slots.state === 'never')
+    return schedule.suspended && kind.rules.suspendHides.includes('InvalidSchedule')
+      ? { state: 'suspended', timing, owed: undefined, next: undefined }
+      : { state: 'never', timing };
+  if (schedule.suspended)
+    return { state: 'suspended', timing, owed: slots.state === 'none' ? undefined : slots, next: slots.next };
+  return slots.state === 'none' ? { ...slots, state: 'waiting', timing } : decideDue(input, timing, slots);
 }
 
 type DueOrExpired = DueSlots & { readonly state: 'due' | 'expired' };
+type Due = Pick<Firing, 'timing' | 'owed' | 'plan'>;
 
 function decideDue(input: DecideInput, timing: Timing, owed: DueOrExpired): Decision {
   const { schedule } = input;
@@ -84,14 +78,7 @@ function decideDue(input: DecideInput, timing: Timing, owed: DueOrExpired): Deci
   const taken = unmet.find((one) => one.state === 'taken');
   if (taken !== undefined && missing.length === 0)
     return { state: 'taken', timing, owed, plan, name: taken.name };
-  return applyConcurrencyPolicy(input, { timing, owed, plan, census });
-}
-
-interface Due {
-  readonly timing: Timing;
-  readonly owed: DueSlots;
-  readonly plan: RunPlan;
-  readonly census: SlotRunStates;
+  return applyConcurrencyPolicy(input, { timing, owed, plan }, census);
 }
 
 /** The runs from before a handover that `Replace` must wait for. */
@@ -103,7 +90,11 @@ function irreplaceableRuns({ kind, schedule, runs }: DecideInput): readonly Run[
 }
 
 /** Applies the concurrency policy to the runs that the slot still needs. */
-function applyConcurrencyPolicy(input: DecideInput, { timing, owed, plan, census }: Due): Decision {
+function applyConcurrencyPolicy(
+  input: DecideInput,
+  { timing, owed, plan }: Due,
+  census: SlotRunStates,
+): Decision {
   const { kind, schedule, runs, others } = input;
   const { terminatingRuns, replaces } = kind.rules;
   const own = schedule.pin?.besideOwn === true ? [] : runs;
@@ -123,25 +114,15 @@ function applyConcurrencyPolicy(input: DecideInput, { timing, owed, plan, census
   const blocker = schedule.blocker?.();
   if (blocker !== undefined) return { state: 'blocked', timing, owed, plan: { ...plan, blocked: [blocker] } };
   const victims = planReplacementDeletes(input, gate.victims);
-  if (typeof victims === 'string')
-    return { state: 'blocked', timing, owed, plan: withBlocker(plan, victims) };
+  if (typeof victims === 'string') {
+    const blocked = [...plan.blocked, { code: 'unreadable', target: '', what: victims } as const];
+    return { state: 'blocked', timing, owed, plan: { ...plan, blocked } };
+  }
   const creates = missing.map((planned) => createOf(kind, planned, slot));
   return { state: 'fire', timing, owed, plan, creates, existing, unmet, victims };
 }
 
-function withBlocker(plan: RunPlan, what: string): RunPlan {
-  return { ...plan, blocked: [...plan.blocked, { code: 'unreadable', target: '', what }] };
-}
-
 export function createOf(kind: ScheduleKind, { target, build }: PlannedRun, slot: Instant): CreateChange {
   const object = build();
-  return {
-    verb: 'create',
-    type: kind.run,
-    key: keyOf(object),
-    reason: 'SlotDue',
-    slot,
-    target,
-    object,
-  };
+  return { verb: 'create', type: kind.run, key: keyOf(object), reason: 'SlotDue', slot, target, object };
 }

@@ -2,16 +2,17 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type DeleteChange, type DeleteReason, preconditionOf } from '#core/model/change.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { isControlledBy } from '#core/object/owner.ts';
 import type { Run } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
 
 export function deleteRun(
   kind: Pick<ScheduleKind, 'run' | 'rules'>,
-  run: Pick<Run, 'object' | 'slot'>,
+  run: { readonly object: KubeObject; readonly slot?: Instant | undefined },
   reason: DeleteReason,
 ): DeleteChange {
-  const marks = kind.rules.deleteMarks[reason];
   return omitUndefined({
     verb: 'delete',
     type: kind.run,
@@ -19,7 +20,7 @@ export function deleteRun(
     reason,
     precondition: preconditionOf(run.object),
     slot: run.slot,
-    marks,
+    marks: kind.rules.deleteMarks[reason],
   });
 }
 

@@ -4,10 +4,9 @@ import { timingFindings } from '#core/checks/timing-findings.ts';
 import { invalidNameFinding } from '#core/checks/unusable-name.ts';
 import { asHandedOver, handoverAdvice } from '#core/kind/handover.ts';
 import type { Decision, Finding, Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { removeLeftoverMarkers } from '#core/kind/leftover-marks.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { latestUnrecordedSlot, readRuns } from '#core/kind/read-runs.ts';
-import { leftoverUnrecordedRuns, markRecordedChange } from '#core/kind/unrecorded.ts';
+import { leftoverUnrecordedRuns, markRecordedChange, removeLeftoverMarkers } from '#core/kind/unrecorded.ts';
 import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import {
   incompleteReason,
@@ -16,6 +15,7 @@ import {
   listingOf,
   NOT_IN_THIS_TICK,
   type Observed,
+  objectsOf,
   typeId,
 } from '#core/model/observed.ts';
 import { coversSchedule } from '#core/model/partial-listing.ts';
@@ -26,6 +26,7 @@ import { runsOverHistoryLimit, runsPastTtl } from '#core/run/history.ts';
 import type { Run } from '#core/run/phase.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
 import { possibleSlotRange, type SlotRange } from '#core/slot/range.ts';
+import type { Timing } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { decide } from './decide.ts';
 import { deleteRun } from './delete-run.ts';
@@ -81,67 +82,39 @@ export function kindOf(draft: Draft): ScheduleKind {
   return draft.state === 'entry' ? draft.entry.kind : draft.kind;
 }
 
-interface KindContext extends Context {
-  readonly runs: Listing;
-}
-
-interface Context extends Omit<ReconcileInput, 'indexes'> {
-  readonly indexes: ReadonlyMap<string, RunIndex | string>;
+/** The input for the schedules of one kind. */
+interface KindContext extends ReconcileInput {
   readonly referents: Referents;
+  readonly runs: Listing;
+  readonly index: RunIndex;
 }
 
 /** Decides each schedule independently of budgets and other schedules. */
 export function draftSchedules(input: ReconcileInput): readonly Draft[] {
-  const context: Context = {
-    ...input,
-    indexes: indexAll(input),
-    referents: input.referents ?? referentsOf(input.observed),
-  };
-  return input.kinds.flatMap((kind) => draftKind(kind, context));
+  const { observed, kinds, referents = referentsOf(observed) } = input;
+  const indexes = new Map(input.indexes);
+  return kinds.flatMap((kind) => {
+    const index = indexes.get(typeId(kind.run)) ?? indexRuns(objectsOf(observed, kind.run), kind.runKeys);
+    indexes.set(typeId(kind.run), index);
+    return draftKind(kind, { ...input, referents, runs: listingOf(observed, kind.run), index });
+  });
 }
 
-/** Returns an index or a read error for each run type. */
-function indexAll(input: ReconcileInput): ReadonlyMap<string, RunIndex | string> {
-  const indexes = new Map<string, RunIndex | string>();
-  for (const { run, runKeys } of input.kinds) {
-    if (indexes.has(typeId(run))) continue;
-    const listing = listingOf(input.observed, run);
-    switch (listing.state) {
-      case 'read':
-        indexes.set(
-          typeId(run),
-          input.indexes?.get(typeId(run)) ??
-            indexRuns(listing.objects, runKeys, (namespace) => incompleteReason(listing, namespace)),
-        );
-        break;
-      case 'absent':
-        indexes.set(typeId(run), `${run.kind} is not served by the cluster`);
-        break;
-      case 'unreadable':
-        indexes.set(typeId(run), listing.reason);
-        break;
-    }
-  }
-  return indexes;
-}
-
-function draftKind(kind: ScheduleKind, given: Context): Draft[] {
-  const context = { ...given, runs: listingOf(given.observed, kind.run) };
+function draftKind(kind: ScheduleKind, context: KindContext): Draft[] {
   const listing = listingOf(context.observed, kind.resource);
   if (listing.state !== 'read') return [];
   const isOwn = ({ object }: SourcedObject): boolean => context.isOwn?.(object) !== false;
   const unreadable = (listing.unreadable ?? []).filter(({ source }) => isOwn(source));
-  return [
-    ...listing.objects
-      .filter(isOwn)
-      .map((source) => known(source, context) ?? draftOrError(kind, source, context)),
-    ...unreadable.map(({ source, reason }) => unreadableDraft(kind, source, reason)),
-  ];
-}
-
-/** Returns the draft from the earlier read stage, if this schedule's runs did not need to be read. */
-function known(source: SourcedObject, context: KindContext): Draft | undefined {
-  return areRunsDeferred(source, context) ? context.quiet?.get(source) : undefined;
+  const drafts = listing.objects.filter(isOwn).map((source) => {
+    try {
+      // The earlier read stage has decided the schedules whose runs did not need to be read.
+      const known = areRunsDeferred(source, context) ? context.quiet?.get(source) : undefined;
+      return known ?? draft(kind, source, context);
+    } catch (error) {
+      return errorDraft(kind, source, error);
+    }
+  });
+  return [...drafts, ...unreadable.map(({ source, reason }) => unreadableDraft(kind, source, reason))];
 }
 
 /** Applies the rules of the native scheduler. Unlike Minutehand, it runs a slot that passed while suspended. */
@@ -149,14 +122,6 @@ function withNativeRules(schedule: Schedule, { rules }: ScheduleKind): Schedule 
   const deadlineSeconds = rules.otherWriterDeadlineSeconds;
   if (deadlineSeconds !== undefined) return { ...schedule, resumed: false, deadlineSeconds };
   return schedule.resumed ? { ...schedule, resumed: false } : schedule;
-}
-
-function draftOrError(kind: ScheduleKind, source: SourcedObject, context: KindContext): Draft {
-  try {
-    return draft(kind, source, context);
-  } catch (error) {
-    return errorDraft(kind, source, error);
-  }
 }
 
 function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext): Draft {
@@ -168,46 +133,26 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   if (opened.state === 'invalid') return invalidDraft(kind, source, opened.findings);
   const schedule = writer.state === 'observed' ? withNativeRules(opened.schedule, kind) : opened.schedule;
   const runsUnread = areRunsDeferred(source, context);
-  const index = runsUnread ? NO_INDEX : runsFor(kind, source, context);
-  if (typeof index === 'string') {
-    return unreadableDraft(kind, source, index, schedule.findings);
-  }
+  const index = runsUnread ? NO_INDEX : (whyRunsIncomplete(kind, source, context) ?? context.index);
+  if (typeof index === 'string') return unreadableDraft(kind, source, index, schedule.findings);
   const runs = readRuns(index, schedule.ownKeys, schedule.readRun);
   const others = (): readonly Run[] => readRuns(index, schedule.otherKeys(), schedule.readOther);
   const proved = latestUnrecordedSlot(schedule, runs);
   const graceSeconds = writer.state === 'ours' ? settings.graceSeconds : 0;
   const decision = decide({ kind, schedule, runs, others, proved, index, referents, graceSeconds, now });
-  const range = source.provisional === true ? rangeOfEntry(schedule, decision) : undefined;
-  const entry: Entry = {
-    kind,
-    schedule,
-    runs,
-    proved,
-    decision,
-    range,
-    removals: NOTHING,
-    removed: NOTHING,
-    cleanups: NOTHING,
-  };
-  if (runsUnread && !isIndependentOfRuns(decision)) {
-    return runsUnreadDraft(kind, source, schedule.findings);
-  }
+  if (runsUnread && !isIndependentOfRuns(decision)) return runsUnreadDraft(kind, source, schedule.findings);
+  const range = source.provisional && rangeOf(schedule, timingOf(decision));
+  const entry: Entry = { kind, schedule, runs, proved, decision, range, ...NO_REMOVALS };
   if (writer.state === 'observed') {
     const verdict: Verdict = { code: 'observed', actor: writer.actor, foreseen: verdictOf(decision) };
+    const findings = [
+      ...(writer.since === 'record' ? [otherWriter(kind, source.object, writer.actor)] : []),
+      ...schedule.findings,
+      ...timingFindings(schedule, decision),
+      ...schedule.foretell(decision, now),
+    ];
     return (
-      draftLastSlot(entry, source, context) ?? {
-        state: 'verdict',
-        source,
-        kind,
-        verdict,
-        findings: [
-          ...(writer.since === 'record' ? [otherWriter(kind, source.object, writer.actor)] : []),
-          ...schedule.findings,
-          ...timingFindings(schedule, decision),
-          ...schedule.foretell(decision, now),
-        ],
-        entry,
-      }
+      draftLastSlot(entry, source, context) ?? { state: 'verdict', source, kind, verdict, findings, entry }
     );
   }
   if (runsUnread) return { state: 'entry', source, entry, runsUnread };
@@ -226,7 +171,7 @@ function draftLastSlot(
   if (decision.state !== 'expired' || !isJustHandedBack(kind, source.object)) return undefined;
   const before = draft(kind, { ...source, object: asHandedOver(kind, source.object) }, context);
   if (before.state !== 'entry' || before.entry.decision.state !== 'fire') return undefined;
-  return { state: 'entry', source, entry: { ...before.entry, removals: NOTHING, removed: NOTHING } };
+  return { state: 'entry', source, entry: { ...before.entry, removals: [], removed: [] } };
 }
 
 /**
@@ -250,9 +195,8 @@ function otherWriter(
   };
 }
 
-function rangeOfEntry(schedule: Schedule, decision: Decision): SlotRange | undefined {
-  const timing = timingOf(decision);
-  return timing === undefined ? undefined : possibleSlotRange(schedule.timing, timing);
+function rangeOf(schedule: Schedule, timing: Timing | undefined): SlotRange | undefined {
+  return timing && possibleSlotRange(schedule.timing, timing);
 }
 
 /** Returns an `unreadable` verdict for a schedule whose runs were not read. An unread list must not count as empty. */
@@ -282,26 +226,24 @@ function unreadableDraft(
 }
 
 const NO_INDEX = indexRuns([], () => []);
+const NO_REMOVALS = { removals: [], removed: [], cleanups: [] } as const;
 
 function areRunsDeferred({ object }: SourcedObject, { runs }: KindContext): boolean {
   return isDeferred(runs, object.metadata.namespace ?? '') && !coversSchedule(runs, object.metadata);
 }
 
-/** Returns the run index, or the reason why it is incomplete for this schedule. */
-function runsFor(
+function whyRunsIncomplete(
   kind: ScheduleKind,
   { object }: SourcedObject,
-  { indexes, runs }: KindContext,
-): RunIndex | string {
-  const index = indexes.get(typeId(kind.run));
-  if (index === undefined || typeof index === 'string') return index ?? `${kind.run.kind} was not read`;
+  { runs }: KindContext,
+): string | undefined {
+  if (runs.state === 'absent') return `${kind.run.kind} is not served by the cluster`;
+  if (runs.state === 'unreadable') return runs.reason;
   const { namespace = '' } = object.metadata;
-  if (runs.state === 'read' && coversSchedule(runs, object.metadata))
-    return runs.incomplete?.get(namespace) ?? index;
-  return index.incomplete(namespace) ?? index;
+  return coversSchedule(runs, object.metadata)
+    ? runs.incomplete?.get(namespace)
+    : incompleteReason(runs, namespace);
 }
-
-const NOTHING: readonly never[] = [];
 
 const STOPPED: readonly Decision['state'][] = ['deleting', 'badTiming', 'never'];
 
@@ -319,7 +261,9 @@ function withRemovals(entry: Entry, now: Instant): Entry {
   if (runs.length === 0) return entry;
   if (kind.rules.prunes === 'whileValid' && STOPPED.includes(entry.decision.state)) return entry;
   const owed = slotStillDue(entry.decision);
-  const surplus = judgedOnly(schedule, runs, runsOverHistoryLimit(schedule.history, runs)).filter(
+  const overLimit = runsOverHistoryLimit(schedule.history, runs);
+  const judged = overLimit.length === 0 ? overLimit : overLimit.filter(schedule.judged(runs));
+  const surplus = judged.filter(
     ({ slot }) => slot === undefined || (slot !== owed && !mayBeRecreated(kind, slot, now)),
   );
   const outlived = runsPastTtl(runs, now).filter((run) => !surplus.includes(run));
@@ -335,8 +279,4 @@ function withRemovals(entry: Entry, now: Instant): Entry {
       ...leftoverUnrecordedRuns(runs, owed).map((run) => markRecordedChange(kind, run)),
     ],
   };
-}
-
-function judgedOnly({ judged }: Schedule, runs: readonly Run[], surplus: readonly Run[]): readonly Run[] {
-  return surplus.length === 0 ? surplus : surplus.filter(judged(runs));
 }

@@ -1,4 +1,5 @@
 import type { Decision } from '#core/kind/kind.ts';
+import type { DueSlots, LatenessRule } from '#core/slot/decide-slot.ts';
 import { type DueWindow, dueWindowOf } from '#core/slot/due-window.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import type { Entry } from './settle.ts';
@@ -14,4 +15,16 @@ export function dueWindowOfEntry(
   timing: Timing,
 ): DueWindow {
   return dueWindowOf(timing, { anchor, pin, proved });
+}
+
+export function dueSlotsOf(decision: Decision): DueSlots | undefined {
+  return 'owed' in decision ? decision.owed : undefined;
+}
+
+export function latenessOf(
+  { kind, schedule }: Pick<Entry, 'kind' | 'schedule'>,
+  graceSeconds: number,
+): LatenessRule {
+  const { exactlyOnDeadline, expiredBacklog } = kind.rules;
+  return { deadlineSeconds: schedule.deadlineSeconds, graceSeconds, exactlyOnDeadline, expiredBacklog };
 }

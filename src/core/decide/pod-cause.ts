@@ -118,12 +118,8 @@ function containerCause(pod: KubeObject): PodCause | undefined {
   const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
   if (ended && other && restarts === 0) {
     const since = timeOf(readTime(ended, 'finishedAt')) ?? createdAt(pod);
-    return {
-      state: 'hung',
-      text: `container ${other.name} is still running, but ${text}`,
-      since,
-      ...logsCommand(pod, name),
-    };
+    const hung = `container ${other.name} is still running, but ${text}`;
+    return { state: 'hung', text: hung, since, ...logsCommand(pod, name) };
   }
   const state = waiting && restarts >= CRASH_LOOP_RESTARTS ? 'blocked' : 'failed';
   return { state, text, ...logsCommand(pod, name, ended === undefined) };

@@ -2,6 +2,7 @@ import { eventChange } from '#core/change/event.ts';
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { writableFields } from '#core/kind/handover.ts';
 import type { Decision, Finding, Outcomes, Schedule, ScheduleKind, Settled } from '#core/kind/kind.ts';
+import { leftoverUnrecordedRuns, markRecordedChange } from '#core/kind/unrecorded.ts';
 import {
   type AnnotateChange,
   type ApplyChange,
@@ -81,31 +82,40 @@ function statusChange(kind: ScheduleKind, object: KubeObject, fields: JsonObject
   };
 }
 
-function finalVerdict(decision: Decision, settled: Settled): Verdict {
+function finalVerdict(decision: Decision, { code, reason, detail }: Settled): Verdict {
   const base = verdictOf(decision);
   return {
     ...base,
-    ...(settled.code === undefined ? {} : { code: settled.code }),
-    ...(settled.reason === undefined ? {} : { reason: settled.reason }),
-    ...(settled.detail === undefined
-      ? {}
-      : { detail: base.detail === undefined ? settled.detail : `${base.detail}; ${settled.detail}` }),
+    ...(code !== undefined && { code }),
+    ...(reason !== undefined && { reason }),
+    ...(detail !== undefined && { detail: base.detail === undefined ? detail : `${base.detail}; ${detail}` }),
   };
 }
 
 /** Computes the status write and events for these outcomes, if anything changed. */
 export function settle(entry: Entry, outcomes: Outcomes, now: Instant): Settlement {
   const { kind, schedule, decision, runs, proved, removed } = entry;
-  const input = { now, decision, outcomes, runs, removed };
-  const settled = warnIfStuck(
-    schedule.settle(proved === undefined ? input : { ...input, proved }),
-    schedule.object,
-    input,
-  );
+  const input = { now, decision, outcomes, runs, removed, ...(proved !== undefined && { proved }) };
+  const settled = warnIfStuck(schedule.settle(input), schedule.object, input);
   return {
     verdict: finalVerdict(decision, settled),
     status: statusChange(kind, schedule.object, settled.status),
     events: settled.events.map((draft) => eventChange(schedule.object, draft, now)),
     findings: settled.findings,
   };
+}
+
+/**
+ * Plans the status write and marker removals that were still pending when a schedule was handed back to its native
+ * controller. A controller with an `activeField` stalls on a run that it did not create until the status records
+ * it.
+ */
+export function finishHandBack(entry: Entry, now: Instant): readonly Change[] {
+  const { kind, decision, runs, proved } = entry;
+  const { handover } = kind.rules;
+  if (handover === undefined) return [];
+  const isStalled = decision.state === 'done' && proved !== undefined && handover.activeField !== undefined;
+  const status = isStalled ? settle(entry, plannedOutcomes(entry), now).status : undefined;
+  const left = leftoverUnrecordedRuns(runs, status === undefined ? proved : undefined);
+  return [...(status === undefined ? [] : [status]), ...left.map((run) => markRecordedChange(kind, run))];
 }

@@ -1,12 +1,9 @@
-import type { Decision } from '#core/kind/kind.ts';
+import type { Decision, Firing } from '#core/kind/kind.ts';
 import type { CreateOutcome } from '#core/run/outcome.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** Whether all runs of a fired slot exist. */
-export function allRunsExist(
-  { creates, unmet }: Extract<Decision, { readonly state: 'fire' }>,
-  outcomes: readonly CreateOutcome[],
-): boolean {
+export function allRunsExist({ creates, unmet }: Firing, outcomes: readonly CreateOutcome[]): boolean {
   return (
     unmet.length === 0 &&
     creates.every((_, index) => {

@@ -1,4 +1,4 @@
-import type { Settled, SettleInput } from '#core/kind/kind.ts';
+import type { EventDraft, Finding, Settled, SettleInput } from '#core/kind/kind.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
@@ -96,21 +96,8 @@ export function warnIfStuck(
   if (!stuck || stuck.run.phase === 'unknown') return settled;
   const what = `${stuck.message} and blocks new runs`;
   const identity = stuck.run.object.metadata.name;
-  return {
-    ...settled,
-    events: [
-      ...settled.events,
-      { type: 'Warning', reason: 'RunStuck', action: 'AwaitRun', note: what, identity },
-    ],
-    findings: [
-      ...settled.findings,
-      {
-        code: 'RunStuck',
-        severity: 'warning',
-        path: ['status'],
-        what,
-        fix: 'check the controller that executes the run, or delete the run',
-      },
-    ],
-  };
+  const fix = 'check the controller that executes the run, or delete the run';
+  const event: EventDraft = { type: 'Warning', reason: 'RunStuck', action: 'AwaitRun', note: what, identity };
+  const finding: Finding = { code: 'RunStuck', severity: 'warning', path: ['status'], what, fix };
+  return { ...settled, events: [...settled.events, event], findings: [...settled.findings, finding] };
 }

@@ -14,24 +14,10 @@ export interface ForecastDocument {
 }
 
 /** `ForecastSlot` describes the fields. */
-export function toForecastSlotDocument({
-  slot,
-  local,
-  offset,
-  note,
-  expressions,
-  base,
-  until,
-}: ForecastSlot) {
-  return omitUndefined({
-    slot: formatInstant(slot),
-    local,
-    offset,
-    note,
-    expressions,
-    base: formatIfSet(base),
-    until: formatIfSet(until),
-  });
+export function toForecastSlotDocument(forecast: ForecastSlot) {
+  const { slot, local, offset, note, expressions, base, until } = forecast;
+  const times = { base: formatIfSet(base), until: formatIfSet(until) };
+  return omitUndefined({ slot: formatInstant(slot), local, offset, note, expressions, ...times });
 }
 
 function toSchedule({ type, key, zone, suspended, observed, slots, why, target }: ScheduleForecast) {

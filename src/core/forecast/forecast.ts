@@ -4,7 +4,6 @@ import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { DstNote } from '#core/slot/notes.ts';
 import { baseSlotOf } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -60,19 +59,17 @@ export function describeSlots(
   if (first === undefined) return [];
   const times = slots.map(({ slot }) => slot);
   const notes = new Map(all.flatMap((trigger) => [...notesBySlot(trigger, times, after)]));
-  return slots.map(({ slot, until, triggers }): ForecastSlot => {
-    const note = notes.get(slot);
-    const base = baseOf(first, slot);
-    return omitUndefined({
+  return slots.map(({ slot, until, triggers }) =>
+    omitUndefined({
       slot,
       until,
       local: formatLocal(first.compiled.zone, slot),
       offset: offsetAt(first.compiled.zone, slot),
-      base,
-      note,
+      base: baseOf(first, slot),
+      note: notes.get(slot),
       expressions: all.length > 1 ? triggers.map(({ name }) => name) : undefined,
-    });
-  });
+    }),
+  );
 }
 
 /** Attaches DST notes to their slots. A note on a skipped time goes to the first slot after the change. */
@@ -88,23 +85,14 @@ function notesBySlot(
   const notes = triggerDstNotes([trigger], instant(after - DAY), instant(last + DAY));
   const bases = new Map(slots.map((slot) => [baseOf(trigger, slot) ?? slot, slot]));
   for (const note of notes) {
-    for (const slot of slotsOf(note, slots, { bases, after })) {
+    const named = note.instants.flatMap((base) => bases.get(base) ?? []);
+    const isSkipped = named.length === 0 && note.at > after;
+    for (const slot of isSkipped ? slots.filter((one) => one >= note.at).slice(0, 1) : named) {
       const before = found.get(slot);
       found.set(slot, before === undefined ? note.what : `${before}; ${note.what}`);
     }
   }
   return found;
-}
-
-function slotsOf(
-  note: DstNote,
-  slots: readonly Instant[],
-  { bases, after }: { readonly bases: ReadonlyMap<Instant, Instant>; readonly after: Instant },
-): readonly Instant[] {
-  const named = note.instants.flatMap((base) => bases.get(base) ?? []);
-  if (named.length > 0 || note.at <= after) return named;
-  const following = slots.find((slot) => slot >= note.at);
-  return following === undefined ? [] : [following];
 }
 
 export interface ScheduleForecast {

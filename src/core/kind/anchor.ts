@@ -1,6 +1,6 @@
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { readTime, readTimeValue, type TimeField } from '#core/object/time-field.ts';
+import { readTime, readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Finding } from './kind.ts';
 
@@ -15,18 +15,20 @@ export interface Anchor {
 
 const SHOWN = 60;
 
-function invalidTimestamp(path: readonly string[], shown: string): Finding {
+function invalidTimestamp(path: readonly string[], field: TimeField): Finding | undefined {
+  if (field.state !== 'garbage') return undefined;
   return {
     code: 'InvalidTimestamp',
     severity: 'error',
     path,
-    what: `${path.join('.')} is ${shown}, which is not an RFC 3339 time`,
+    what: `${path.join('.')} is ${field.shown}, which is not an RFC 3339 time`,
     why: 'ignoring an invalid time could make old slots run again',
     fix: 'use a time such as 2026-11-29T03:00:00Z, or remove the field',
   };
 }
 
-function invalidStatus(status: Json): Finding {
+function invalidStatus(status: Json | undefined): Finding | undefined {
+  if (status === undefined || status === null || isObject(status)) return undefined;
   return {
     code: 'InvalidField',
     severity: 'error',
@@ -48,52 +50,29 @@ function future(path: readonly string[], at: Instant, now: Instant): Finding {
   };
 }
 
-function anchorAt(field: TimeField, created: TimeField, now: Instant): Pick<Anchor, 'at' | 'from'> {
-  if (field.state === 'read') return { at: field.at, from: 'status' };
-  return { at: created.state === 'read' ? created.at : now, from: 'creation' };
-}
-
-/** Returns the anchor's path: the annotation, if the status field was copied from it. */
-function anchorPlace({ status, metadata }: KubeObject, annotation: string | undefined): readonly string[] {
-  const held = annotation === undefined ? undefined : metadata.annotations?.[annotation];
-  return annotation !== undefined && held !== undefined && textMember(status, 'lastScheduleTime') === held
-    ? ['metadata', 'annotations', annotation]
-    : ['status', 'lastScheduleTime'];
-}
-
-/** Reports an invalid anchor annotation, unless it is already reported through the status field. */
-function invalidAnnotation(
-  { metadata }: KubeObject,
-  annotation: string | undefined,
-  place: readonly string[],
-): readonly Finding[] {
-  if (annotation === undefined || place.at(-1) === annotation) return [];
-  const held = readTimeValue(metadata.annotations?.[annotation]);
-  return held.state === 'garbage'
-    ? [invalidTimestamp(['metadata', 'annotations', annotation], held.shown)]
-    : [];
-}
-
 /**
  * Returns `status.lastScheduleTime`, or else the creation time, or else now.
  * @param annotation the name from `KindRules.anchorAnnotation`
  */
-export function anchorOf(object: KubeObject, now: Instant, annotation?: string): Anchor {
-  const field = readTime(object.status, 'lastScheduleTime');
-  const place = anchorPlace(object, annotation);
-  const held = invalidAnnotation(object, annotation, place);
-  const created = readTimeValue(object.metadata.creationTimestamp);
-  const findings: Finding[] = [...held];
-  const { status } = object;
-  const isOdd = status !== undefined && status !== null && !isObject(status);
-  if (isOdd) findings.push(invalidStatus(status));
-  if (field.state === 'garbage') findings.push(invalidTimestamp(place, field.shown));
-  if (created.state === 'garbage')
-    findings.push(invalidTimestamp(['metadata', 'creationTimestamp'], created.shown));
-  if (field.state === 'read' && field.at > now) findings.push(future(place, field.at, now));
+export function anchorOf({ metadata, status }: KubeObject, now: Instant, annotation = ''): Anchor {
+  const field = readTime(status, 'lastScheduleTime');
+  const created = readTimeValue(metadata.creationTimestamp);
+  const held = annotation === '' ? undefined : metadata.annotations?.[annotation];
+  const heldPath = ['metadata', 'annotations', annotation];
+  // If the status field was copied from the annotation, its problems are reported there, and only once.
+  const isCopy = held !== undefined && textMember(status, 'lastScheduleTime') === held;
+  const path = isCopy ? heldPath : ['status', 'lastScheduleTime'];
+  const errors = [
+    isCopy ? undefined : invalidTimestamp(heldPath, readTimeValue(held)),
+    invalidStatus(status),
+    invalidTimestamp(path, field),
+    invalidTimestamp(['metadata', 'creationTimestamp'], created),
+  ].filter((error) => error !== undefined);
+  const at = timeOf(field);
   return {
-    ...anchorAt(field, created, now),
-    findings,
-    unreadable: isOdd || held.length > 0 || field.state === 'garbage' || created.state === 'garbage',
+    at: at ?? timeOf(created) ?? now,
+    from: at === undefined ? 'creation' : 'status',
+    findings: at !== undefined && at > now ? [...errors, future(path, at, now)] : errors,
+    unreadable: errors.length > 0,
   };
 }

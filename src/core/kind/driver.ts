@@ -291,13 +291,7 @@ export function liveId({ group, kind, namespace, name }: LiveReference): string 
 }
 
 /** A lookup key that does not depend on the order of the labels. */
-export function labelledId({
-  group,
-  kind,
-  namespace,
-  labels,
-}: Pick<LabelledReference, 'namespace' | 'labels'> &
-  Pick<LabelledReference['type'], 'group' | 'kind'>): string {
-  const pairs = Object.entries(labels).sort(([a], [b]) => compareText(a, b));
-  return JSON.stringify([group, kind, namespace, pairs]);
+export function labelledId(search: Omit<LiveReference, 'name'> & Pick<LabelledReference, 'labels'>): string {
+  const pairs = Object.entries(search.labels).sort(([a], [b]) => compareText(a, b));
+  return JSON.stringify([search.group, search.kind, search.namespace, pairs]);
 }

@@ -13,9 +13,7 @@ import type { RunLifecycle } from '#core/run/lifecycle.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import type { RunPlan, UnmetTarget } from '#core/run/plan.ts';
-import type { RunReader } from '#core/run/run-reading.ts';
 import type { Need } from '#core/run/start-problem.ts';
-import type { Workload } from '#core/run/workload.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
 import type { DstRule } from '#core/slot/dialect.ts';
 import type { Pin } from '#core/slot/due-window.ts';
@@ -104,6 +102,8 @@ export type Decision =
       readonly victims: readonly DeleteChange[];
     });
 
+export type Firing = Extract<Decision, { readonly state: 'fire' }>;
+
 /** Write outcomes, in the same order as their changes. */
 export interface Outcomes {
   readonly creates: readonly CreateOutcome[];
@@ -163,6 +163,19 @@ export interface BaseSchedule {
   readonly timing: TimingSource;
   readonly suspended: boolean;
   readonly findings: readonly Finding[];
+}
+
+/** Finds and interprets the runs that affect one schedule. */
+export interface RunReader {
+  /** Index keys, as produced by the kind's `runKeys`. */
+  readonly ownKeys: readonly string[];
+  readonly otherKeys: () => readonly string[];
+  /** The run if it belongs to this schedule, else undefined. */
+  readonly readRun: (object: KubeObject) => Run | undefined;
+  /** Returns the run if it has another owner and can hold this schedule's slots. */
+  readonly readOther: (object: KubeObject) => Run | undefined;
+  /** Returns a manual run of this schedule that the schedule does not own. Ticks do not call this. */
+  readonly readManualRun: (object: KubeObject) => Run | undefined;
 }
 
 /** A schedule whose runs can be read. */
@@ -276,7 +289,7 @@ export interface ManifestCapability {
 export interface RunsCapability {
   readonly run: ResourceType;
   /** The object that executes a run. It has the run's name, is controlled by the run and is deleted first. */
-  readonly workload?: Workload;
+  readonly workload?: { readonly resource: ResourceType; readonly phaseOf: (object: KubeObject) => RunPhase };
   /** Set if a Job executes each run: the text that the Job's name adds to the run's. */
   readonly jobSuffix?: string;
   /** Works for any run, regardless of its owner. */

@@ -1,12 +1,11 @@
-import { listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { indexRuns, type RunIndex } from '#core/run/run-index.ts';
-import type { RunReader } from '#core/run/run-reading.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import type { RunsCapability, ScheduleWithRuns } from './kind.ts';
+import type { RunReader, RunsCapability, ScheduleWithRuns } from './kind.ts';
 
 const NO_RUNS: readonly Run[] = [];
 const NO_OBJECTS: readonly KubeObject[] = [];
@@ -44,9 +43,8 @@ export function readManualRuns(
 /** Reads other owners' runs that can hold this schedule, without an index. */
 export function readOthers(kind: RunsCapability, schedule: RunReader, observed: Observed): readonly Run[] {
   const keys = schedule.otherKeys();
-  const listing = listingOf(observed, kind.run);
-  if (keys.length === 0 || listing.state !== 'read') return NO_RUNS;
-  return readRuns(indexRuns(listing.objects, kind.runKeys), keys, schedule.readOther);
+  if (keys.length === 0) return NO_RUNS;
+  return readRuns(indexRuns(objectsOf(observed, kind.run), kind.runKeys), keys, schedule.readOther);
 }
 
 type Named = Pick<ScheduleWithRuns, 'object' | 'anchor' | 'isRunName'>;

@@ -56,20 +56,9 @@ export interface VerificationDocument extends Pick<Verification, 'backup' | 'res
   readonly message: string | null;
 }
 
-export function toVerificationDocument({
-  backup,
-  result,
-  completedAt,
-  restoreSeconds,
-  message,
-}: Verification): VerificationDocument {
-  return {
-    backup,
-    result,
-    completedAt: formatInstant(completedAt),
-    restoreSeconds: restoreSeconds ?? null,
-    message: message ?? null,
-  };
+export function toVerificationDocument(verification: Verification): VerificationDocument {
+  const { backup, result, completedAt, restoreSeconds = null, message = null } = verification;
+  return { backup, result, completedAt: formatInstant(completedAt), restoreSeconds, message };
 }
 
 /** For example `passed 2 h ago, restored in 40 s`. */

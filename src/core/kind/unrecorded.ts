@@ -10,7 +10,7 @@ import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import type { Run } from '#core/run/phase.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
 import type { Decision, Schedule, ScheduleKind } from './kind.ts';
 
 interface Subject {
@@ -73,16 +73,26 @@ export function markRecordedPatch({ metadata }: KubeObject, { kind, schedule }: 
   };
 }
 
-/** The entry for `markRecordedPatch` in a change set. */
-export function markRecordedChange(kind: ScheduleKind, run: KubeObject): AnnotateChange {
+function removeAnnotations(
+  kind: ScheduleKind,
+  run: KubeObject,
+  reason: AnnotateChange['reason'],
+  names: readonly string[],
+): AnnotateChange {
+  const annotations = Object.fromEntries(names.map((name) => [name, null]));
   return {
     verb: 'annotate',
     type: kind.run,
     key: keyOf(run),
-    reason: 'Recorded',
+    reason,
     precondition: preconditionOf(run),
-    annotations: { [UNRECORDED_ANNOTATION]: null },
+    annotations,
   };
+}
+
+/** The entry for `markRecordedPatch` in a change set. */
+export function markRecordedChange(kind: ScheduleKind, run: KubeObject): AnnotateChange {
+  return removeAnnotations(kind, run, 'Recorded', [UNRECORDED_ANNOTATION]);
 }
 
 /** The unrecorded runs that an earlier tick left, except those of a slot that is still due. */
@@ -90,4 +100,15 @@ export function leftoverUnrecordedRuns(runs: readonly Run[], due: Run['slot']): 
   return runs
     .filter(({ object, slot, terminating }) => isUnrecorded(object) && !terminating && slot !== due)
     .map(({ object }) => object);
+}
+
+/** Removes the replacement marker from runs that finished before they could be deleted. */
+export function removeLeftoverMarkers(kind: ScheduleKind, runs: readonly Run[]): readonly AnnotateChange[] {
+  const marks = kind.rules.deleteMarks.Replaced;
+  if (marks === undefined) return [];
+  return runs.flatMap((run) => {
+    const left = Object.keys(marks).filter((name) => run.object.metadata.annotations?.[name] === marks[name]);
+    if (left.length === 0 || !isFinished(run) || run.terminating) return [];
+    return removeAnnotations(kind, run.object, 'LeftoverMark', left);
+  });
 }

@@ -39,15 +39,15 @@ function hasMark(marks: JsonObject | undefined, field: string): boolean {
 function foreignManager(object: KubeObject, fields: readonly string[]): string | undefined {
   const entries = object.metadata.managedFields;
   if (entries === undefined || entries.length === 0) return undefined;
-  let ours: JsonObject[] | undefined;
+  const ours: JsonObject[] = [];
   for (const entry of entries) {
     const marks = statusMarks(entry);
     if (marks === undefined) continue;
-    if (isMinutehandStatusEntry(entry)) ours = [...(ours ?? []), marks];
+    if (isMinutehandStatusEntry(entry)) ours.push(marks);
     else if (fields.some((field) => hasMark(marks, field))) return nameOf(entry);
   }
   const status = isObject(object.status) ? object.status : {};
-  const isMarked = (field: string): boolean => ours?.some((marks) => hasMark(marks, field)) === true;
+  const isMarked = (field: string): boolean => ours.some((marks) => hasMark(marks, field));
   const ownerless = fields.some((field) => status[field] !== undefined && !isMarked(field));
   return ownerless ? 'an unrecorded manager' : undefined;
 }

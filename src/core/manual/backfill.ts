@@ -7,8 +7,7 @@ import { classifySlotRuns } from '#core/decide/slot-runs.ts';
 import { triggersOf } from '#core/forecast/entries.ts';
 import { forecast } from '#core/forecast/forecast.ts';
 import type { CreateChange } from '#core/model/change.ts';
-import { listingOf, type Observed } from '#core/model/observed.ts';
-import { referentsOf } from '#core/model/referents.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
@@ -61,7 +60,7 @@ export type BackfillResult =
 
 /** Plans runs for the missed slots of a range, within the budgets and the concurrency policy. */
 export function planBackfill(input: BackfillInput): BackfillResult {
-  const { entry, from, now } = input;
+  const { entry, from, now, despiteRunning } = input;
   const compiled = compileSchedule(entry.schedule);
   if (!compiled.ok) return { state: 'badTiming', what: compiled.problem.what };
   const { timing } = compiled;
@@ -72,36 +71,27 @@ export function planBackfill(input: BackfillInput): BackfillResult {
   if (countBetween(whole, after, upTo, MAX_BACKFILL_SLOTS + 1) > MAX_BACKFILL_SLOTS)
     return { state: 'tooMany' };
   const slots = enumerateSlots(whole, after, upTo, MAX_BACKFILL_SLOTS);
-  const found = missingOf(input, timing, slots);
-  const by =
-    found.creates.length === 0 || input.despiteRunning ? [] : runsBlockingManualRun(entry, input.observed);
+  const { creates, settled, unmet } = missingOf(input, timing, slots);
+  const by = creates.length === 0 || despiteRunning ? [] : runsBlockingManualRun(entry, input.observed);
   if (by.length > 0) return { state: 'held', entry, by };
-  return { state: 'planned', backfill: withinBudget(input, timing, slots.length, found) };
-}
-
-interface Missing {
-  readonly creates: readonly CreateChange[];
-  readonly settled: number;
-  readonly unmet: readonly string[];
+  const { kept, leftBy } = withinBudget(input, creates);
+  const reconciliation = reconciliationOf(input, timing, kept);
+  const left = creates.length - kept.length;
+  return {
+    state: 'planned',
+    backfill: { reconciliation, slots: slots.length, settled, left, leftBy, unmet },
+  };
 }
 
 /** Finds each slot's missing runs in the same way as a tick. */
-function missingOf(
-  { entry, observed, now, graceSeconds }: BackfillInput,
-  timing: Timing,
-  slots: readonly Instant[],
-): Missing {
-  const { kind, schedule, runs, proved } = entry;
-  const listing = listingOf(observed, kind.run);
-  const index = indexRuns(listing.state === 'read' ? listing.objects : [], kind.runKeys);
-  const referents = referentsOf(observed);
-  const input = { kind, schedule, runs, others: () => [], proved, index, referents, graceSeconds, now };
+function missingOf({ entry, observed }: BackfillInput, timing: Timing, slots: readonly Instant[]) {
+  const { kind, schedule, runs } = entry;
+  const index = indexRuns(objectsOf(observed, kind.run), kind.runKeys);
   const creates: CreateChange[] = [];
   const unmet = new Set<string>();
   let settled = 0;
   for (const slot of slots) {
-    const plan = schedule.planRuns(slot, timing);
-    const census = classifySlotRuns(input, plan, slot);
+    const census = classifySlotRuns({ kind, schedule, runs, index }, schedule.planRuns(slot, timing), slot);
     creates.push(...census.missing.map((planned) => createOf(kind, planned, slot)));
     if (census.missing.length + census.unmet.length === 0) settled += 1;
     for (const one of census.unmet) unmet.add(unmetTargetText(one));
@@ -109,33 +99,21 @@ function missingOf(
   return { creates, settled, unmet: [...unmet] };
 }
 
-/** Backfills one slot at a time if the concurrency policy forbids overlap. */
-function withinBudget(input: BackfillInput, timing: Timing, slots: number, found: Missing): Backfill {
-  const { entry, maxCreates, despiteRunning } = input;
-  const { creates, settled, unmet } = found;
+/** Keeps the oldest creates that fit the budgets, and only one slot if the concurrency policy forbids overlap. */
+function withinBudget(input: BackfillInput, creates: readonly CreateChange[]) {
+  const { entry, maxCreates, maxCreatesPerLane, despiteRunning } = input;
   const alone = entry.schedule.concurrency !== 'Allow' && !despiteRunning;
   const allowed = alone ? creates.filter(({ slot }) => slot === creates[0]?.slot) : creates;
   const affordable = allowed.slice(0, maxCreates);
-  const kept = withinLanes(input, affordable);
-  const left = creates.length - kept.length;
-  const before = { lane: affordable.length, budget: allowed.length, concurrency: creates.length };
-  const leftBy = LIMITS.find((limit) => kept.length < before[limit]);
-  return { reconciliation: reconciliationOf(input, timing, kept), slots, settled, left, leftBy, unmet };
-}
-
-/** Keeps the creates that fit the per-lane budget, oldest slot first. */
-function withinLanes(
-  { entry: { schedule }, maxCreatesPerLane }: BackfillInput,
-  creates: readonly CreateChange[],
-): readonly CreateChange[] {
-  if (maxCreatesPerLane === undefined) return creates;
-  const room = newLaneBudget(maxCreatesPerLane);
-  return creates.filter(({ object }) => {
-    const lanes = schedule.lanes(object);
+  const room = newLaneBudget(maxCreatesPerLane ?? Number.POSITIVE_INFINITY);
+  const kept = affordable.filter(({ object }) => {
+    const lanes = maxCreatesPerLane === undefined ? [] : entry.schedule.lanes(object);
     if (room.full(lanes) !== undefined) return false;
     room.take(lanes);
     return true;
   });
+  const before = { lane: affordable.length, budget: allowed.length, concurrency: creates.length };
+  return { kept, leftBy: LIMITS.find((limit) => kept.length < before[limit]) };
 }
 
 function verdictOf({ entry, now }: BackfillInput, timing: Timing, creates: readonly CreateChange[]): Verdict {

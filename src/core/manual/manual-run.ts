@@ -3,19 +3,14 @@ import { readManualRuns, readOthers } from '#core/kind/read-runs.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { manualRunBlockers } from '#core/run/concurrency.ts';
 import type { Run } from '#core/run/phase.ts';
-import type { BlockedTarget, OmittedTarget, PlannedRun } from '#core/run/plan.ts';
+import type { RunPlan } from '#core/run/plan.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 export type ManualRunDecision =
   /** These runs block a new one under `concurrencyPolicy`. */
   | { readonly state: 'held'; readonly by: readonly Run[] }
-  | {
-      readonly state: 'start';
-      /** Empty if every target is blocked or omitted. */
-      readonly runs: readonly PlannedRun[];
-      readonly blocked: readonly BlockedTarget[];
-      readonly omitted: readonly OmittedTarget[];
-    };
+  /** `runs` is empty if every target is blocked or omitted. */
+  | ({ readonly state: 'start' } & RunPlan);
 
 /** Returns the runs that block a manual run. This includes manual runs that would not block a slot. */
 export function runsBlockingManualRun({ kind, schedule, runs }: Entry, observed: Observed): readonly Run[] {

@@ -40,22 +40,21 @@ export interface Precondition {
   readonly resourceVersion: string;
 }
 
-export interface CreateChange {
-  readonly verb: 'create';
+interface Write<Verb extends string, Reason extends ChangeReason> {
+  readonly verb: Verb;
   readonly type: ResourceType;
   readonly key: ObjectKey;
-  readonly reason: 'SlotDue';
+  readonly reason: Reason;
+}
+
+export interface CreateChange extends Write<'create', 'SlotDue'> {
   readonly slot: Instant;
   /** Distinguishes the runs of a slot. Empty if there is only one. */
   readonly target: string;
   readonly object: KubeObject;
 }
 
-export interface DeleteChange {
-  readonly verb: 'delete';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: DeleteReason;
+export interface DeleteChange extends Write<'delete', DeleteReason> {
   readonly slot?: Instant;
   readonly precondition: Precondition;
   /** Annotations to write first. The delete then uses the resulting resourceVersion. */
@@ -65,21 +64,13 @@ export interface DeleteChange {
 }
 
 /** Sets annotations, and removes those that are null. */
-export interface AnnotateChange {
-  readonly verb: 'annotate';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: 'LeftoverMark' | 'Recorded' | 'Retention';
+export interface AnnotateChange extends Write<'annotate', 'LeftoverMark' | 'Recorded' | 'Retention'> {
   readonly precondition: Precondition;
   readonly annotations: Readonly<Record<string, string | null>>;
 }
 
 /** A server-side apply of a whole set of status fields. */
-export interface ApplyChange {
-  readonly verb: 'apply';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: 'StatusChanged';
+export interface ApplyChange extends Write<'apply', 'StatusChanged'> {
   readonly precondition: Precondition;
   /** All status fields that Minutehand owns. */
   readonly fields: JsonObject;
@@ -102,44 +93,25 @@ export function preconditionOf({ metadata: { uid = '', resourceVersion = '' } }:
 }
 
 /** Creates an order's workload or its result, such as a Job or a Backup. */
-export interface OrderCreate {
-  readonly verb: 'create';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: 'WorkStarted' | 'WorkDone';
+export interface OrderCreate extends Write<'create', 'WorkStarted' | 'WorkDone'> {
   readonly object: KubeObject;
 }
 
-/** A server-side apply of a whole set of status fields. */
-export interface OrderApply {
-  readonly verb: 'apply';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: 'StatusChanged';
+export interface OrderApply extends Omit<ApplyChange, 'precondition'> {
   /** Omitted if the target is the object that the preceding create made or found. */
   readonly precondition?: Precondition;
-  readonly fields: JsonObject;
-  readonly before: JsonObject;
   /** Annotations to include in the status write, for types that allow it. Null removes one. */
   readonly annotations?: Readonly<Record<string, string | null>>;
 }
 
 /** Deletes a pod of an order, or an order whose TTL has expired. */
-export interface OrderDelete {
-  readonly verb: 'delete';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: OrderDeleteReason;
+export interface OrderDelete extends Write<'delete', OrderDeleteReason> {
   readonly precondition: Precondition;
   readonly foreground?: true;
 }
 
 /** Removes finalizers from a terminating order, or from a pod whose result is counted. */
-export interface OrderRelease {
-  readonly verb: 'release';
-  readonly type: ResourceType;
-  readonly key: ObjectKey;
-  readonly reason: OrderReleaseReason;
+export interface OrderRelease extends Write<'release', OrderReleaseReason> {
   readonly precondition: Precondition;
   readonly finalizers: readonly string[];
 }

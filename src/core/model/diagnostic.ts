@@ -26,8 +26,6 @@ export function isError({ severity }: Pick<Diagnostic, 'severity'>): boolean {
   return severity === 'error';
 }
 
-const RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1, note: 2 };
-
 /** Compares source positions by file, line and column. */
 export function comparePlaces(a: Place, b: Place): number {
   return compareText(a.file, b.file) || a.line - b.line || a.column - b.column;
@@ -42,7 +40,7 @@ function compareOptional<T>(a: T | undefined, b: T | undefined, compare: (a: T, 
 /** A total order: errors first, then by position, object, code, text and field. */
 export function compareDiagnostics(a: Diagnostic, b: Diagnostic): number {
   return (
-    RANK[a.severity] - RANK[b.severity] ||
+    SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) ||
     compareOptional(a.place, b.place, comparePlaces) ||
     compareOptional(a.object, b.object, compareKeys) ||
     compareText(a.code, b.code) ||

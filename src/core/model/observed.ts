@@ -55,16 +55,15 @@ export type Listing =
       readonly deferred?: ReadonlySet<string>;
     };
 
+export type ReadListing = Extract<Listing, { readonly state: 'read' }>;
+
 /** Everything that one tick read, by `typeId`. */
 export type Observed = ReadonlyMap<string, Listing>;
 
 const ABSENT: Listing = { state: 'absent' };
 
 /** Returns the reason why a namespace's list is incomplete, if it is. */
-export function incompleteReason(
-  { incomplete, scope }: Extract<Listing, { state: 'read' }>,
-  namespace: string,
-): string | undefined {
+export function incompleteReason({ incomplete, scope }: ReadListing, namespace: string): string | undefined {
   const reason = incomplete?.get(namespace);
   if (reason !== undefined || scope === undefined || namespace === '') return reason;
   return scope.namespaces.has(namespace) ? undefined : scope.reason;
@@ -77,14 +76,8 @@ export function isDeferred(listing: Listing, namespace: string): boolean {
 
 /** Returns the skipped namespaces, if any. */
 export function deferredNamespaces(listing: Listing): ReadonlySet<string> | undefined {
-  switch (listing.state) {
-    case 'read':
-      return listing.scope?.deferred;
-    case 'unreadable':
-      return listing.deferred;
-    case 'absent':
-      return undefined;
-  }
+  if (listing.state === 'absent') return undefined;
+  return listing.state === 'read' ? listing.scope?.deferred : listing.deferred;
 }
 
 /** Returns the field value by which the list excluded objects, such as a completed phase. */
@@ -118,10 +111,7 @@ export function restrictToNamespaces(listing: Listing, namespaces: readonly stri
   return { ...left, scope: { namespaces: read, reason: listing.scope?.reason ?? NOT_IN_THIS_TICK } };
 }
 
-function withObjects(
-  listing: Extract<Listing, { state: 'read' }>,
-  isWanted: (object: KubeObject) => boolean,
-): Extract<Listing, { state: 'read' }> {
+function withObjects(listing: ReadListing, isWanted: (object: KubeObject) => boolean): ReadListing {
   const unreadable = listing.unreadable?.filter(({ source }) => isWanted(source.object));
   return {
     ...listing,
@@ -135,8 +125,4 @@ export function filterListing(listing: Listing, isWanted: (object: KubeObject) =
   return listing.state === 'read' ? withObjects(listing, isWanted) : listing;
 }
 
-export const TOO_LARGE = {
-  state: 'unreadable',
-  reason: 'the list is too large',
-  tooLarge: true,
-} as const;
+export const TOO_LARGE = { state: 'unreadable', reason: 'the list is too large', tooLarge: true } as const;

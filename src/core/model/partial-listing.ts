@@ -1,7 +1,15 @@
 import { compareSources } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { type Listing, listingOf, type Observed, typeId } from './observed.ts';
+import {
+  type Listing,
+  listingOf,
+  NOT_IN_THIS_TICK,
+  type Observed,
+  type ReadListing,
+  typeId,
+} from './observed.ts';
 
 interface Named {
   readonly namespace?: string;
@@ -53,4 +61,33 @@ export function isPartialListing(listing: Listing): boolean {
 /** Whether a partial listing has the runs that this schedule needs. */
 export function coversSchedule(listing: Listing, schedule: Named): boolean {
   return listing.state === 'read' && listing.scope?.schedules?.has(nameId(schedule)) === true;
+}
+
+type Names = ReadonlySet<string>;
+
+export function setDifference(names: Names, others: Names): Names {
+  return new Set([...names].filter((one) => !others.has(one)));
+}
+
+/** Merges two listings of a type. The later one replaces the namespaces that it read in full. */
+export function mergedListing(before: ReadListing, later: ReadListing, asked: Names): ReadListing {
+  const read = later.scope?.namespaces ?? asked;
+  const isElsewhere = ({ object }: SourcedObject): boolean => !read.has(object.metadata.namespace ?? '');
+  const kept = before.objects.filter(isElsewhere);
+  const gaps = [...(before.incomplete ?? [])].filter(([namespace]) => !read.has(namespace));
+  const incomplete = new Map([...gaps, ...(later.incomplete ?? [])]);
+  const damaged = (before.unreadable ?? []).filter(({ source }) => isElsewhere(source));
+  const { namespaces = [], deferred, without } = before.scope ?? {};
+  return omitUndefined({
+    state: 'read',
+    objects: kept.length === 0 ? later.objects : [...kept, ...later.objects].sort(compareSources),
+    incomplete: incomplete.size === 0 ? undefined : incomplete,
+    unreadable: unlessEmpty([...damaged, ...(later.unreadable ?? [])]),
+    scope: omitUndefined({
+      reason: later.scope?.reason ?? NOT_IN_THIS_TICK,
+      namespaces: new Set([...namespaces, ...read]),
+      deferred: deferred && setDifference(deferred, asked),
+      without,
+    }),
+  });
 }

@@ -1,7 +1,7 @@
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { incompleteReason, type Listing, type Observed, typeId } from './observed.ts';
+import { incompleteReason, type Observed, type ReadListing, typeId } from './observed.ts';
 import { nameId } from './partial-listing.ts';
 
 /** An unreadable referent is never treated as missing. */
@@ -23,8 +23,6 @@ export interface Referents {
   readonly unfinished: (type: ResourceType, namespace: string) => ReferentList;
 }
 
-type Read = Extract<Listing, { readonly state: 'read' }>;
-
 interface NamespaceIndex {
   readonly objects: KubeObject[];
   byName?: ReadonlyMap<string, KubeObject>;
@@ -33,7 +31,7 @@ interface NamespaceIndex {
 /** The stages of a tick share most lists, so each list is indexed once. */
 const indexes = new WeakMap<readonly SourcedObject[], ReadonlyMap<string, NamespaceIndex>>();
 
-function indexOf({ objects }: Read, namespace: string): NamespaceIndex {
+function indexOf({ objects }: ReadListing, namespace: string): NamespaceIndex {
   if (!indexes.has(objects)) {
     const groups = Map.groupBy(
       objects.map(({ object }) => object),
@@ -44,7 +42,7 @@ function indexOf({ objects }: Read, namespace: string): NamespaceIndex {
   return indexes.get(objects)?.get(namespace) ?? { objects: [] };
 }
 
-function findIn(listing: Read, namespace: string, name: string): Referent {
+function findIn(listing: ReadListing, namespace: string, name: string): Referent {
   const id = nameId({ namespace, name });
   const damaged = listing.unreadable?.find(({ source }) => nameId(source.object.metadata) === id);
   if (damaged !== undefined) return { state: 'unreadable', reason: damaged.reason };
@@ -56,7 +54,7 @@ function findIn(listing: Read, namespace: string, name: string): Referent {
   return reason === undefined ? { state: 'missing' } : { state: 'unreadable', reason };
 }
 
-function listIn(listing: Read, namespace: string, reason: string | undefined): ReferentList {
+function listIn(listing: ReadListing, namespace: string, reason: string | undefined): ReferentList {
   return reason === undefined
     ? { state: 'read', objects: indexOf(listing, namespace).objects }
     : { state: 'unreadable', reason };
@@ -66,7 +64,7 @@ export function referentsOf(observed: Observed): Referents {
   /** A type that was never listed counts as empty. One that is not served may have objects in another version. */
   function withList<T>(
     type: ResourceType,
-    use: (listing: Read) => T,
+    use: (listing: ReadListing) => T,
   ): T | Extract<ReferentList, { state: 'unreadable' }> {
     const listing = observed.get(typeId(type)) ?? { state: 'read', objects: [] };
     if (listing.state === 'read') return use(listing);
@@ -79,29 +77,19 @@ export function referentsOf(observed: Observed): Referents {
     find: (type, namespace, name) => withList(type, (listing) => findIn(listing, namespace, name)),
     inNamespace: (type, namespace) =>
       withList(type, (listing) => listIn(listing, namespace, incompleteReason(listing, namespace))),
-    unfinished: (type, namespace) =>
-      observed.get(typeId(type))?.state === 'absent'
-        ? { state: 'read', objects: [] }
-        : withList(type, (listing) =>
-            listIn(
-              listing,
-              namespace,
-              listing.scope?.without
-                ? listing.incomplete?.get(namespace)
-                : incompleteReason(listing, namespace),
-            ),
-          ),
+    unfinished: (type, namespace) => {
+      if (observed.get(typeId(type))?.state === 'absent') return { state: 'read', objects: [] };
+      return withList(type, (listing) => {
+        const { scope, incomplete } = listing;
+        const reason = scope?.without ? incomplete?.get(namespace) : incompleteReason(listing, namespace);
+        return listIn(listing, namespace, reason);
+      });
+    },
   };
 }
 
 /** Builds listings from manifests alone. */
 export function observedOf(sources: readonly SourcedObject[]): Observed {
-  const byType = new Map<string, SourcedObject[]>();
-  for (const source of sources) {
-    const id = typeId(keyOf(source.object));
-    const siblings = byType.get(id);
-    if (siblings === undefined) byType.set(id, [source]);
-    else siblings.push(source);
-  }
+  const byType = Map.groupBy(sources, ({ object }) => typeId(keyOf(object)));
   return new Map([...byType].map(([id, objects]) => [id, { state: 'read', objects }]));
 }

@@ -9,10 +9,6 @@ function sameArrays(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((item, index) => sameValue(item, b[index]));
 }
 
-function definedKeys(value: JsonObject): string[] {
-  return Object.keys(value).filter((key) => value[key] !== undefined);
-}
-
 /** Whether `b` has every member of `a` with an equal value. */
 function isSubsetOf(a: JsonObject, b: JsonObject): boolean {
   for (const key of Object.keys(a)) {
@@ -39,7 +35,9 @@ export function sameValue(a: unknown, b: unknown): boolean {
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (!isObject(value)) return value;
-  const entries = definedKeys(value).sort(compareText);
+  const entries = Object.keys(value)
+    .filter((key) => value[key] !== undefined)
+    .sort(compareText);
   return Object.fromEntries(entries.map((key) => [key, sorted(value[key])]));
 }
 

@@ -38,31 +38,14 @@ export function controllerKeys(run: KubeObject): readonly string[] {
   return uid === undefined ? NO_KEYS : [uid];
 }
 
-function noKeys(): readonly string[] {
-  return NO_KEYS;
-}
-
-function noRules(): readonly never[] {
-  return [];
-}
-
-function noRun(): undefined {
-  return undefined;
-}
+const NO_OTHER_RUNS = {
+  otherKeys: () => NO_KEYS,
+  readOther: () => undefined,
+  readManualRun: () => undefined,
+  retainedBy: (): readonly never[] => [],
+};
 
 /** The run lookup for a schedule that is its runs' controller. It ignores other runs and has no external retention. */
-export function controlledRunLookup({ metadata: { uid } }: KubeObject): {
-  readonly ownKeys: readonly string[];
-  readonly otherKeys: () => readonly string[];
-  readonly readOther: () => undefined;
-  readonly readManualRun: () => undefined;
-  readonly retainedBy: () => readonly never[];
-} {
-  return {
-    ownKeys: uid === undefined ? NO_KEYS : [uid],
-    otherKeys: noKeys,
-    readOther: noRun,
-    readManualRun: noRun,
-    retainedBy: noRules,
-  };
+export function controlledRunLookup({ metadata: { uid } }: KubeObject) {
+  return { ownKeys: uid === undefined ? NO_KEYS : [uid], ...NO_OTHER_RUNS };
 }

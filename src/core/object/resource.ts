@@ -19,16 +19,8 @@ export function resourceType(
   plural: string,
   more: Partial<ResourceType> = {},
 ): ResourceType {
-  return {
-    group,
-    version,
-    kind,
-    plural,
-    singular: kind.toLowerCase(),
-    shortNames: [],
-    namespaced: true,
-    ...more,
-  };
+  const singular = kind.toLowerCase();
+  return { group, version, kind, plural, singular, shortNames: [], namespaced: true, ...more };
 }
 
 export const EVENT = resourceType('events.k8s.io', 'v1', 'Event', 'events', { shortNames: ['ev'] });

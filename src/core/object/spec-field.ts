@@ -1,5 +1,6 @@
 import { isObject, sameValue } from './canonical.ts';
 import type { Json, JsonObject, KubeObject } from './object.ts';
+import { valueAt } from './value-at.ts';
 
 export type SpecFieldResult =
   | { readonly state: 'set'; readonly object: KubeObject }
@@ -18,17 +19,10 @@ function placed(holder: JsonObject, [name = '', ...rest]: readonly string[], val
  * @param path relative to `spec`, such as `['schedule', 'suspend']`
  */
 export function withSpecField(object: KubeObject, path: readonly string[], value: Json): SpecFieldResult {
-  let holder: Json | undefined = object.spec;
-  const passed = ['spec'];
-  for (const name of path.slice(0, -1)) {
-    if (!isObject(holder) || !Object.hasOwn(holder, name)) break;
-    holder = holder[name];
-    passed.push(name);
-  }
-  if (!isObject(holder) || passed.length < path.length)
-    return { state: 'noHolder', holder: `.${['spec', ...path.slice(0, -1)].join('.')}` };
-  const last = path.at(-1) ?? '';
-  if (Object.hasOwn(holder, last) && sameValue(holder[last], value)) return { state: 'unchanged' };
+  const parents = path.slice(0, -1);
+  if (!isObject(valueAt(object.spec, parents)))
+    return { state: 'noHolder', holder: `.${['spec', ...parents].join('.')}` };
+  if (sameValue(valueAt(object.spec, path), value)) return { state: 'unchanged' };
   const spec = placed(isObject(object.spec) ? object.spec : {}, path, value);
   const generation = (object.metadata.generation ?? 0) + 1;
   return { state: 'set', object: { ...object, spec, metadata: { ...object.metadata, generation } } };

@@ -12,8 +12,7 @@ const ABSENT: TimeField = { state: 'absent' };
 const SHOWN = 60;
 
 export function readTime(holder: Json | undefined, field: string): TimeField {
-  const value = isObject(holder) ? holder[field] : undefined;
-  return readTimeValue(value);
+  return readTimeValue(isObject(holder) ? holder[field] : undefined);
 }
 
 export function readTimeValue(value: Json | undefined): TimeField {

@@ -4,7 +4,7 @@ import { sameValue } from '#core/object/canonical.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
-import type { KindsAndDrivers } from './reading.ts';
+import { isAmong, type KindsAndDrivers } from './reading.ts';
 
 function completedFieldOf({ spent }: Pick<Driver, 'spent'>, type: ResourceType): FieldValue | undefined {
   return spent.find((one) => typeId(one.type) === typeId(type))?.field;
@@ -20,12 +20,12 @@ function isLookedUp(type: ResourceType, { kinds, drivers }: KindsAndDrivers): bo
     ]),
     ...drivers.flatMap(({ types }) => types),
   ];
-  return types.some((one) => typeId(one) === typeId(type));
+  return isAmong(types, type);
 }
 
 /** Returns the filter that excludes completed orders from the first read, unless the complete list is needed. */
 export function completedFilter(type: ResourceType, readers: KindsAndDrivers): FieldValue | undefined {
-  const asking = readers.drivers.filter(({ orders }) => orders.some((one) => typeId(one) === typeId(type)));
+  const asking = readers.drivers.filter(({ orders }) => isAmong(orders, type));
   const [field, ...others] = asking.map((driver) => completedFieldOf(driver, type));
   if (field === undefined || others.some((other) => !sameValue(other, field))) return undefined;
   return isLookedUp(type, readers) ? undefined : field;

@@ -2,9 +2,8 @@ import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Driver, Lookup } from '#core/kind/driver.ts';
-import type { Decision, ScheduleKind, Settings } from '#core/kind/kind.ts';
+import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { uniqueTypes } from '#core/kind/types-of.ts';
-import { mergedListing, setDifference } from '#core/model/merged-listing.ts';
 import {
   deferredNamespaces,
   excludedFieldValue,
@@ -12,9 +11,12 @@ import {
   listingOf,
   NOT_IN_THIS_TICK,
   type Observed,
+  objectsOf,
   typeId,
 } from '#core/model/observed.ts';
+import { mergedListing, setDifference } from '#core/model/partial-listing.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { isFire } from '#core/reconcile/budget.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { type NeededRuns, namespacesOfKind } from './needed-runs.ts';
 
@@ -28,7 +30,7 @@ export interface PlannedList {
   readonly isOfOrders: boolean;
 }
 
-function isAmong(types: readonly ResourceType[], type: ResourceType): boolean {
+export function isAmong(types: readonly ResourceType[], type: ResourceType): boolean {
   return types.some((one) => typeId(one) === typeId(type));
 }
 
@@ -81,25 +83,11 @@ function secondStageTypes(readers: KindsAndDrivers, observed: Observed): readonl
   );
 }
 
-/** Returns the kinds and drivers that need a type, and their schedule and order types. */
-function consumersOf(
-  type: ResourceType,
-  { kinds, drivers }: KindsAndDrivers,
-): {
-  readonly kinds: readonly ScheduleKind[];
-  readonly drivers: readonly Driver[];
-  readonly types: readonly ResourceType[];
-} {
-  const asking = {
+/** Returns the kinds and drivers that need a type. */
+function consumersOf(type: ResourceType, { kinds, drivers }: KindsAndDrivers): KindsAndDrivers {
+  return {
     kinds: kinds.filter((kind) => isAmong(runTypes(kind), type)),
     drivers: drivers.filter(({ beside }) => isAmong(beside, type)),
-  };
-  return {
-    ...asking,
-    types: [
-      ...asking.kinds.map(({ resource }) => resource),
-      ...asking.drivers.flatMap(({ orders }) => orders),
-    ],
   };
 }
 
@@ -114,7 +102,7 @@ function namespacesNeeding(
 
 /** Returns the placeholder listing for a type that has not been read. */
 function unreadListing(type: ResourceType, readers: KindsAndDrivers, observed: Observed): Listing {
-  const listings = consumersOf(type, readers).types.map((one) => listingOf(observed, one));
+  const listings = firstStageTypes(consumersOf(type, readers)).map((one) => listingOf(observed, one));
   const broken = listings.find(({ state }) => state === 'unreadable');
   if (listings.every(({ state }) => state !== 'read')) return broken ?? { state: 'absent' };
   const deferred = namespacesNeeding(type, readers, observed);
@@ -137,13 +125,6 @@ export function withUnreadPlaceholders(observed: Observed, readers: KindsAndDriv
       : [typeId(type), deferNamespaces(listing, namespacesNeeding(type, readers, observed))];
   });
   return new Map([...observed, ...unread]);
-}
-
-const NO_NAMESPACES: ReadonlySet<string> = new Set();
-
-/** Returns the namespaces that are completely listed. */
-function completeNamespaces(listing: Listing): ReadonlySet<string> {
-  return (listing.state === 'read' ? listing.scope?.namespaces : undefined) ?? NO_NAMESPACES;
 }
 
 /** Above this many namespaces, one cluster-wide list is used if they are also the majority. */
@@ -169,8 +150,10 @@ export function secondStageLists(
       ...askers.drivers.flatMap((driver) => driver.openIn(observed)),
       ...askers.kinds.flatMap((kind) => [...(needed.namespaces.get(kind) ?? [])]),
     ]);
-    const namespaces = setDifference(asked, completeNamespaces(listingOf(observed, type)));
-    const known = new Set([...namespaces, ...(deferredNamespaces(listingOf(observed, type)) ?? [])]);
+    const listing = listingOf(observed, type);
+    const complete = listing.state === 'read' ? listing.scope?.namespaces : undefined;
+    const namespaces = setDifference(asked, new Set(complete));
+    const known = new Set([...namespaces, ...(deferredNamespaces(listing) ?? [])]);
     if (namespaces.size === 0) return [];
     return [{ type, namespaces: namespacesOrAll(namespaces, known.size), isOfOrders: isAmong(first, type) }];
   });
@@ -184,9 +167,8 @@ export function canLookUp(type: ResourceType, readers: KindsAndDrivers): boolean
 /** The workloads of the unfinished runs, which a replacement has to stop. */
 export function workloadLookups(observed: Observed, { kinds }: KindsAndDrivers): readonly Lookup[] {
   return kinds.flatMap(({ run, workload, phaseOf }) => {
-    const listing = listingOf(observed, run);
-    if (workload === undefined || listing.state !== 'read') return [];
-    return listing.objects
+    if (workload === undefined) return [];
+    return objectsOf(observed, run)
       .filter(({ object }) => ['pending', 'running'].includes(phaseOf(object)))
       .map(({ object: { metadata } }) => ({
         type: workload.resource,
@@ -215,12 +197,6 @@ function afterWanted(before: Listing, namespaces: PlannedList['namespaces'], lis
 /** A slot that is at least this many seconds late may have been seen by an earlier tick. */
 export const FRESH_SECONDS = 60;
 
-type Firing = Extract<Decision, { readonly state: 'fire' }>;
-
-function firingOf({ decision }: Entry): Firing | undefined {
-  return decision.state === 'fire' ? decision : undefined;
-}
-
 export function namespaceOf({ schedule }: Entry): string {
   return schedule.object.metadata.namespace ?? '';
 }
@@ -229,15 +205,11 @@ export function namespaceOf({ schedule }: Entry): string {
  * Returns the namespaces whose events must be read to avoid duplicates. A slot that fires within its first
  * minute is skipped, because its events are new; at worst a create conflicts.
  */
-export function eventNamespaces({
-  changeSet,
-  entries,
-  emitsEvents,
-}: Pick<Reconciliation, 'changeSet' | 'entries' | 'emitsEvents'>): ReadonlySet<string> {
+export function eventNamespaces({ changeSet, entries, emitsEvents }: Reconciliation): ReadonlySet<string> {
   if (!emitsEvents) return new Set();
-  const firing = decidedEntries({ entries }).filter((entry) => firingOf(entry) !== undefined);
+  const firing = decidedEntries({ entries }).filter(isFire);
   const uids = new Set(firing.map(({ schedule }) => schedule.object.metadata.uid));
-  const again = firing.filter((entry) => (firingOf(entry)?.owed.lateSeconds ?? 0) >= FRESH_SECONDS);
+  const again = firing.filter(({ decision }) => decision.owed.lateSeconds >= FRESH_SECONDS);
   const emitting = [...changeSet.schedules.filter(({ uid }) => !uids.has(uid)), ...changeSet.works];
   const places = emitting.flatMap(({ changes }) =>
     changes.flatMap((change) => (change.verb === 'event' ? [change.key.namespace] : [])),

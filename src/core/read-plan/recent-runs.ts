@@ -1,9 +1,11 @@
 import { draftSchedules, type ReconcileInput } from '#core/decide/draft.ts';
+import { dueSlotsOf, timingOf } from '#core/decide/entry-timing.ts';
 import { type Entry, plannedOutcomes } from '#core/decide/settle.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { nameId, withPartialRead } from '#core/model/partial-listing.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { isFire } from '#core/reconcile/budget.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { FRESH_SECONDS, namespaceOf } from './reading.ts';
@@ -28,12 +30,12 @@ export function provisionalEntries(
 
 /** The names of the due slot's runs, and of the runs whose result the status still expects. */
 export function expectedRunNames({ kind, schedule, decision }: Entry): readonly string[] {
-  if (!('timing' in decision) || decision.timing === undefined) return [];
-  const { timing } = decision;
+  const timing = timingOf(decision);
+  if (timing === undefined) return [];
   const namesAt = (slot: Instant): readonly string[] =>
     schedule.planRuns(slot, timing).runs.map(({ name }) => name);
-  const due = 'owed' in decision && decision.owed !== undefined ? namesAt(decision.owed.slot) : [];
-  return [...due, ...(kind.completed?.awaited(schedule, namesAt) ?? [])];
+  const owed = dueSlotsOf(decision);
+  return [...(owed ? namesAt(owed.slot) : []), ...(kind.completed?.awaited(schedule, namesAt) ?? [])];
 }
 
 function limitsSuccesses({ schedule }: Entry): boolean {
@@ -44,9 +46,8 @@ function limitsSuccesses({ schedule }: Entry): boolean {
 export function outpacesSweep(entries: readonly Entry[], { maxDeletes = Infinity }: Settings): boolean {
   const intervals = entries
     .filter(limitsSuccesses)
-    .flatMap(({ decision }) =>
-      decision.state === 'fire' ? [(decision.owed.next ?? Infinity) - decision.owed.slot] : [],
-    );
+    .filter(isFire)
+    .map(({ decision: { owed } }) => (owed.next ?? Infinity) - owed.slot);
   return intervals.length > maxDeletes || intervals.some((seconds) => seconds < SWEEP_SECONDS);
 }
 
@@ -70,7 +71,7 @@ export function needsCompletedRunScan(entry: Entry, now: Instant): boolean {
   const { decision, schedule, proved } = entry;
   if (schedule.anchorFrom === 'now' || proved !== undefined || countsNewFailure(entry, now)) return true;
   if (decision.state === 'waiting' || decision.state === 'held') return false;
-  const owed = 'owed' in decision ? decision.owed : undefined;
+  const owed = dueSlotsOf(decision);
   return owed === undefined || owed.count > 1 || owed.lateSeconds >= FRESH_SECONDS;
 }
 

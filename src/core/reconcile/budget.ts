@@ -1,15 +1,112 @@
 import { countChanges, type RetentionChanges, type ScheduleChanges } from '#core/change/change-set.ts';
+import { type LaneBudget, newLaneBudget } from '#core/change/lane-budget.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { slotStillDue } from '#core/decide/still-due.ts';
-import type { Settings } from '#core/kind/kind.ts';
-import type { DeleteChange } from '#core/model/change.ts';
-import { compareKeys, keyOf } from '#core/object/key.ts';
+import type { Firing, Settings } from '#core/kind/kind.ts';
+import type { CreateChange, DeleteChange } from '#core/model/change.ts';
+import { compareKeys, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { UnmetTarget } from '#core/run/plan.ts';
-import { allocateCreateBudget, type BudgetShare, type FiringEntry } from './create-shares.ts';
+
+export type FiringEntry = Entry & { readonly decision: Firing };
 
 export function isFire(entry: Entry): entry is FiringEntry {
   return entry.decision.state === 'fire';
+}
+
+/** The allocation of a schedule that does not fit the budget: none or some of its creates. */
+type BudgetShare =
+  | { readonly state: 'none'; readonly budget: string }
+  | {
+      readonly state: 'part';
+      readonly creates: readonly CreateChange[];
+      readonly left: readonly UnmetTarget[];
+    };
+
+/** The remaining create and delete budgets of a tick. */
+interface RemainingBudget {
+  creates: number;
+  deletes: number;
+  readonly lanes: LaneBudget;
+}
+
+/** Sorts by oldest due slot. Sorting by latest slot would favour the same schedules in every tick. */
+function byAge(a: FiringEntry, b: FiringEntry): number {
+  const [first, second] = [a.decision.owed, b.decision.owed];
+  return (
+    first.oldest - second.oldest ||
+    first.slot - second.slot ||
+    compareKeys(keyOf(a.schedule.object), keyOf(b.schedule.object))
+  );
+}
+
+function whyNot(
+  lanes: readonly ObjectKey[],
+  remaining: RemainingBudget,
+  { maxCreates, maxCreatesPerLane }: Settings,
+): string | undefined {
+  if (remaining.creates < 1) return `--max-creates ${maxCreates} is used up by older slots`;
+  const full = remaining.lanes.full(lanes);
+  if (full === undefined) return undefined;
+  return `--max-creates-per-lane ${maxCreatesPerLane} is used up for ${keyText(full)} by older slots`;
+}
+
+/** Deducts the entry's share from the budget. Returns undefined if everything fits. */
+function shareOf(
+  { schedule, decision }: FiringEntry,
+  remaining: RemainingBudget,
+  settings: Settings,
+): BudgetShare | undefined {
+  const { victims, creates } = decision;
+  const kept: CreateChange[] = [];
+  const left: Extract<UnmetTarget, { state: 'deferred' }>[] = [];
+  const isCrowded = remaining.deletes < victims.length;
+  for (const create of creates) {
+    const lanes = settings.maxCreatesPerLane === undefined ? [] : schedule.lanes(create.object);
+    const budget = whyNot(lanes, remaining, settings);
+    if (budget !== undefined)
+      left.push({ state: 'deferred', target: create.target, name: create.key.name, budget });
+    else if (!isCrowded) {
+      remaining.creates -= 1;
+      remaining.lanes.take(lanes);
+      kept.push(create);
+    }
+  }
+  if (left.length < creates.length && isCrowded)
+    return {
+      state: 'none',
+      budget: `--max-deletes ${settings.maxDeletes} leaves no room for the runs to replace`,
+    };
+  const [first] = left;
+  if (kept.length === 0 && first !== undefined) return { state: 'none', budget: first.budget };
+  remaining.deletes -= victims.length;
+  return left.length === 0 ? undefined : { state: 'part', creates: kept, left };
+}
+
+export function initialBudget({ maxCreates, maxCreatesPerLane, maxDeletes }: Settings): RemainingBudget {
+  return {
+    creates: maxCreates ?? Number.POSITIVE_INFINITY,
+    deletes: maxDeletes ?? Number.POSITIVE_INFINITY,
+    lanes: newLaneBudget(maxCreatesPerLane ?? Number.POSITIVE_INFINITY),
+  };
+}
+
+/**
+ * Allocates the budget to the oldest slots first, then by namespace and name. A full lane does not block other
+ * lanes.
+ * @returns the shares of the entries that do not fit completely
+ */
+export function allocateCreateBudget(
+  entries: readonly FiringEntry[],
+  settings: Settings,
+  remaining: RemainingBudget = initialBudget(settings),
+): ReadonlyMap<Entry, BudgetShare> {
+  const shares = new Map<Entry, BudgetShare>();
+  for (const entry of [...entries].sort(byAge)) {
+    const share = shareOf(entry, remaining, settings);
+    if (share !== undefined) shares.set(entry, share);
+  }
+  return shares;
 }
 
 /** Limits a firing schedule to the creates that the budget allows. The slot stays due for the other targets. */
@@ -19,18 +116,14 @@ export function limitToBudgetShare(entry: FiringEntry, share: BudgetShare): Entr
     const { timing, owed } = decision;
     return { ...entry, decision: { state: 'deferred', timing, owed, budget: share.budget } };
   }
-  const rest = share.left.map(({ create: { target, key }, budget }): UnmetTarget => {
-    return { state: 'deferred', target, name: key.name, budget };
-  });
-  return {
-    ...entry,
-    decision: { ...decision, creates: share.creates, unmet: [...decision.unmet, ...rest] },
-  };
+  const unmet = [...decision.unmet, ...share.left];
+  return { ...entry, decision: { ...decision, creates: share.creates, unmet } };
 }
 
-function keeping(entry: Entry, isKept: (removal: DeleteChange) => boolean): Entry {
-  if (entry.removals.every(isKept)) return entry;
+/** Filters the history and TTL deletes, together with their runs. */
+export function keeping(entry: Entry, isKept: (removal: DeleteChange) => boolean): Entry {
   const stays = entry.removals.map(isKept);
+  if (stays.every(Boolean)) return entry;
   return {
     ...entry,
     removals: entry.removals.filter((_, index) => stays[index]),
@@ -56,28 +149,9 @@ export interface DeferredDelete {
   readonly change: DeleteChange;
 }
 
-function deferredDeletes(
-  owner: ObjectKey,
-  changes: readonly DeleteChange[],
-  kept: ReadonlySet<DeleteChange>,
-): readonly DeferredDelete[] {
-  return changes.filter((change) => !kept.has(change)).map((change) => ({ owner, change }));
-}
-
-function trimRemovals(
-  entries: readonly Entry[],
-  maxDeletes: number,
-): { entries: readonly Entry[]; dropped: readonly DeferredDelete[] } {
-  const victims = entries.filter(isFire).reduce((sum, entry) => sum + entry.decision.victims.length, 0);
-  const all = entries.flatMap(({ removals }) => removals).sort(compareRemovals);
-  const kept = new Set(all.slice(0, Math.max(0, maxDeletes - victims)));
-  const trimmed = entries.map((entry) => keeping(entry, (removal) => kept.has(removal)));
-  return {
-    entries: trimmed,
-    dropped: entries.flatMap(({ schedule, removals }) =>
-      deferredDeletes(keyOf(schedule.object), removals, kept),
-    ),
-  };
+/** Returns the deletes that do not fit into the budget, which the oldest slots get first. */
+function overBudget(deletes: readonly DeferredDelete[], budget: number): readonly DeferredDelete[] {
+  return deletes.toSorted((a, b) => compareRemovals(a.change, b.change)).slice(Math.max(0, budget));
 }
 
 /** Limits creates and deletes to the budgets, preferring replacements to pruning. The rest waits for the next tick. */
@@ -94,8 +168,13 @@ export function applyBudgets(
     return share !== undefined && isFire(entry) ? protectDueSlot(limitToBudgetShare(entry, share)) : entry;
   });
   if (maxDeletes === undefined) return { entries: kept, droppedDeletes: [] };
-  const trimmed = trimRemovals(kept, maxDeletes);
-  return { entries: trimmed.entries, droppedDeletes: trimmed.dropped };
+  const victims = kept.filter(isFire).reduce((sum, { decision }) => sum + decision.victims.length, 0);
+  const wanted = kept.flatMap(({ schedule, removals }) =>
+    removals.map((change) => ({ owner: keyOf(schedule.object), change })),
+  );
+  const droppedDeletes = overBudget(wanted, maxDeletes - victims);
+  const dropped = new Set(droppedDeletes.map(({ change }) => change));
+  return { entries: kept.map((entry) => keeping(entry, (change) => !dropped.has(change))), droppedDeletes };
 }
 
 /** Retention gets the remaining delete budget, oldest slots first. */
@@ -105,15 +184,12 @@ export function trimRetention(
   { maxDeletes }: Settings,
 ): { readonly retention: readonly RetentionChanges[]; readonly dropped: readonly DeferredDelete[] } {
   if (maxDeletes === undefined) return { retention, dropped: [] };
-  const used = countChanges(schedules, []).deletes;
-  const all = retention.flatMap(({ changes }) => changes).sort(compareRemovals);
-  const kept = new Set(all.slice(0, Math.max(0, maxDeletes - used)));
+  const wanted = retention.flatMap(({ key, changes }) => changes.map((change) => ({ owner: key, change })));
+  const dropped = overBudget(wanted, maxDeletes - countChanges(schedules, []).deletes);
+  const later = new Set(dropped.map(({ change }) => change));
   const trimmed = retention.map((one) => ({
     ...one,
-    changes: one.changes.filter((change) => kept.has(change)),
+    changes: one.changes.filter((change) => !later.has(change)),
   }));
-  return {
-    retention: trimmed.filter(({ changes }) => changes.length > 0),
-    dropped: retention.flatMap(({ key, changes }) => deferredDeletes(key, changes, kept)),
-  };
+  return { retention: trimmed.filter(({ changes }) => changes.length > 0), dropped };
 }

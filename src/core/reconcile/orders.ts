@@ -1,4 +1,9 @@
-import { deletedKeyIds, type OrderChanges, type ScheduleChanges } from '#core/change/change-set.ts';
+import {
+  changeOwner,
+  deletedKeyIds,
+  type OrderChanges,
+  type ScheduleChanges,
+} from '#core/change/change-set.ts';
 import { eventChange } from '#core/change/event.ts';
 import type {
   Driver,
@@ -9,25 +14,16 @@ import type {
   OrderStep,
   RenderTemplate,
 } from '#core/kind/driver.ts';
-import type { Settings } from '#core/kind/kind.ts';
 import { type OrderChange, preconditionOf } from '#core/model/change.ts';
-import { filterListing, type Observed, typeId } from '#core/model/observed.ts';
-import type { Referents } from '#core/model/referents.ts';
+import { filterListing, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-export interface OrdersInput {
-  readonly observed: Observed;
-  readonly referents: Referents;
-  readonly settings: Settings;
-  readonly now: Instant;
+export interface OrdersInput extends DriverInput {
   readonly drivers?: readonly Driver[];
   readonly live?: Live;
   readonly render?: RenderTemplate;
-  /** Selects the orders to execute (default: all). It does not apply to their referents. */
-  readonly isSelected?: (object: KubeObject) => boolean;
 }
 
 export interface PlannedOrder {
@@ -77,17 +73,8 @@ export function skipDeletedOrders(
     const { type, source, facts } = one.work;
     if (!deleted.has(keyId(keyOf(source.object)))) return one;
     const detail = 'its schedule deletes it';
-    const work: OrderPlan = {
-      type,
-      source,
-      state: 'deleting',
-      detail,
-      steps: [],
-      events: [],
-      findings: [],
-      facts,
-    };
-    return { ...one, work };
+    const nothing = { steps: [], events: [], findings: [] };
+    return { ...one, work: { type, source, state: 'deleting', detail, ...nothing, facts } };
   });
 }
 
@@ -140,13 +127,9 @@ function changeOf(step: OrderStep, work: OrderPlan): OrderChange {
 
 export function orderChanges({ driver, work }: PlannedOrder, now: Instant): OrderChanges {
   const { object } = work.source;
-  const { uid = '', resourceVersion = '' } = object.metadata;
   const events = work.events.map((draft) => eventChange(object, draft, now));
   return omitUndefined({
-    type: work.type,
-    key: keyOf(object),
-    uid,
-    resourceVersion,
+    ...changeOwner(work.type, object),
     driver: driver.id,
     state: work.state,
     reason: work.reason,

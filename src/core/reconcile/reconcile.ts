@@ -1,5 +1,6 @@
 import {
   type ChangeSet,
+  changeOwner,
   countChanges,
   type OrderChanges,
   type ScheduleChanges,
@@ -15,9 +16,8 @@ import {
   type ReconcileInput as ScheduleInput,
   type VerdictDraft,
 } from '#core/decide/draft.ts';
-import { finishHandBack } from '#core/decide/finish-hand-back.ts';
 import { canSkipReadingRuns } from '#core/decide/quiet.ts';
-import { type Entry, plannedOutcomes, type Settlement, settle } from '#core/decide/settle.ts';
+import { type Entry, finishHandBack, plannedOutcomes, type Settlement, settle } from '#core/decide/settle.ts';
 import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { forecast } from '#core/forecast/forecast.ts';
 import type { Finding, Outcomes, ScheduleKind, Settings } from '#core/kind/kind.ts';
@@ -25,13 +25,12 @@ import type { Change, DeleteChange, OrderChange } from '#core/model/change.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
 import { type Listing, listingOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
-import type { Verdict } from '#core/model/verdict.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { EVENT } from '#core/object/resource.ts';
+import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import type { RunPhase } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { applyBudgets, type DeferredDelete, trimRetention } from './budget.ts';
+import { applyBudgets, trimRetention } from './budget.ts';
 import { withoutCollisions } from './collisions.ts';
 import {
   countFailedEarlier,
@@ -42,7 +41,6 @@ import {
   planOrders,
   skipDeletedOrders,
 } from './orders.ts';
-import { protectedSlotsByOwner } from './protected-slots.ts';
 import { decideRetention } from './retention.ts';
 import { unreadLists } from './unread-lists.ts';
 import { type AdmittedSchedule, openWaitlist, type Waitlist } from './waitlist.ts';
@@ -67,7 +65,6 @@ export interface Reconciliation extends EntryList {
 }
 
 const NO_CHANGES: readonly Change[] = [];
-const NO_FINDINGS: readonly Finding[] = [];
 
 interface Concluded {
   readonly source: SourcedObject;
@@ -83,14 +80,14 @@ export function reconcile(input: ReconcileInput): Reconciliation {
   const concluded = budgeted.drafts.map((draft) => conclude(draft, input.now));
   concluded.sort((a, b) => compareKeys(a.changes.key, b.changes.key));
   const schedules = concluded.map(({ changes }) => changes);
-  const decided = decideRetention({
-    ...input,
-    spared: (owners) => protectedSlotsByOwner(concluded, owners, { ...input, referents }),
-  });
+  const decided = decideRetention({ ...input, referents }, concluded);
   const trimmed = trimRetention(decided.changes, schedules, input.settings);
   const { retention } = trimmed;
   const planned = skipDeletedOrders(planOrders({ ...input, referents }), [...schedules, ...retention]);
-  const works = reportedOrderChanges(planned, input.now);
+  const works = planned
+    .filter(({ work }) => isReported(work))
+    .map((one) => orderChanges(one, input.now))
+    .sort((a, b) => compareKeys(a.key, b.key));
   const deletes = [...budgeted.droppedDeletes, ...trimmed.dropped];
   const diagnostics = [
     ...unreadLists(input.observed, input.kinds, input.drivers),
@@ -101,8 +98,8 @@ export function reconcile(input: ReconcileInput): Reconciliation {
     ),
     ...(deletes.length > 0 ? [droppedDeletes(deletes.length)] : []),
   ];
-  const entries = entriesByKey(concluded);
-  const lookUp = lookUpOf(input.kinds);
+  const entries = new Map<string, Entry>();
+  for (const { changes, entry } of concluded) if (entry !== undefined) entries.set(keyId(changes.key), entry);
   const changeSet: ChangeSet = {
     formatVersion: 1,
     now: input.now,
@@ -118,23 +115,14 @@ export function reconcile(input: ReconcileInput): Reconciliation {
     schedule: conclude({ state: 'entry', source: entry.schedule, entry }, input.now).changes,
     settle: (outcomes) => settle(entry, outcomes, input.now),
   });
-  const { wanted } = budgeted;
+  const deferred = { wanted: budgeted.wanted, retention: decided.changes, deletes };
   const decision: Reconciliation = {
     changeSet,
     entries,
-    waitlist: () =>
-      openWaitlist({
-        input,
-        changeSet,
-        entries,
-        wanted,
-        retention: decided.changes,
-        deletes,
-        conclude: admit,
-      }),
+    waitlist: () => openWaitlist({ input, changeSet, entries, ...deferred, conclude: admit }),
     emitsEvents: input.settings.events !== 'off',
     works: new Map(planned.map((one) => [keyId(keyOf(one.work.source.object)), one])),
-    phaseOf: (change, fresh) => lookUp(change)?.(fresh) ?? 'unknown',
+    phaseOf: ({ type }, fresh) => phaseOfType(input.kinds, type, fresh),
     mayPrune: (change, fresh) =>
       input.kinds.find(({ run }) => typeId(run) === typeId(change.type))?.mayPrune(fresh, change.reason) ===
       true,
@@ -164,20 +152,8 @@ export function withoutKnownEvents(decision: Reconciliation, events: Listing): R
   return { ...decision, isNewEvent: isNew, changeSet: { ...changeSet, schedules, works, counts } };
 }
 
-function reportedOrderChanges(planned: readonly PlannedOrder[], now: Instant): readonly OrderChanges[] {
-  const reported = planned.filter(({ work }) => isReported(work));
-  return reported.map((one) => orderChanges(one, now)).sort((a, b) => compareKeys(a.key, b.key));
-}
-
 /** Resolves name collisions and applies the budgets. Entries keep their positions, which link them to their drafts. */
-function applyCrossScheduleRules(
-  drafts: readonly Draft[],
-  settings: Settings,
-): {
-  readonly drafts: readonly Draft[];
-  readonly wanted: readonly Entry[];
-  readonly droppedDeletes: readonly DeferredDelete[];
-} {
+function applyCrossScheduleRules(drafts: readonly Draft[], settings: Settings) {
   const entries = drafts.flatMap((draft) => (draft.state === 'entry' ? [draft.entry] : []));
   const wanted = withoutCollisions(entries);
   const budgeted = applyBudgets(wanted, settings);
@@ -195,7 +171,12 @@ function applyCrossScheduleRules(
 function concludeVerdict(draft: VerdictDraft, now: Instant): Concluded {
   const { source, entry, kind, verdict, findings } = draft;
   const changes = entry?.runs.length ? finishHandBack(entry, now) : NO_CHANGES;
-  return { source, changes: scheduleChanges(kind, source, verdict, changes), findings, entry };
+  return {
+    source,
+    changes: { ...changeOwner(kind.resource, source.object), verdict, changes },
+    findings,
+    entry,
+  };
 }
 
 function conclude(draft: Draft, now: Instant): Concluded {
@@ -216,33 +197,18 @@ function concludeEntry(draft: Exclude<Draft, VerdictDraft>, now: Instant): Concl
   const changes = orderedChanges(entry, settlement);
   return {
     source,
-    changes: scheduleChanges(kind, source, settlement.verdict, changes),
-    findings: joined(schedule.findings, timingFindings(schedule, decision), settlement.findings),
+    changes: { ...changeOwner(kind.resource, source.object), verdict: settlement.verdict, changes },
+    findings: schedule.findings.concat(timingFindings(schedule, decision), settlement.findings),
     entry,
   };
 }
 
-/** Finds the phase reader for a deleted object's type. */
-function lookUpOf(
-  kinds: readonly ScheduleKind[],
-): (change: DeleteChange) => ((object: KubeObject) => RunPhase) | undefined {
-  const readers = new Map<string, (object: KubeObject) => RunPhase>();
-  for (const { run, phaseOf, workload } of kinds) {
-    if (workload !== undefined) readers.set(typeId(workload.resource), workload.phaseOf);
-    readers.set(typeId(run), phaseOf);
-  }
-  return ({ type }) => readers.get(typeId(type));
-}
-
-/** Avoids allocating in the common case of no findings. */
-function joined(...lists: readonly (readonly Finding[])[]): readonly Finding[] {
-  return lists.every((list) => list.length === 0) ? NO_FINDINGS : lists.flat();
-}
-
-function entriesByKey(concluded: readonly Concluded[]): ReadonlyMap<string, Entry> {
-  const entries = new Map<string, Entry>();
-  for (const { changes, entry } of concluded) if (entry !== undefined) entries.set(keyId(changes.key), entry);
-  return entries;
+/** Reads the phase of a run or a workload. */
+function phaseOfType(kinds: readonly ScheduleKind[], type: ResourceType, object: KubeObject): RunPhase {
+  const readers = kinds.flatMap(({ run, phaseOf, workload }) => [workload, { resource: run, phaseOf }]);
+  return (
+    readers.findLast((one) => one && typeId(one.resource) === typeId(type))?.phaseOf(object) ?? 'unknown'
+  );
 }
 
 /** If the next slot depends on a uid that is not assigned yet, reports it as a range and skips the status write. */
@@ -263,16 +229,6 @@ function orderedChanges(entry: Entry, settlement: Settlement): readonly Change[]
   const firing: readonly Change[] =
     decision.state === 'fire' ? [...decision.victims, ...decision.creates] : [];
   return [...firing, ...(status === undefined ? [] : [status]), ...removals, ...cleanups, ...events];
-}
-
-function scheduleChanges(
-  kind: ScheduleKind,
-  source: SourcedObject,
-  verdict: Verdict,
-  changes: readonly Change[],
-): ScheduleChanges {
-  const { uid = '', resourceVersion = '' } = source.object.metadata;
-  return { type: kind.resource, key: keyOf(source.object), uid, resourceVersion, verdict, changes };
 }
 
 /** Adds the object and its source position to a finding. */

@@ -1,74 +1,71 @@
-import type { RetentionChanges } from '#core/change/change-set.ts';
+import { changeOwner, type RetentionChanges, type ScheduleChanges } from '#core/change/change-set.ts';
 import { deleteRun } from '#core/decide/delete-run.ts';
-import type { Finding, ScheduleKind, Settings } from '#core/kind/kind.ts';
+import { draftSchedules, type ReconcileInput } from '#core/decide/draft.ts';
+import type { Entry } from '#core/decide/settle.ts';
+import { slotStillDue } from '#core/decide/still-due.ts';
+import type { Finding, ScheduleKind } from '#core/kind/kind.ts';
 import { otherStatusManager } from '#core/kind/writer.ts';
-import { incompleteReason, listingOf, type Observed } from '#core/model/observed.ts';
+import { incompleteReason, listingOf } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { compareKeys, keyOf } from '#core/object/key.ts';
+import { compareKeys } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Retention } from '#core/run/history.ts';
+import { isFinished } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** The slots whose runs are protected from pruning. */
-export type ProtectedSlots = ReadonlySet<Instant> | 'all';
+type ProtectedSlots = ReadonlySet<Instant> | 'all';
 
-/** Keyed by schedule uid. */
-export type ProtectedByOwner = ReadonlyMap<string, ProtectedSlots>;
-
-export interface RetentionInput {
-  readonly observed: Observed;
-  readonly kinds: readonly ScheduleKind[];
-  readonly settings: Settings;
-  /** Returns the protected slots of these schedule uids. Called once, and only if there are runs to delete. */
-  readonly spared: (owners: ReadonlySet<string>) => ProtectedByOwner;
-  readonly isSelected?: (object: KubeObject) => boolean;
-  /** The tick covers only some schedules. */
-  readonly isPartial?: boolean;
+export interface DecidedSchedule {
+  readonly changes: Pick<ScheduleChanges, 'uid'>;
+  /** Undefined if no decision was possible. */
+  readonly entry: Entry | undefined;
 }
 
-export interface RetentionFinding {
-  readonly source: SourcedObject;
-  readonly finding: Finding;
-}
-
-export interface RetentionDecision {
+interface RetentionDecision {
   readonly changes: readonly RetentionChanges[];
-  readonly findings: readonly RetentionFinding[];
+  readonly findings: readonly { readonly source: SourcedObject; readonly finding: Finding }[];
 }
 
 const NOTHING: RetentionDecision = { changes: [], findings: [] };
 
 /** Plans the deletes for each retention policy that Minutehand manages. */
-export function decideRetention(input: RetentionInput): RetentionDecision {
-  const decisions = input.kinds.map((kind) => forKind(kind, input));
+export function decideRetention(
+  input: ReconcileInput,
+  decided: readonly DecidedSchedule[],
+): RetentionDecision {
+  const decisions = input.kinds.map((kind) => forKind(kind, input, decided));
   return {
     changes: decisions.flatMap(({ changes }) => changes).sort((a, b) => compareKeys(a.key, b.key)),
     findings: decisions.flatMap(({ findings }) => findings),
   };
 }
 
-interface PolicySurplus {
-  readonly source: SourcedObject;
-  readonly surplus: readonly KubeObject[];
-}
-
-function forKind(kind: ScheduleKind, input: RetentionInput): RetentionDecision {
-  const { settings, isPartial = false } = input;
+function forKind(
+  kind: ScheduleKind,
+  input: ReconcileInput,
+  decided: readonly DecidedSchedule[],
+): RetentionDecision {
   const { retention } = kind;
-  if (retention === undefined || settings.retention[retention.id] !== 'manage') return NOTHING;
+  if (retention === undefined || input.settings.retention[retention.id] !== 'manage') return NOTHING;
   const surpluses = policySurpluses(kind, retention, input);
   if (surpluses.length === 0) return NOTHING;
-  const spared = input.spared(
-    new Set(surpluses.flatMap(({ surplus }) => surplus.flatMap((run) => ownerOf(run) ?? []))),
-  );
+  const owners = new Set(surpluses.flatMap(({ surplus }) => surplus.flatMap((run) => ownerOf(run) ?? [])));
+  const spared = protectedSlotsByOwner(decided, owners, input);
   const changes: RetentionChanges[] = [];
-  const findings: RetentionFinding[] = [];
+  const findings: RetentionDecision['findings'][number][] = [];
   for (const { source, surplus: all } of surpluses) {
-    const surplus = all.filter((run) => !isProtected(run, retention, { spared, isPartial }));
+    const surplus = all.filter((run) => !isProtected(run, retention, spared, input));
     if (surplus.length === 0) continue;
     const manager = otherStatusManager(source.object);
-    if (manager === undefined) changes.push(deletes(kind, retention, source.object, surplus));
-    else findings.push({ source, finding: leftTo(manager, surplus.length) });
+    if (manager === undefined) {
+      const deletes = surplus.map((object) => {
+        const change = deleteRun(kind, { object, slot: retention.slotOf(object) }, 'Retention');
+        return omitUndefined({ ...change, owner: ownerOf(object) });
+      });
+      changes.push({ ...changeOwner(retention.resource, source.object), changes: deletes });
+    } else findings.push({ source, finding: leftTo(manager, surplus.length) });
   }
   return { changes, findings };
 }
@@ -76,52 +73,22 @@ function forKind(kind: ScheduleKind, input: RetentionInput): RetentionDecision {
 function policySurpluses(
   kind: ScheduleKind,
   retention: Retention,
-  { observed, isSelected = () => true }: RetentionInput,
-): readonly PolicySurplus[] {
+  { observed, isSelected = () => true }: ReconcileInput,
+) {
   const owners = listingOf(observed, retention.resource);
   const runs = listingOf(observed, kind.run);
   const schedules = listingOf(observed, kind.resource);
   if (owners.state !== 'read' || runs.state !== 'read' || schedules.state !== 'read') return [];
-  const governed = governedRuns(retention, runs.objects);
+  const governed = Map.groupBy(runs.objects, ({ object }) => retention.governs(object));
   return owners.objects.flatMap((source) => {
     const { namespace = '', name, deletionTimestamp } = source.object.metadata;
-    const mine = governed.get(`${namespace}/${name}`);
+    const mine = governed.get(`${namespace}/${name}`)?.map(({ object }) => object);
+    if (mine === undefined || deletionTimestamp !== undefined || !isSelected(source.object)) return [];
     // An incomplete list may lack the newest runs.
-    if (
-      mine === undefined ||
-      deletionTimestamp !== undefined ||
-      incompleteReason(runs, namespace) !== undefined
-    )
-      return [];
-    if (!isSelected(source.object) || incompleteReason(schedules, namespace) !== undefined) return [];
+    if ([runs, schedules].some((listing) => incompleteReason(listing, namespace) !== undefined)) return [];
     const surplus = retention.surplus(source.object, mine);
     return surplus.length === 0 ? [] : [{ source, surplus }];
   });
-}
-
-function deletes(
-  kind: ScheduleKind,
-  retention: Retention,
-  object: KubeObject,
-  surplus: readonly KubeObject[],
-): RetentionChanges {
-  const { uid = '', resourceVersion = '' } = object.metadata;
-  return {
-    type: retention.resource,
-    key: keyOf(object),
-    uid,
-    resourceVersion,
-    changes: surplus.map((run) => {
-      const slot = retention.slotOf(run);
-      const change = deleteRun(
-        kind,
-        slot === undefined ? { object: run } : { object: run, slot },
-        'Retention',
-      );
-      const owner = ownerOf(run);
-      return owner === undefined ? change : { ...change, owner };
-    }),
-  };
 }
 
 /** The uid of the schedule that made a run. */
@@ -136,7 +103,8 @@ function ownerOf(run: KubeObject): string | undefined {
 function isProtected(
   run: KubeObject,
   { slotOf }: Retention,
-  { spared, isPartial }: { readonly spared: ProtectedByOwner; readonly isPartial: boolean },
+  spared: ReadonlyMap<string, ProtectedSlots>,
+  { isPartial = false }: ReconcileInput,
 ): boolean {
   const owner = ownerOf(run);
   if (owner === undefined) return false;
@@ -144,21 +112,6 @@ function isProtected(
   if (slots === undefined) return isPartial;
   const own = slotOf(run);
   return slots === 'all' || (own !== undefined && slots.has(own));
-}
-
-function governedRuns(
-  { governs }: Retention,
-  sources: readonly SourcedObject[],
-): ReadonlyMap<string, readonly KubeObject[]> {
-  const governed = new Map<string, KubeObject[]>();
-  for (const { object } of sources) {
-    const owner = governs(object);
-    if (owner === undefined) continue;
-    const siblings = governed.get(owner);
-    if (siblings === undefined) governed.set(owner, [object]);
-    else siblings.push(object);
-  }
-  return governed;
 }
 
 function leftTo(manager: string, count: number): Finding {
@@ -169,4 +122,58 @@ function leftTo(manager: string, count: number): Finding {
     what: `${count} of its runs exceed its retention; ${manager} is responsible for deleting them`,
     why: 'another controller writes the status of this object and is responsible for its runs',
   };
+}
+
+/**
+ * Returns the slots to protect from pruning. All slots of an undecided schedule are protected.
+ * @param owners schedule uids; a deleted schedule protects nothing
+ */
+function protectedSlotsByOwner(
+  decided: readonly DecidedSchedule[],
+  owners: ReadonlySet<string>,
+  input: ReconcileInput,
+): ReadonlyMap<string, ProtectedSlots> {
+  const { isOwn } = input;
+  const spared = new Map<string, ProtectedSlots>();
+  if (isOwn !== undefined) {
+    // Evaluate other shards' schedules only to find their protected slots.
+    const isAsked = (object: KubeObject): boolean => owners.has(object.metadata.uid ?? '') && !isOwn(object);
+    const kinds = input.kinds.filter(({ retention }) => retention !== undefined);
+    for (const { source, entry } of draftSchedules({ ...input, kinds, isOwn: isAsked }))
+      spared.set(source.object.metadata.uid ?? '', protectedUntilRecorded(entry));
+  }
+  for (const { changes, entry } of decided)
+    if (owners.has(changes.uid)) spared.set(changes.uid, protectedBy(entry));
+  return spared;
+}
+
+/**
+ * Another shard may not have written its status yet. Until it does, a run is the only record of its slot and
+ * result.
+ */
+function protectedUntilRecorded(entry: Entry | undefined): ProtectedSlots {
+  const protectedSlots = protectedBy(entry);
+  if (entry === undefined || protectedSlots === 'all') return 'all';
+  const { schedule, runs } = entry;
+  const isJudged = schedule.judged(runs);
+  const unrecorded = runs.filter((run) => (run.slot ?? 0) > schedule.anchor || !isJudged(run));
+  return new Set([...protectedSlots, ...unrecorded.flatMap(({ slot }) => slot ?? [])]);
+}
+
+/** Returns slots that are due, are firing or have no final result yet. */
+function protectedBy(entry: Entry | undefined): ProtectedSlots {
+  if (entry === undefined) return 'all';
+  const { decision, runs } = entry;
+  // With an invalid expression, the due slots are unknown.
+  if (decision.state === 'badTiming' || decision.state === 'never') return 'all';
+  const slots = new Set<Instant>();
+  const slot = decision.state === 'fire' ? decision.owed.slot : slotStillDue(decision);
+  if (slot !== undefined) slots.add(slot);
+  const victims = decision.state === 'fire' ? decision.victims : [];
+  const cancelled = new Set(victims.map(({ precondition }) => precondition.uid));
+  for (const run of runs) {
+    const isOpen = !isFinished(run) && !run.terminating && !cancelled.has(run.object.metadata.uid ?? '');
+    if (run.slot !== undefined && isOpen) slots.add(run.slot);
+  }
+  return slots;
 }

@@ -2,7 +2,8 @@ import type { Driver } from '#core/kind/driver.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf, uniqueTypes } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { type ListError, listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { type ListError, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 
@@ -27,15 +28,10 @@ function groupsOf(observed: Observed, types: readonly ResourceType[]): readonly 
   return [...groups.values()];
 }
 
-/** A kind or driver that the configuration can disable. */
-interface Feature {
-  readonly id: string;
-  /** The resource that is no longer read if it is disabled. */
-  readonly plural: string;
-  readonly types: readonly ResourceType[];
-}
+type Feature = ReturnType<typeof featuresOf>[number];
 
-function featuresOf(kinds: readonly ScheduleKind[], drivers: readonly Driver[]): readonly Feature[] {
+/** The kinds and drivers that the configuration can disable. `plural` names what is then no longer read. */
+function featuresOf(kinds: readonly ScheduleKind[], drivers: readonly Driver[]) {
   return [
     ...kinds.map((kind) => ({ id: kind.id, plural: `${kind.resource.kind}s`, types: typesOf([kind]) })),
     ...drivers.map((driver) => ({
@@ -56,33 +52,23 @@ function without(parts: readonly Feature[], types: readonly ResourceType[]): str
   return `; if you do not use ${unwanted}, set ${settings} in the configuration`;
 }
 
+function unreadable(what: string, fix: string | undefined): Diagnostic {
+  return omitUndefined({ code: 'ListUnreadable', severity: 'error', what, why: UNREADABLE_LIST_REASON, fix });
+}
+
 function diagnosticOf({ fault, types }: Group, parts: readonly Feature[]): Diagnostic {
   const plurals = types.map(({ plural }) => plural).sort();
   const fix = fault.fix === undefined ? undefined : fault.fix + (fault.denied ? without(parts, types) : '');
-  return {
-    code: 'ListUnreadable',
-    severity: 'error',
-    what: `${plurals.join(', ')} could not be read: ${fault.reason}`,
-    why: UNREADABLE_LIST_REASON,
-    ...(fix === undefined ? {} : { fix }),
-  };
+  return unreadable(`${plurals.join(', ')} could not be read: ${fault.reason}`, fix);
 }
 
 /** Reports a missing run CRD if the schedule CRD is installed. Operators always install both. */
 function unservedRuns(observed: Observed, kinds: readonly ScheduleKind[]): readonly Diagnostic[] {
-  return kinds.flatMap(({ resource, run }): readonly Diagnostic[] => {
-    const schedules = listingOf(observed, resource);
-    if (schedules.state !== 'read' || schedules.objects.length === 0) return [];
-    if (observed.get(typeId(run))?.state !== 'absent') return [];
-    return [
-      {
-        code: 'ListUnreadable',
-        severity: 'error',
-        what: `${run.plural} are not served, but the cluster has ${resource.plural}`,
-        why: UNREADABLE_LIST_REASON,
-        fix: `install the CRD ${run.plural}.${run.group}`,
-      },
-    ];
+  return kinds.flatMap(({ resource, run }) => {
+    if (objectsOf(observed, resource).length === 0 || observed.get(typeId(run))?.state !== 'absent')
+      return [];
+    const what = `${run.plural} are not served, but the cluster has ${resource.plural}`;
+    return unreadable(what, `install the CRD ${run.plural}.${run.group}`);
   });
 }
 
@@ -99,14 +85,7 @@ export function unreadLists(
   const [first] = groups;
   if (first?.fault.server !== undefined && first.types.length === types.length) {
     const { server, fix } = first.fault;
-    return [
-      {
-        code: 'ListUnreadable',
-        severity: 'error',
-        what: server,
-        ...(fix === undefined ? {} : { fix }),
-      },
-    ];
+    return [omitUndefined({ code: 'ListUnreadable', severity: 'error', what: server, fix })];
   }
   return [...groups.map((group) => diagnosticOf(group, parts)), ...unservedRuns(observed, kinds)];
 }

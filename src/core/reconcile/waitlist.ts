@@ -6,8 +6,14 @@ import type { Outcomes } from '#core/kind/kind.ts';
 import type { CreateChange, DeleteChange } from '#core/model/change.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { compareRemovals, type DeferredDelete, isFire, limitToBudgetShare } from './budget.ts';
-import { allocateCreateBudget, initialBudget } from './create-shares.ts';
+import {
+  allocateCreateBudget,
+  compareRemovals,
+  type DeferredDelete,
+  initialBudget,
+  isFire,
+  limitToBudgetShare,
+} from './budget.ts';
 
 /** A schedule that was deferred by a budget and can now fire, because budget was refunded. */
 export interface AdmittedSchedule {
@@ -49,15 +55,8 @@ interface WaitlistInput {
 }
 
 /** Returns undefined if the budgets deferred nothing. */
-export function openWaitlist({
-  input,
-  changeSet,
-  entries,
-  wanted,
-  retention,
-  deletes,
-  conclude,
-}: WaitlistInput): Waitlist | undefined {
+export function openWaitlist(tick: WaitlistInput): Waitlist | undefined {
+  const { input, changeSet, entries, wanted, retention, deletes, conclude } = tick;
   const firing = wanted.filter(isFire);
   const waiting = new Map(
     firing.flatMap(({ schedule, decision }) => {

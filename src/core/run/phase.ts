@@ -42,6 +42,11 @@ export interface Run {
   readonly removeAt?: Instant;
 }
 
+/** A scheduled run that is known only from a status, an event or the history. */
+export function inferredRun(object: KubeObject, phase: RunPhase): Run {
+  return { object, phase, phaseText: '', terminating: false, manual: false };
+}
+
 /** Selects the pods of a run: those with one of the values in the label. */
 export interface PodSelector {
   readonly label: string;

@@ -1,11 +1,10 @@
+import { nameId } from '#core/model/partial-listing.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 
 /** The runs of one kind, indexed by run key and by name. */
 export interface RunIndex {
   readonly underKey: (key: string) => readonly KubeObject[];
   readonly named: (namespace: string, name: string) => KubeObject | undefined;
-  /** Returns the reason if the namespace's runs were not completely listed. */
-  readonly incomplete: (namespace: string) => string | undefined;
 }
 
 const NONE: readonly KubeObject[] = [];
@@ -17,12 +16,11 @@ const NONE: readonly KubeObject[] = [];
 export function indexRuns(
   sources: readonly SourcedObject[],
   keysOf: (run: KubeObject) => readonly string[],
-  incomplete: (namespace: string) => string | undefined = () => undefined,
 ): RunIndex {
   const byKey = new Map<string, KubeObject[]>();
   const byName = new Map<string, KubeObject>();
   for (const { object } of sources) {
-    byName.set(`${object.metadata.namespace ?? ''}/${object.metadata.name}`, object);
+    byName.set(nameId(object.metadata), object);
     for (const key of keysOf(object)) {
       const siblings = byKey.get(key);
       if (siblings === undefined) byKey.set(key, [object]);
@@ -32,6 +30,5 @@ export function indexRuns(
   return {
     underKey: (key) => byKey.get(key) ?? NONE,
     named: (namespace, name) => byName.get(`${namespace}/${name}`),
-    incomplete,
   };
 }

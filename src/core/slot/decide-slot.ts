@@ -1,4 +1,5 @@
 import { type Instant, instant } from '#core/time/instant.ts';
+import { END_OF_TIME } from './base-slot.ts';
 import { type DueWindow, dueWindowOf, handledUpTo, type SlotProgress } from './due-window.ts';
 import { firstAfter, neverFires } from './search.ts';
 import type { Timing } from './timing.ts';
@@ -46,18 +47,13 @@ export type SlotDecision =
 
 /** Backlogs are counted exactly up to this limit, about two years of minutes. */
 export const COUNT_LIMIT = 1_000_000;
-/** The end of year 9999. */
-const LAST_INSTANT = 253_402_300_799;
 
 /**
  * The deadline rule: a slot may be max(deadline, grace) seconds late. Returns undefined without a deadline. A
  * negative deadline, possible only in old objects, expires every slot.
  */
-function toleratedSeconds({
-  deadlineSeconds,
-  graceSeconds,
-  exactlyOnDeadline,
-}: LatenessRule): number | undefined {
+function toleratedSeconds(rule: LatenessRule): number | undefined {
+  const { deadlineSeconds, graceSeconds, exactlyOnDeadline } = rule;
   if (deadlineSeconds === undefined || deadlineSeconds < 0) return deadlineSeconds;
   const isStrict = graceSeconds === 0 && exactlyOnDeadline === 'expired';
   return Math.max(deadlineSeconds, graceSeconds) - (isStrict ? 1 : 0);
@@ -66,7 +62,7 @@ function toleratedSeconds({
 /** The last instant at which a slot may start, or undefined without a deadline. */
 export function slotDeadline(slot: Instant, rule: LatenessRule): Instant | undefined {
   const seconds = toleratedSeconds(rule);
-  return seconds === undefined ? undefined : instant(Math.min(slot + seconds, LAST_INSTANT));
+  return seconds === undefined ? undefined : instant(Math.min(slot + seconds, END_OF_TIME - 1));
 }
 
 export function isExpired(slot: Instant, now: Instant, rule: LatenessRule): boolean {

@@ -22,13 +22,7 @@ export interface Dialect {
 const COMMON = { sundayAsSeven: false, hash: false, extendedDays: false, dst: 'clean' } as const;
 
 export const DIALECTS = {
-  kubernetes: {
-    ...COMMON,
-    every: true,
-    prefix: 'stored',
-    zoneField: 'the timeZone field',
-    trims: false,
-  },
+  kubernetes: { ...COMMON, every: true, prefix: 'stored', zoneField: 'the timeZone field', trims: false },
   defrag: { ...COMMON, every: false, prefix: 'honoured', zoneField: '', trims: true },
   plan: { ...COMMON, every: false, prefix: 'honoured', zoneField: '', trims: true },
   kopiur: {

@@ -1,5 +1,7 @@
 import { CronExpressionParser } from 'cron-parser';
 import { weekdayOf } from '#core/time/civil.ts';
+import { splitWords } from './blanks.ts';
+import { valueAt, WEEKDAYS_TO_7 } from './field.ts';
 
 /** A day element beyond the Kubernetes grammar: `L`, `nL` and `n#k`. Weekdays count from 0, Sunday. */
 export type ExtendedDay =
@@ -71,4 +73,33 @@ function bitOf(day: ExtendedDay, first: number, length: number): number {
       return date < length ? 1 << date : 0;
     }
   }
+}
+
+/**
+ * Removes the extended elements from an expression. An emptied field becomes a comma, which is the empty set. Invalid
+ * elements remain, and the main parser rejects them.
+ */
+export function takeExtendedDays(text: string): { readonly text: string; readonly sets: ExtendedSets } {
+  const sets = { dates: [] as ExtendedDay[], weekdays: [] as ExtendedDay[] };
+  const rest = splitWords(text).map((field, index) => {
+    if (index !== 2 && index !== 4) return field;
+    const plain = field.split(',').filter((element) => {
+      const day =
+        index === 2
+          ? parseExtendedDays('day of month', element)
+          : parseExtendedDays('day of week', numbered(element));
+      if (day !== undefined) (index === 2 ? sets.dates : sets.weekdays).push(day);
+      return day === undefined;
+    });
+    return plain.join(',') || ',';
+  });
+  return { text: rest.join(' '), sets };
+}
+
+/** Normalises weekdays to digits: `FRI#2` to `5#2`, `SUNL` and `7L` to `0L`. */
+function numbered(element: string): string {
+  const match = /^(.+?)(L|#.*)$/.exec(element);
+  const name = match?.[1] ?? '';
+  const value = valueAt(name, 0, name.length, WEEKDAYS_TO_7);
+  return match === null || value < 0 || value > 7 ? element : `${value % 7}${match[2] ?? ''}`;
 }

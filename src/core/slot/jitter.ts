@@ -1,3 +1,4 @@
+import { isPlainText } from '#core/object/plain-text.ts';
 import { splitWords } from './blanks.ts';
 
 /** A 64-bit FNV-1a hash in two halves. BigInt is too slow to use for every base slot. */
@@ -25,31 +26,6 @@ function feed(hash: Hash, byte: number): void {
   hash.low = product >>> 0;
 }
 
-/** Hashes the text as UTF-8. A lone surrogate counts as U+FFFD. */
-function feedText(hash: Hash, text: string): void {
-  for (const character of text) {
-    const point = character.codePointAt(0) ?? 0;
-    feedPoint(hash, point >= 0xd800 && point <= 0xdfff ? 0xfffd : point);
-  }
-}
-
-function feedPoint(hash: Hash, point: number): void {
-  if (point < 0x80) {
-    feed(hash, point);
-    return;
-  }
-  if (point < 0x800) feed(hash, 0xc0 | (point >> 6));
-  else {
-    if (point < 0x10000) feed(hash, 0xe0 | (point >> 12));
-    else {
-      feed(hash, 0xf0 | (point >> 18));
-      feed(hash, 0x80 | ((point >> 12) & 63));
-    }
-    feed(hash, 0x80 | ((point >> 6) & 63));
-  }
-  feed(hash, 0x80 | (point & 63));
-}
-
 /** Hashes the value as a signed 64-bit little-endian integer. */
 function feedNumber(hash: Hash, value: number): void {
   feedHalf(hash, value >>> 0);
@@ -62,7 +38,9 @@ function feedHalf(hash: Hash, half: number): void {
 
 function hashOf(seed: string): Hash {
   const hash = { high: 0xcbf29ce4, low: 0x84222325 };
-  feedText(hash, seed);
+  // The hash covers UTF-8 bytes. A uid is ASCII, so it can skip the slow encoder.
+  if (isPlainText(seed)) for (let at = 0; at < seed.length; at++) feed(hash, seed.charCodeAt(at));
+  else for (const byte of new TextEncoder().encode(seed)) feed(hash, byte);
   return hash;
 }
 
@@ -83,16 +61,6 @@ export function jitterSecondsOf(spread: JitterWindow, baseSlot: number): number 
   return (rest * 65_536 + (hash.low & 65_535)) % window;
 }
 
-/**
- * Returns a base slot's jitter in seconds.
- * @param seed the schedule's uid
- * @param baseSlot seconds since the epoch
- * @returns a value in [0, windowSeconds), or 0 without a window
- */
-export function jitterOffset(seed: string, baseSlot: number, windowSeconds: number): number {
-  return windowSeconds > 0 ? jitterSecondsOf(jitterWindowOf(seed, windowSeconds), baseSlot) : 0;
-}
-
 /** The first value and the number of values that `H` can take in each field. Days end at 28, which every month has. */
 const HASHED = [
   [0, 60],
@@ -102,35 +70,31 @@ const HASHED = [
   [0, 7],
 ] as const;
 
-/**
- * Replaces each field that is exactly `H` with a number derived from the seed. An expression without five
- * fields is returned unchanged.
- */
-export function substituteH(expression: string, seed: string): string {
+/** Replaces each field that is exactly `H`. An expression without five fields is returned unchanged. */
+function replaceH(
+  expression: string,
+  choose: (low: number, width: number, index: number) => number | string,
+): string {
   const fields = splitWords(expression);
   if (fields.length !== HASHED.length) return expression;
+  return HASHED.map(([low, width], index) =>
+    fields[index] === 'H' ? choose(low, width, index) : fields[index],
+  ).join(' ');
+}
+
+/** Replaces each `H` with a number derived from the seed. */
+export function substituteH(expression: string, seed: string): string {
   const hash = hashOf(seed);
   feedNumber(hash, 0);
-  return fields
-    .map((field, index) => {
-      const [low, width] = HASHED[index] ?? [0, 1];
-      return field === 'H' ? String(low + (rotated(hash, 7 * (index + 1)) % width)) : field;
-    })
-    .join(' ');
+  return replaceH(expression, (low, width, index) => low + (rotated(hash, 7 * (index + 1)) % width));
 }
 
 /** Replaces each `H` with its first value, its last value or its whole range. */
 export function replaceHWithBound(expression: string, bound: 'first' | 'last' | 'all'): string {
-  const fields = splitWords(expression);
-  if (fields.length !== HASHED.length) return expression;
-  return fields
-    .map((field, index) => {
-      const [low, width] = HASHED[index] ?? [0, 1];
-      const high = low + width - 1;
-      if (field !== 'H') return field;
-      return bound === 'all' ? `${low}-${high}` : String(bound === 'first' ? low : high);
-    })
-    .join(' ');
+  return replaceH(expression, (first, width) => {
+    const last = first + width - 1;
+    return { first, last, all: `${first}-${last}` }[bound];
+  });
 }
 
 /** Rotates the hash left and reduces it, preserving its remainder for every width in HASHED. */

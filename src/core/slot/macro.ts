@@ -35,22 +35,19 @@ function reasonFor(text: string, dialect: Dialect): readonly [why: string, fix: 
   const { every } = dialect;
   const bare = trimBlanks(text);
   const lower = bare.toLowerCase();
-  const fields = MACROS.get(lower);
-  if (fields !== undefined) {
-    return bare === text
-      ? ['shortcuts are in lower case', `use \`${lower}\``]
-      : ['a shortcut cannot have surrounding spaces', `use \`${lower}\``];
+  if (MACROS.has(lower)) {
+    const why = bare === text ? 'shortcuts are in lower case' : 'a shortcut cannot have surrounding spaces';
+    return [why, `use \`${lower}\``];
   }
-  if (/^@every(?:$|\s)/.test(lower)) return every ? badPeriod(bare) : noPeriod();
+  if (/^@every(?:$|\s)/.test(lower))
+    return every
+      ? badPeriod(bare)
+      : ['this kind does not support intervals', 'use a step, such as `*/30 * * * *`'];
   if (lower === '@reboot') return ['@reboot is not supported in a cluster', 'use a five-field expression'];
   const foreign = FOREIGN.get(lower);
   if (foreign !== undefined) return ['this shortcut belongs to another scheduler', `use \`${foreign}\``];
   const known = [...MACROS.keys()].join(', ');
   return [`the shortcuts are ${known}${every ? ' and @every' : ''}`, 'use one of them, or five fields'];
-}
-
-function noPeriod(): readonly [string, string] {
-  return ['this kind does not support intervals', 'use a step, such as `*/30 * * * *`'];
 }
 
 function badPeriod(text: string): readonly [string, string] {

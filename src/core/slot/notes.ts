@@ -24,42 +24,27 @@ export function dstNotes(timing: Timing, after: Instant, upTo: Instant): readonl
   return transitionsBetween(timing.zone, after, upTo).flatMap((change) => noteOf(timing, change) ?? []);
 }
 
-function noteOf(timing: Timing, change: ZoneTransition): DstNote | undefined {
-  const gap = change.after > change.before;
-  const [from, end] = [change.before, change.after]
-    .map((offset) => Math.ceil((change.at + offset) / 60))
-    .sort((a, b) => a - b);
-  if (from === undefined || end === undefined) return undefined;
-  const count = countLocalMatches(timing.fields, from, end);
+function noteOf({ fields, zone, safe }: Timing, { at, before, after }: ZoneTransition): DstNote | undefined {
+  const from = Math.ceil((at + Math.min(before, after)) / 60);
+  const end = Math.ceil((at + Math.max(before, after)) / 60);
+  const count = countLocalMatches(fields, from, end);
   if (count === 0) return undefined;
-  const first = nextLocalMatch(timing.fields, from, end);
-  const wall = formatInstant(instant(first * 60)).slice(0, 16);
-  const passes = [change.before, change.after].map((offset) => instant(first * 60 - offset));
+  const local = nextLocalMatch(fields, from, end) * 60;
+  const wall = formatInstant(instant(local)).slice(0, 16);
   const where = `${wall}${count > 1 ? ` and ${count - 1} more` : ''}`;
-  const note = gap ? gapNote(timing, change, where) : repeatNote(timing, passes, where);
-  return { ...note, at: change.at, wall, count };
-}
-
-type Effect = Pick<DstNote, 'effect' | 'instants' | 'what'>;
-
-function gapNote(timing: Timing, change: ZoneTransition, where: string): Effect {
-  const missing = `${where} does not exist in ${timing.zone.name}`;
-  if (!timing.safe) return { effect: 'skipped', instants: [], what: `${missing}: no slot` };
-  return {
-    effect: 'moved',
-    instants: [change.at],
-    what: `${missing}: the slot is ${formatInstant(change.at)} instead`,
+  const note = (effect: DstNote['effect'], instants: readonly Instant[], what: string): DstNote => {
+    return { effect, instants, what, at, wall, count };
   };
-}
-
-function repeatNote(timing: Timing, passes: readonly Instant[], where: string): Effect {
-  const [first = '', second = ''] = passes.map(formatInstant);
-  const twice = `${where} occurs twice in ${timing.zone.name}`;
-  return timing.safe
-    ? {
-        effect: 'suppressed',
-        instants: passes,
-        what: `${twice}: the slot is ${first}, and ${second} is skipped`,
-      }
-    : { effect: 'doubled', instants: passes, what: `${twice}: slots at ${first} and ${second}` };
+  if (after > before) {
+    const missing = `${where} does not exist in ${zone.name}`;
+    return safe
+      ? note('moved', [at], `${missing}: the slot is ${formatInstant(at)} instead`)
+      : note('skipped', [], `${missing}: no slot`);
+  }
+  const passes = [instant(local - before), instant(local - after)];
+  const [first, second] = passes.map(formatInstant);
+  const twice = `${where} occurs twice in ${zone.name}`;
+  return safe
+    ? note('suppressed', passes, `${twice}: the slot is ${first}, and ${second} is skipped`)
+    : note('doubled', passes, `${twice}: slots at ${first} and ${second}`);
 }

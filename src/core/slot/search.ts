@@ -1,12 +1,6 @@
 import type { Instant } from '#core/time/instant.ts';
 import { countBaseSlots, END_OF_TIME, FIRST_INSTANT, firstBase, lastBaseSlot } from './base-slot.ts';
-import {
-  baseOfJitteredSlot,
-  countSpread,
-  firstJitteredSlot,
-  lastJitteredSlot,
-  listSpread,
-} from './jitter-search.ts';
+import { type JitterWindow, jitterSecondsOf } from './jitter.ts';
 import type { Timing } from './timing.ts';
 
 /** Whether no date can ever match the expression, such as 30 February. */
@@ -87,4 +81,94 @@ export function baseSlotOf(timing: Timing, slot: Instant): BaseSlot | undefined 
   return base > Number.NEGATIVE_INFINITY && base <= slot
     ? { base: base as Instant, offsetSeconds: slot - base }
     : undefined;
+}
+
+/*
+ * Each base slot has its own jitter offset, so slots can be out of order. A search checks every base slot
+ * whose window could contain the answer.
+ */
+
+/** The half-open range [from, end). */
+interface Range {
+  readonly from: number;
+  readonly end: number;
+}
+
+/** Returns the first jittered slot after `after` whose base slot is before `end`, or Infinity. */
+function firstJitteredSlot(timing: Timing, spread: JitterWindow, after: number, end: number): number {
+  let best = Number.POSITIVE_INFINITY;
+  let base = firstBase(timing, Math.max(FIRST_INSTANT, after - spread.window + 2), end);
+  while (base < best) {
+    const slot = base + jitterSecondsOf(spread, base);
+    if (slot > after && slot < best) best = slot;
+    base = firstBase(timing, base + 1, Math.min(end, best));
+  }
+  return best;
+}
+
+/** The last slot in [from, at], or -Infinity. */
+function lastJitteredSlot(timing: Timing, spread: JitterWindow, at: number, from: number): number {
+  let best = Number.NEGATIVE_INFINITY;
+  let least = Math.max(FIRST_INSTANT, from - spread.window + 1);
+  let base = lastBaseSlot(timing, at, least);
+  while (base >= least) {
+    const slot = base + jitterSecondsOf(spread, base);
+    if (slot <= at && slot >= from && slot > best) {
+      best = slot;
+      least = Math.max(least, best - spread.window + 2);
+    }
+    base = lastBaseSlot(timing, base - 1, least);
+  }
+  return best;
+}
+
+/** Counts the jittered slots in a range. Only base slots near its ends need their jitter computed. */
+function countSpread(timing: Timing, spread: JitterWindow, range: Range, limit: number): number {
+  const sureEnd = Math.max(range.from, range.end - spread.window + 1);
+  let count = countBaseSlots(timing, range.from, sureEnd, limit);
+  if (count < limit)
+    count += countHashed(timing, spread, range, { from: range.from - spread.window + 1, end: range.from });
+  if (count < limit) count += countHashed(timing, spread, range, { from: sureEnd, end: range.end });
+  return count;
+}
+
+function countHashed(timing: Timing, spread: JitterWindow, range: Range, bases: Range): number {
+  let count = 0;
+  let base = firstBase(timing, Math.max(FIRST_INSTANT, bases.from), bases.end);
+  while (base < bases.end) {
+    const slot = base + jitterSecondsOf(spread, base);
+    if (slot >= range.from && slot < range.end) count++;
+    base = firstBase(timing, base + 1, bases.end);
+  }
+  return count;
+}
+
+/** The first `limit` slots of a range in order. */
+function listSpread(timing: Timing, spread: JitterWindow, range: Range, limit: number): number[] {
+  const end = Math.min(range.end, END_OF_TIME);
+  const found: number[] = [];
+  let pending: number[] = [];
+  let base = firstBase(timing, Math.max(FIRST_INSTANT, range.from - spread.window + 1), end);
+  while (found.length < limit && (base < end || pending.length > 0)) {
+    for (const enough = 2 * pending.length + 64; base < end && pending.length < enough; ) {
+      const slot = base + jitterSecondsOf(spread, base);
+      if (slot >= range.from && slot < end) pending.push(slot);
+      base = firstBase(timing, base + 1, end);
+    }
+    pending.sort((a, b) => a - b);
+    // All remaining slots are at or after `base`, so the pending ones up to it are final.
+    const settled = base < end ? pending.findLastIndex((slot) => slot <= base) + 1 : pending.length;
+    found.push(...pending.slice(0, Math.min(settled, limit - found.length)));
+    pending = pending.slice(settled);
+  }
+  return found;
+}
+
+/** Returns the latest base slot that jitter moves to `slot`, or -Infinity. */
+function baseOfJitteredSlot(timing: Timing, spread: JitterWindow, slot: number): number {
+  const least = Math.max(FIRST_INSTANT, slot - spread.window + 1);
+  let base = lastBaseSlot(timing, slot, least);
+  while (base >= least && base + jitterSecondsOf(spread, base) !== slot)
+    base = lastBaseSlot(timing, base - 1, least);
+  return base;
 }

@@ -4,62 +4,16 @@ import { cachedZone, openZone, type Zone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { splitWords, trimBlanks } from './blanks.ts';
 import type { Dialect, DstRule } from './dialect.ts';
-import {
-  type ExtendedDay,
-  type ExtendedSets,
-  needsExtendedDays,
-  parseExtendedDays,
-} from './extended-days.ts';
-import { valueAt, WEEKDAYS_TO_6, WEEKDAYS_TO_7 } from './field.ts';
+import { needsExtendedDays, takeExtendedDays } from './extended-days.ts';
+import { WEEKDAYS_TO_6, WEEKDAYS_TO_7 } from './field.ts';
 import { type CronFields, NO_FIELDS } from './fields.ts';
 import { type JitterWindow, jitterWindowOf, substituteH } from './jitter.ts';
+import { DAY_MINUTES, timesBefore } from './local-time.ts';
 import { EVERY, macroFields } from './macro.ts';
 import { neverMatches, parseFields } from './parse.ts';
 import { splitZonePrefix } from './prefix.ts';
 import { jitterTooWideProblem, type TimingProblem, tooLong, unknownZone } from './problem.ts';
 import { cronSyntaxProblem } from './syntax-error.ts';
-import { DAY_MINUTES, timesBefore } from './times.ts';
-
-/** An expression without its extended day elements. An emptied field becomes a comma, which is the empty set. */
-interface ExtractedDays {
-  readonly text: string;
-  readonly sets: ExtendedSets;
-}
-
-/** Extracts the extended elements. Invalid ones remain, and the main parser rejects them. */
-function takeExtendedDays(text: string): ExtractedDays {
-  const fields = splitWords(text);
-  const dates: ExtendedDay[] = [];
-  const weekdays: ExtendedDay[] = [];
-  const rest = fields.map((field, index) => {
-    if (index === 2) return takeFrom(field, dates, (element) => parseExtendedDays('day of month', element));
-    if (index === 4)
-      return takeFrom(field, weekdays, (element) => parseExtendedDays('day of week', numbered(element)));
-    return field;
-  });
-  return { text: rest.join(' '), sets: { dates, weekdays } };
-}
-
-function takeFrom(
-  field: string,
-  found: ExtendedDay[],
-  read: (element: string) => ExtendedDay | undefined,
-): string {
-  const plain = field.split(',').filter((element) => {
-    const day = /[L#]/.test(element) ? read(element) : undefined;
-    if (day !== undefined) found.push(day);
-    return day === undefined;
-  });
-  return plain.join(',') || ',';
-}
-
-/** Normalises weekdays to digits: `FRI#2` to `5#2`, `SUNL` and `7L` to `0L`. */
-function numbered(element: string): string {
-  const match = /^(.+?)(L|#.*)$/.exec(element);
-  const name = match?.[1] ?? '';
-  const value = valueAt(name, 0, name.length, WEEKDAYS_TO_7);
-  return match === null || value < 0 || value > 7 ? element : `${value % 7}${match[2] ?? ''}`;
-}
 
 export type { TimingProblem } from './problem.ts';
 
@@ -163,17 +117,13 @@ function compileIn(
   if (dialect.every && text.startsWith(EVERY)) {
     const period = parseGoDuration(text.slice(EVERY.length));
     if (period === undefined) return rejected(cronSyntaxProblem(text, input.dialect));
-    return finish(input, {
-      zone,
-      resolved: text,
-      storedPrefix,
-      fields: NO_FIELDS,
-      period: Math.max(1, period),
-    });
+    const seconds = Math.max(1, period);
+    return finish(input, { zone, resolved: text, storedPrefix, fields: NO_FIELDS, period: seconds });
   }
   const resolved = resolve(input, dialect, text);
   const fields = readFields(dialect, resolved);
-  if (fields === undefined) return rejected(whyRejected(dialect, text));
+  if (fields === undefined)
+    return rejected(cronSyntaxProblem(extendedDaysIn(text, dialect)?.text ?? text, dialect));
   return finish(input, { zone, resolved, storedPrefix, fields, period: 0 });
 }
 
@@ -227,26 +177,23 @@ function resolve(input: TimingInput, dialect: Dialect, text: string): string {
   return dialect.hash && text.includes('H') ? substituteH(ranged, input.seed ?? '') : ranged;
 }
 
-function readFields(dialect: Dialect, text: string): CronFields | undefined {
-  const spec = dialect.sundayAsSeven ? WEEKDAYS_TO_7 : WEEKDAYS_TO_6;
-  if (!dialect.extendedDays || !needsExtendedDays(text))
-    return parseFields(text, spec, undefined, dialect.bothDays);
-  const rest = takeExtendedDays(text);
-  return parseFields(rest.text, spec, rest.sets);
+function extendedDaysIn(text: string, { extendedDays }: Dialect) {
+  return extendedDays && needsExtendedDays(text) ? takeExtendedDays(text) : undefined;
 }
 
-function whyRejected(dialect: Dialect, text: string): TimingProblem {
-  if (!dialect.extendedDays || !needsExtendedDays(text)) return cronSyntaxProblem(text, dialect);
-  return cronSyntaxProblem(takeExtendedDays(text).text, dialect);
+function readFields(dialect: Dialect, text: string): CronFields | undefined {
+  const spec = dialect.sundayAsSeven ? WEEKDAYS_TO_7 : WEEKDAYS_TO_6;
+  const rest = extendedDaysIn(text, dialect);
+  return rest
+    ? parseFields(rest.text, spec, rest.sets)
+    : parseFields(text, spec, undefined, dialect.bothDays);
 }
 
 /** If both day fields are restricted, a day matches when either does. This often surprises users. */
 function dayNotes(text: string, fields: CronFields): readonly TimingNote[] {
   const [, , day = '', , weekday = ''] = splitWords(text);
   const what = `day of month \`${day}\` and day of week \`${weekday}\` are both set: the schedule fires when either matches`;
-  return fields.everyDay
-    ? [{ code: 'EitherDayField', what: `${what}; here that is every day` }]
-    : [{ code: 'EitherDayField', what }];
+  return [{ code: 'EitherDayField', what: fields.everyDay ? `${what}; here that is every day` : what }];
 }
 
 function basesIn(seconds: number, timing: Timing): number {

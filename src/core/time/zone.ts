@@ -16,9 +16,7 @@ const zones = new Map<string, Zone>();
  * @throws RangeError if Node does not know the zone
  */
 export function openZone(name: string): Zone {
-  const known = zones.get(name);
-  if (known !== undefined) return known;
-  const zone = freshZone(name);
+  const zone = zones.get(name) ?? freshZone(name);
   zones.set(name, zone);
   return zone;
 }

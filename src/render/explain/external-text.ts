@@ -1,4 +1,4 @@
-import { EXPLAINED_SLOTS } from '#analysis/explain/external-document.ts';
+import { EXPLAINED_SLOTS } from '#analysis/explain/explanation.ts';
 import { forecast } from '#core/forecast/forecast.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { CompiledTrigger } from '#core/forecast/triggers.ts';

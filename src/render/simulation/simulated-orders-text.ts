@@ -1,5 +1,4 @@
-import type { OrderSummary } from '#analysis/simulation/orders/order-recorder.ts';
-import { orderTotals } from '#analysis/simulation/orders/order-totals.ts';
+import { type OrderSummary, orderTotals } from '#analysis/simulation/orders/order-recorder.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

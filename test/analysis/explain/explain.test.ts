@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '#analysis/explain/explain.ts';
-import type { Explanation } from '#analysis/explain/explanation.ts';
+import { type Explanation, explain } from '#analysis/explain/explanation.ts';
 import { toExplanationDocument } from '#analysis/explain/explanation-document.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,6 +1,5 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { assessHealth } from '#analysis/health/assess.ts';
 import { statusJsonSchema } from '#analysis/health/status-schema.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { styleOfMark } from '#render/timeline/mark-text.ts';
@@ -10,6 +9,7 @@ import { schedule, snapshot, policy as snapshotPolicy } from '#test/kinds/snapsh
 import { cronJobNamed, defrag, jobOf, policy, tick } from '#test/support/given-tick.ts';
 import { timelineOfObjects } from '#test/support/given-timeline.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
+import { assessHealth } from './support.ts';
 
 const time = (clock: string) => `2026-11-30T${clock}:00Z`;
 const now = time('10:10');

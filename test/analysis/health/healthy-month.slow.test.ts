@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
-import { assessHealth } from '#analysis/health/assess.ts';
-import type { ScheduleHealth } from '#analysis/health/health.ts';
-import { isUnhealthy } from '#analysis/health/health.ts';
+import { isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { typeId } from '#core/model/observed.ts';
@@ -19,6 +17,7 @@ import {
 import { MANAGING } from '#test/analysis/simulation/support/tick-all.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { at } from '#test/support/given-tick.ts';
+import { assessHealth } from './support.ts';
 
 const ZONE = 'Europe/Berlin';
 const NIGHTLY = '30 2 * * *';

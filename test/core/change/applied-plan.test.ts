@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { wasApplied } from '#core/change/applied-plan.ts';
+import { wasApplied } from '#core/change/saved-plan.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 
 const NIGHTLY: JsonObject = { apiVersion: 'batch/v1', kind: 'CronJob', namespace: 'shop', name: 'nightly' };

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type ChangeSet, countChanges, type ScheduleChanges } from '#core/change/change-set.ts';
-import { checkChangeSet } from '#core/change/check.ts';
-import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
+import { checkChangeSet, dropUnsafeChanges } from '#core/change/check.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Change, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -1,9 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { jitterOffset, substituteH } from '#core/slot/jitter.ts';
+import { jitterSecondsOf, jitterWindowOf, substituteH } from '#core/slot/jitter.ts';
 import { baseSlotOf, enumerateSlots, firstAfter } from '#core/slot/search.ts';
 import { instant } from '#core/time/instant.ts';
-import { at, compiled, formatOrNull } from '#test/core/slot/support/compiled.ts';
+import { at, compiled, formatOrNull } from './support/compiled.ts';
+
+const jitterOffset = (seed: string, base: number, window: number) =>
+  window > 0 ? jitterSecondsOf(jitterWindowOf(seed, window), base) : 0;
 
 const A = '7c1f6a0e-2d55-4a8e-9b1a-0f4c6e1d2a33';
 const F = 'f2b9c1d4-8e7a-4c63-a5d0-1b2c3d4e5f60';

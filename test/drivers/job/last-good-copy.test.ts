@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkChangeSet } from '#core/change/check.ts';
-import { dropUnsafeChanges } from '#core/change/drop-unsafe.ts';
+import { checkChangeSet, dropUnsafeChanges } from '#core/change/check.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { explain } from '#analysis/explain/explain.ts';
+import { explain } from '#analysis/explain/explanation.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { explainText } from '#render/explain/explain-text.ts';

@@ -21,13 +21,6 @@ export interface PodSpanBudget {
   left: number;
 }
 
-/** The pod lifetimes of an order that are reported individually. */
-export interface PodSpanStore {
-  readonly add: (span: OpenSpan) => void;
-  /** In start order. */
-  readonly all: () => readonly OpenSpan[];
-}
-
 /** The limit per order, so that one large order cannot use up the shared limit. */
 const MOST_SPANS = 500;
 
@@ -35,7 +28,7 @@ const MOST_SPANS = 500;
  * Stores an order's pod lifetimes. At the limit it drops the highest index whole, because a partial one would hide
  * failures.
  */
-export function newPodSpanStore(budget: PodSpanBudget): PodSpanStore {
+export function newPodSpanStore(budget: PodSpanBudget) {
   let spans: OpenSpan[] = [];
   const counts = new Map<number, number>();
   /** Indexes at or above this are dropped. */
@@ -70,10 +63,11 @@ export function newPodSpanStore(budget: PodSpanBudget): PodSpanStore {
   }
 
   return {
-    add(span) {
+    add(span: OpenSpan): void {
       if (span.place !== undefined) keepInPlace(span, span.place);
       else if (!isFull()) keep(span);
     },
-    all: () => spans,
+    /** In start order. */
+    all: (): readonly OpenSpan[] => spans,
   };
 }

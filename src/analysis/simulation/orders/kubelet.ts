@@ -1,4 +1,5 @@
 import type { SimulatedSchedule } from '#analysis/simulation/state.ts';
+import type { OrderRelease } from '#core/model/change.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PartPlay, SimulatedPodExit } from '#core/run/pod-simulator.ts';
@@ -26,194 +27,148 @@ export interface SimulatedOrder {
 
 interface Ending {
   readonly order: SimulatedOrder;
-  readonly name: string;
-  readonly uid: string | undefined;
+  readonly pod: KubeObject;
   readonly at: Instant;
   /** `stop`: the pod is being deleted. `restart`: its failed container restarts. */
   readonly end: SimulatedPodExit | 'stop' | 'restart';
 }
 
-export interface Kubelet {
-  readonly play: PartPlay;
-  readonly ends: PodResultRules;
-  readonly tickAt: (at: Instant) => Instant;
+/** Starts and ends the pods of simulated orders. */
+export function newSimulatedKubelet(play: PartPlay, ends: PodResultRules, tickAt: (at: Instant) => Instant) {
   /** Keyed by the first tick that sees them. */
-  readonly endings: Map<Instant, Ending[]>;
-  born: number;
-}
+  const endings = new Map<Instant, Ending[]>();
+  let born = 0;
 
-export function newSimulatedKubelet(
-  play: PartPlay,
-  ends: PodResultRules,
-  tickAt: Kubelet['tickAt'],
-): Kubelet {
-  return { play, ends, tickAt, endings: new Map(), born: 0 };
-}
+  function schedule(order: SimulatedOrder, pod: KubeObject, at: Instant, end: Ending['end']): void {
+    const known = endings.get(tickAt(at)) ?? [];
+    // Insert after endings with the same time.
+    known.splice(known.findLastIndex((other) => other.at <= at) + 1, 0, { order, pod, at, end });
+    endings.set(tickAt(at), known);
+  }
 
-function schedule({ endings, tickAt }: Kubelet, ending: Ending): void {
-  const tick = tickAt(ending.at);
-  const known = endings.get(tick);
-  if (known === undefined) endings.set(tick, [ending]);
-  // Insert after endings with the same time.
-  else known.splice(known.findLastIndex(({ at }) => at <= ending.at) + 1, 0, ending);
-}
+  /** Returns the result of the next attempt at the pod's index. */
+  function nextResult(order: SimulatedOrder, pod: KubeObject): ConfiguredPodResult {
+    const { place } = play.read(pod);
+    const before = order.begun.get(place) ?? 0;
+    order.begun.set(place, before + 1);
+    const { seconds, end } = resultOfPod(ends, { names: order.names, place, before }, order.seconds);
+    return { seconds: Math.max(1, seconds), end };
+  }
 
-/** Returns the result of the next attempt at this index. */
-function nextEnd({ ends }: Kubelet, order: SimulatedOrder, place: number | undefined): ConfiguredPodResult {
-  const before = order.begun.get(place) ?? 0;
-  order.begun.set(place, before + 1);
-  return resultOfPod(ends, { names: order.names, place, before }, order.seconds);
-}
+  /** Stores a pod whose container has just started, and schedules its end. */
+  function run(order: SimulatedOrder, pod: KubeObject, at: Instant): void {
+    order.parts.set(pod.metadata.name, pod);
+    const { seconds, end } = nextResult(order, pod);
+    schedule(order, pod, instant(at + seconds), end);
+  }
 
-function end(
-  parts: Kubelet,
-  order: SimulatedOrder,
-  part: KubeObject,
-  at: Instant,
-  given: SimulatedPodExit,
-): void {
-  const { name, uid } = part.metadata;
-  schedule(parts, { order, name, uid, at, end: given });
-}
+  /** Schedules a terminating pod to stop one second later. */
+  function stopLater(order: SimulatedOrder, pod: KubeObject, at: Instant): void {
+    order.recorder.stopped(pod.metadata.name, at);
+    schedule(order, pod, instant(at + 1), 'stop');
+  }
 
-/** Starts a new pod immediately and schedules its end. */
-export function startPod(parts: Kubelet, order: SimulatedOrder, object: KubeObject, at: Instant): void {
-  const { play } = parts;
-  parts.born += 1;
-  const metadata = {
-    ...object.metadata,
-    uid: `simulated-part-${parts.born}`,
-    resourceVersion: '1',
-    creationTimestamp: formatInstant(at),
+  /** Stores the pod, or drops it if it is deleted and finished. */
+  function store(order: SimulatedOrder, pod: KubeObject): void {
+    const { name, deletionTimestamp, finalizers = [] } = pod.metadata;
+    const isOver = play.read(pod).phase !== 'running';
+    const isGone = isOver && deletionTimestamp !== undefined && finalizers.length === 0;
+    if (isGone || play.isSpent(pod)) order.parts.delete(name);
+    else order.parts.set(name, pod);
+  }
+
+  function exit(order: SimulatedOrder, pod: KubeObject, at: Instant, end: SimulatedPodExit): void {
+    const waiting = play.failed(pod, at, end);
+    if (waiting === undefined) {
+      const over = play.ended(pod, at, end);
+      order.recorder.ended(pod.metadata.name, play.read(over), at);
+      store(order, over);
+    } else {
+      order.parts.set(pod.metadata.name, waiting);
+      // A restart counts towards the backoff limit only when it happens.
+      schedule(order, waiting, play.read(waiting).restartsAt ?? at, 'restart');
+    }
+  }
+
+  function finish({ order, at, end }: Ending, pod: KubeObject): void {
+    if (end === 'stop' || pod.metadata.deletionTimestamp !== undefined) store(order, play.stopped(pod, at));
+    else if (end === 'restart') {
+      order.recorder.restarted(pod.metadata.name);
+      run(order, play.restarted(pod, at), at);
+    } else exit(order, pod, at, end);
+  }
+
+  return {
+    /** Starts a new pod immediately. */
+    start(order: SimulatedOrder, object: KubeObject, at: Instant): void {
+      born += 1;
+      const assigned = {
+        uid: `simulated-part-${born}`,
+        resourceVersion: '1',
+        creationTimestamp: formatInstant(at),
+      };
+      const pod = play.begun({ ...object, metadata: { ...object.metadata, ...assigned } }, at);
+      order.recorder.began(object.metadata.name, play.read(pod), at);
+      run(order, pod, at);
+    },
+
+    /** Adds a pod that exists at the start. If it is overdue, its duration starts again. */
+    addExisting(order: SimulatedOrder, pod: KubeObject, from: Instant): void {
+      const { name } = pod.metadata;
+      const state = play.read(pod);
+      const { createdAt = from, endedAt = from, restartsAt } = state;
+      order.parts.set(name, pod);
+      order.recorder.began(name, state, createdAt);
+      const isStopping = pod.metadata.deletionTimestamp !== undefined;
+      if (state.phase === 'running' && restartsAt !== undefined && !isStopping) {
+        schedule(order, pod, later(restartsAt, from), 'restart');
+        return;
+      }
+      const { seconds, end } = nextResult(order, pod);
+      if (state.phase !== 'running') order.recorder.ended(name, state, endedAt);
+      else if (isStopping) stopLater(order, pod, from);
+      else {
+        const since = state.restarts === 0 ? createdAt : (state.runsSince ?? createdAt);
+        schedule(order, pod, instant((since + seconds <= from ? from : since) + seconds), end);
+      }
+    },
+
+    /** Finishes the pods that end by this tick, and returns the affected orders. */
+    finishDue(tick: Instant): ReadonlySet<SimulatedOrder> {
+      const touched = new Set<SimulatedOrder>();
+      const due = endings.get(tick) ?? [];
+      // Take one ending at a time, because a restarted container can add another before the same tick.
+      for (let ending = due.shift(); ending !== undefined; ending = due.shift()) {
+        const { name, uid } = ending.pod.metadata;
+        const pod = ending.order.parts.get(name);
+        if (pod === undefined || pod.metadata.uid !== uid || play.read(pod).phase !== 'running') continue;
+        finish(ending, pod);
+        touched.add(ending.order);
+      }
+      endings.delete(tick);
+      return touched;
+    },
+
+    /** Deletes a pod immediately, unless its finalizer shows that it still has to be counted. */
+    remove(order: SimulatedOrder, name: string, at: Instant): void {
+      const pod = order.parts.get(name);
+      if (pod === undefined) return;
+      const { finalizers = [], deletionTimestamp } = pod.metadata;
+      if (finalizers.length === 0) {
+        order.recorder.stopped(name, at);
+        order.parts.delete(name);
+      } else if (deletionTimestamp === undefined) {
+        const stopping = play.stopping(pod, at);
+        store(order, stopping);
+        stopLater(order, stopping, at);
+      }
+    },
+
+    release(order: SimulatedOrder, change: OrderRelease): void {
+      const pod = order.parts.get(change.key.name);
+      if (pod === undefined) return;
+      const finalizers = (pod.metadata.finalizers ?? []).filter((one) => !change.finalizers.includes(one));
+      store(order, { ...pod, metadata: { ...pod.metadata, finalizers } });
+    },
   };
-  const part = play.begun({ ...object, metadata }, at);
-  order.parts.set(metadata.name, part);
-  const state = play.read(part);
-  order.recorder.began(metadata.name, state, at);
-  const given = nextEnd(parts, order, state.place);
-  end(parts, order, part, instant(at + Math.max(1, given.seconds)), given.end);
-}
-
-/** Adds a pod that exists at the start. If it is overdue, its duration starts again. */
-export function addExistingPod(parts: Kubelet, order: SimulatedOrder, part: KubeObject, from: Instant): void {
-  const { play } = parts;
-  const { name } = part.metadata;
-  const state = play.read(part);
-  const { createdAt = from, endedAt = from, restartsAt } = state;
-  order.parts.set(name, part);
-  order.recorder.began(name, state, createdAt);
-  const isStopping = part.metadata.deletionTimestamp !== undefined;
-  if (state.phase === 'running' && restartsAt !== undefined && !isStopping) {
-    restartLater(parts, order, part, later(restartsAt, from));
-    return;
-  }
-  const given = nextEnd(parts, order, state.place);
-  if (state.phase !== 'running') order.recorder.ended(name, state, endedAt);
-  else if (isStopping) stopLater(parts, order, part, from);
-  else {
-    const seconds = Math.max(1, given.seconds);
-    const since = state.restarts === 0 ? createdAt : (state.runsSince ?? createdAt);
-    const at = instant(since + seconds);
-    end(parts, order, part, at <= from ? instant(from + seconds) : at, given.end);
-  }
-}
-
-/** Schedules a terminating pod to stop one second later. */
-function stopLater(parts: Kubelet, order: SimulatedOrder, part: KubeObject, at: Instant): void {
-  const { name, uid } = part.metadata;
-  order.recorder.stopped(name, at);
-  schedule(parts, { order, name, uid, at: instant(at + 1), end: 'stop' });
-}
-
-/** Schedules a container restart. It counts towards the backoff limit only when it happens. */
-function restartLater(parts: Kubelet, order: SimulatedOrder, part: KubeObject, at: Instant): void {
-  const { name, uid } = part.metadata;
-  schedule(parts, { order, name, uid, at, end: 'restart' });
-}
-
-function restartPod(parts: Kubelet, order: SimulatedOrder, part: KubeObject, at: Instant): void {
-  const { play } = parts;
-  const again = play.restarted(part, at);
-  order.recorder.restarted(part.metadata.name);
-  order.parts.set(part.metadata.name, again);
-  const { seconds, end: next } = nextEnd(parts, order, play.read(part).place);
-  end(parts, order, again, instant(at + Math.max(1, seconds)), next);
-}
-
-/** Stores the pod, or drops it if it is deleted and finished. */
-function storePod({ play }: Kubelet, order: SimulatedOrder, part: KubeObject): void {
-  const { name, deletionTimestamp, finalizers = [] } = part.metadata;
-  const isOver = play.read(part).phase !== 'running';
-  const isGone = isOver && deletionTimestamp !== undefined && finalizers.length === 0;
-  if (isGone || play.isSpent(part)) order.parts.delete(name);
-  else order.parts.set(name, part);
-}
-
-function finishPod(parts: Kubelet, { order, name, at, end: given }: Ending, part: KubeObject): void {
-  const { play } = parts;
-  const isDeleted = part.metadata.deletionTimestamp !== undefined;
-  if (given === 'stop' || isDeleted) {
-    storePod(parts, order, play.stopped(part, at));
-    return;
-  }
-  if (given === 'restart') {
-    restartPod(parts, order, part, at);
-    return;
-  }
-  const waiting = play.failed(part, at, given);
-  if (waiting !== undefined) {
-    order.parts.set(name, waiting);
-    restartLater(parts, order, waiting, play.read(waiting).restartsAt ?? at);
-    return;
-  }
-  const over = play.ended(part, at, given);
-  order.recorder.ended(name, play.read(over), at);
-  storePod(parts, order, over);
-}
-
-/** Takes one ending at a time, because a restarted container can add another before the same tick. */
-function nextEnding({ endings }: Kubelet, tick: Instant): Ending | undefined {
-  const due = endings.get(tick) ?? [];
-  if (due.length === 0) endings.delete(tick);
-  return due.shift();
-}
-
-/** Finishes the pods that end by this tick, and returns the affected orders. */
-export function finishDuePods(parts: Kubelet, tick: Instant): ReadonlySet<SimulatedOrder> {
-  const touched = new Set<SimulatedOrder>();
-  for (let ending = nextEnding(parts, tick); ending !== undefined; ending = nextEnding(parts, tick)) {
-    const part = ending.order.parts.get(ending.name);
-    if (part === undefined || part.metadata.uid !== ending.uid) continue;
-    if (parts.play.read(part).phase !== 'running') continue;
-    finishPod(parts, ending, part);
-    touched.add(ending.order);
-  }
-  return touched;
-}
-
-/** Deletes a pod immediately, unless its finalizer shows that it still has to be counted. */
-export function deletePod(parts: Kubelet, order: SimulatedOrder, name: string, at: Instant): void {
-  const part = order.parts.get(name);
-  if (part === undefined) return;
-  const { finalizers = [], deletionTimestamp } = part.metadata;
-  if (finalizers.length === 0) {
-    order.recorder.stopped(name, at);
-    order.parts.delete(name);
-  } else if (deletionTimestamp === undefined) {
-    const stopping = parts.play.stopping(part, at);
-    storePod(parts, order, stopping);
-    stopLater(parts, order, stopping, at);
-  }
-}
-
-export function removePodFinalizers(
-  parts: Kubelet,
-  order: SimulatedOrder,
-  name: string,
-  freed: readonly string[],
-): void {
-  const part = order.parts.get(name);
-  if (part === undefined) return;
-  const finalizers = (part.metadata.finalizers ?? []).filter((one) => !freed.includes(one));
-  storePod(parts, order, { ...part, metadata: { ...part.metadata, finalizers } });
 }

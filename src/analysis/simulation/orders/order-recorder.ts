@@ -1,18 +1,13 @@
 import type { OrderPlan, OrderState } from '#core/kind/driver.ts';
 import type { Json, ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { SimulatedPodState } from '#core/run/pod-simulator.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { newPodSpanStore, type OpenSpan, type PodSpan, type PodSpanBudget } from './kept-spans.ts';
 
-export interface SimulatedPodCounts {
-  /** Includes pods that existed at the start. */
-  readonly started: number;
-  readonly succeeded: number;
-  readonly failed: number;
-  readonly stopped: number;
-  readonly running: number;
-}
+/** `started` includes pods that existed at the start. */
+type SimulatedPodCounts = Readonly<Record<'started' | PodSpan['end'], number>>;
 
 /** The simulation results of one order and its pods. */
 export interface OrderSummary {
@@ -43,26 +38,13 @@ export interface OrderSummary {
   readonly spans: readonly PodSpan[];
 }
 
-export interface OrderRecorder {
-  readonly began: (name: string, state: SimulatedPodState, at: Instant) => void;
-  readonly ended: (name: string, state: SimulatedPodState, at: Instant) => void;
-  readonly restarted: (name: string) => void;
-  readonly stopped: (name: string, at: Instant) => void;
-  readonly decided: (at: Instant, work: OrderPlan) => void;
-  readonly gone: (at: Instant) => void;
-  readonly close: (until: Instant) => Omit<OrderSummary, 'status'>;
-}
+export type OrderRecorder = ReturnType<typeof newOrderRecorder>;
 
 type Ending = Pick<OrderSummary, 'state' | 'outcome' | 'reason' | 'detail'>;
 
 function endingOf({ state, outcome: recorded, reason, detail }: OrderPlan): Ending {
   const outcome = recorded ?? (state === 'succeeded' || state === 'failed' ? state : undefined);
-  return {
-    state,
-    ...(outcome === undefined ? {} : { outcome }),
-    ...(reason === undefined ? {} : { reason }),
-    ...(detail === undefined ? {} : { detail }),
-  };
+  return omitUndefined({ state, outcome, reason, detail });
 }
 
 /** Whether the outcome is decided but some pods are still stopping. */
@@ -73,7 +55,7 @@ function isStopping({ state, reason }: OrderPlan): boolean {
 export function newOrderRecorder(
   subject: Pick<OrderSummary, 'type' | 'key' | 'schedule' | 'made' | 'seen'>,
   budget: PodSpanBudget,
-): OrderRecorder {
+) {
   const counts = { started: 0, succeeded: 0, failed: 0, stopped: 0 };
   const spans = newPodSpanStore(budget);
   const places = new Set<number>();
@@ -82,9 +64,7 @@ export function newOrderRecorder(
   let restarts = 0;
   let waitsSince: Instant | undefined;
   let latestState: Ending = { state: 'pending' };
-  let decidedAt: Instant | undefined;
-  let endedAt: Instant | undefined;
-  let deletedAt: Instant | undefined;
+  const times: { decidedAt?: Instant; endedAt?: Instant; deletedAt?: Instant } = {};
 
   function end(name: string, how: 'succeeded' | 'failed' | 'stopped', at: Instant): OpenSpan | undefined {
     const span = open.get(name);
@@ -118,58 +98,56 @@ export function newOrderRecorder(
   function gone(at: Instant): void {
     for (const name of [...open.keys()]) end(name, 'stopped', at);
     wait(at, false);
-    deletedAt ??= at;
+    times.deletedAt ??= at;
     if (latestState.outcome === undefined) latestState = { state: 'deleted' };
   }
 
   return {
-    began(name, state, at) {
-      const { place } = state;
-      const span: OpenSpan = {
-        name,
-        from: at,
-        end: 'running',
-        restarts: 0,
-        ...(place === undefined ? {} : { place }),
-      };
+    began(name: string, { place }: SimulatedPodState, at: Instant): void {
+      const span: OpenSpan = omitUndefined({ name, from: at, end: 'running', restarts: 0, place });
       counts.started += 1;
       open.set(name, span);
       if (place !== undefined) places.add(place);
       spans.add(span);
     },
     ended,
-    restarted(name) {
+    restarted(name: string): void {
       restarts += 1;
       const span = open.get(name);
       if (span !== undefined) span.restarts += 1;
     },
-    stopped: (name, at) => {
-      end(name, 'stopped', at);
-    },
-    decided(at, work) {
+    stopped: (name: string, at: Instant) => end(name, 'stopped', at),
+    decided(at: Instant, work: OrderPlan): void {
       wait(at, work.turns?.some(({ reason }) => reason === 'backoff') === true);
       if (latestState.outcome !== undefined) return;
       latestState = endingOf(work);
       // An order that was finished at the start has no decision time.
       if (work.state === 'finished') return;
-      if (latestState.outcome !== undefined) endedAt = at;
-      if (endedAt !== undefined || isStopping(work)) decidedAt ??= at;
+      if (latestState.outcome !== undefined) times.endedAt = at;
+      if (times.endedAt !== undefined || isStopping(work)) times.decidedAt ??= at;
     },
     gone,
-    close(until) {
+    close(until: Instant): Omit<OrderSummary, 'status'> {
       wait(until, false);
-      return {
-        ...subject,
-        parts: { ...counts, running: open.size },
-        ...(places.size === 0 ? {} : { places: places.size }),
-        restarts,
-        waits,
-        ...latestState,
-        ...(decidedAt === undefined ? {} : { decidedAt }),
-        ...(endedAt === undefined ? {} : { endedAt }),
-        ...(deletedAt === undefined ? {} : { deletedAt }),
-        spans: spans.all(),
-      };
+      const parts = { ...counts, running: open.size };
+      const totals = omitUndefined({ parts, places: places.size || undefined, restarts, waits });
+      return { ...subject, ...totals, ...latestState, ...times, spans: spans.all() };
     },
   };
+}
+
+export function orderTotals(orders: readonly OrderSummary[]) {
+  const parts = { started: 0, succeeded: 0, failed: 0, stopped: 0, running: 0 };
+  const waits = { count: 0, seconds: 0 };
+  /** `deleted` counts the orders that were deleted before finishing. */
+  const ends = { succeeded: 0, failed: 0, deleted: 0, notOver: 0 };
+  let restarts = 0;
+  for (const one of orders) {
+    for (const how of Object.keys(parts) as (keyof SimulatedPodCounts)[]) parts[how] += one.parts[how];
+    waits.count += one.waits.count;
+    waits.seconds += one.waits.seconds;
+    restarts += one.restarts;
+    ends[one.outcome ?? (one.state === 'deleted' ? 'deleted' : 'notOver')] += 1;
+  }
+  return { orders: orders.length, ...ends, parts, restarts, waits };
 }

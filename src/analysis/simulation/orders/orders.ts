@@ -1,31 +1,27 @@
-import type {
-  OrderSimulator,
-  OrderToSimulate,
-  SimState,
-  SimulatedOrders,
-  SimulatedSchedule,
+import { annotated } from '#analysis/simulation/cluster.ts';
+import {
+  type OrderSimulator,
+  type OrderToSimulate,
+  type SimState,
+  type SimulatedOrders,
+  type SimulatedSchedule,
+  wakeWatchers,
 } from '#analysis/simulation/state.ts';
 import { newWakeQueue } from '#analysis/simulation/wake-queue.ts';
-import type { OrderPlan } from '#core/kind/driver.ts';
+import { createdAt } from '#core/decide/stuck-run.ts';
+import type { OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import type { OrderApply, OrderDelete } from '#core/model/change.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
-import { type Instant, instant } from '#core/time/instant.ts';
+import type { Instant } from '#core/time/instant.ts';
 import type { PodSpanBudget } from './kept-spans.ts';
-import {
-  addExistingPod,
-  finishDuePods,
-  type Kubelet,
-  newSimulatedKubelet,
-  type SimulatedOrder,
-} from './kubelet.ts';
+import { newSimulatedKubelet, type SimulatedOrder } from './kubelet.ts';
 import { newOrderRecorder } from './order-recorder.ts';
-import { applyOrderSteps } from './write-order.ts';
 
 /** The maximum number of pod lifetimes stored across all orders. */
 const MOST_SPANS = 5000;
@@ -37,13 +33,13 @@ function sortByCreation(parts: readonly KubeObject[]): readonly KubeObject[] {
 }
 
 export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: SimulatedOrders): OrderSimulator {
-  const { cluster: world, input, tickAt } = sim;
+  const { cluster, input, tickAt, tickAfter } = sim;
   const { driver, play, ends } = played;
   const agenda = newWakeQueue();
   const spanBudget: PodSpanBudget = { left: MOST_SPANS };
   const all: SimulatedOrder[] = [];
   const open = new Map<string, SimulatedOrder>();
-  const parts: Kubelet = newSimulatedKubelet(play, ends, tickAt);
+  const kubelet = newSimulatedKubelet(play, ends, tickAt);
   const found = Map.groupBy(played.parts, (part) => controllerOf(part)?.uid);
 
   function add(
@@ -51,10 +47,10 @@ export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: Simulat
     line: SimulatedSchedule | undefined,
     at: Instant,
   ): void {
-    const key: ObjectKey = keyOf(object);
+    const key = keyOf(object);
     const id = keyId(key);
     const schedule = line?.changes.key;
-    const made = timeOf(readTimeValue(object.metadata.creationTimestamp));
+    const made = createdAt(object);
     const subject = omitUndefined({ type, key, seen: at, made, schedule });
     const owner = controllerOf(object)?.name;
     const order: SimulatedOrder = {
@@ -73,13 +69,13 @@ export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: Simulat
     open.get(id)?.recorder.gone(at);
     all.push(order);
     open.set(id, order);
-    for (const part of sortByCreation(found.get(order.uid) ?? [])) addExistingPod(parts, order, part, at);
+    for (const part of sortByCreation(found.get(order.uid) ?? [])) kubelet.addExisting(order, part, at);
     agenda.wake(id, tickAt(at));
   }
 
   /** Returns the current object, or undefined if it was deleted or replaced. */
   function currentObject({ id, type, uid }: SimulatedOrder): KubeObject | undefined {
-    const object = world.run(typeId(type), id);
+    const object = cluster.run(typeId(type), id);
     return object?.metadata.uid === uid ? object : undefined;
   }
 
@@ -107,26 +103,36 @@ export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: Simulat
   function lookAhead(order: SimulatedOrder, { state, turns = [] }: OrderPlan, tick: Instant): void {
     // Keep the order itself, because its schedule may delete it later.
     if (state === 'finished' && turns.length === 0) order.parts.clear();
-    const soonest = instant(tick + 1);
-    for (const { at } of turns) agenda.wake(order.id, tickAt(at > tick ? at : soonest));
+    for (const { at } of turns) agenda.wake(order.id, at > tick ? tickAt(at) : tickAfter(tick));
+  }
+
+  /** Applies a step, assuming that its write succeeds. Managed Jobs use no other steps than these. */
+  function write(order: SimulatedOrder, step: OrderStep, tick: Instant): void {
+    if (step.verb === 'add') kubelet.start(order, step.change.object, tick);
+    if (step.verb === 'remove') kubelet.remove(order, step.change.key.name, tick);
+    if (step.verb === 'free' && step.change.verb === 'release') kubelet.release(order, step.change);
+    if (step.verb === 'apply' || step.verb === 'delete') replaceOrder(order, step.change, tick);
+  }
+
+  function replaceOrder(order: SimulatedOrder, change: OrderApply | OrderDelete, tick: Instant): void {
+    const before = currentObject(order);
+    if (before === undefined) return;
+    const after =
+      change.verb === 'apply'
+        ? { ...annotated(before, change.annotations), status: change.fields }
+        : undefined;
+    order.status = (after ?? before).status;
+    wakeWatchers(sim, cluster.replace(typeId(order.type), before, after), tickAfter(tick));
   }
 
   function settle(order: SimulatedOrder, work: OrderPlan, tick: Instant): void {
     const { steps, state } = work;
     order.recorder.decided(tick, work);
     if (state === 'succeeded' || state === 'failed') order.line?.recorder.ended(tick, state === 'succeeded');
-    const next = tickAt(instant(tick + 1));
-    switch (applyOrderSteps({ sim, parts, order, next }, steps, tick)) {
-      case 'deleted':
-        leave(order, tick);
-        break;
-      case 'written':
-        agenda.wake(order.id, next);
-        break;
-      case 'nothing':
-        lookAhead(order, work, tick);
-        break;
-    }
+    for (const step of steps) write(order, step, tick);
+    if (steps.some(({ verb }) => verb === 'delete')) leave(order, tick);
+    else if (steps.length > 0) agenda.wake(order.id, tickAfter(tick));
+    else lookAhead(order, work, tick);
   }
 
   return {
@@ -136,7 +142,7 @@ export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: Simulat
       if (open.has(id)) agenda.wake(id, tick);
     },
     finishPods: (tick) => {
-      for (const order of finishDuePods(parts, tick)) agenda.wake(order.id, tick);
+      for (const order of kubelet.finishDue(tick)) agenda.wake(order.id, tick);
     },
     decide(tick) {
       const due: SimulatedOrder[] = [];
@@ -153,6 +159,6 @@ export function newOrderSimulator(sim: Omit<SimState, 'orders'>, played: Simulat
       }
       return true;
     },
-    close: (until) => all.map(({ recorder: diary, status }) => ({ ...diary.close(until), status })),
+    close: (until) => all.map(({ recorder, status }) => ({ ...recorder.close(until), status })),
   };
 }

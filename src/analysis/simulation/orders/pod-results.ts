@@ -36,9 +36,6 @@ export interface PodAttempt {
   readonly before: number;
 }
 
-const FAILED: SimulatedPodExit = { exitCode: 1 };
-const SUCCEEDED: SimulatedPodExit = { exitCode: 0 };
-
 function isFor({ order, places }: PartRule, { names, place }: PodAttempt): boolean {
   const isNamed = order === undefined || names.includes(order);
   const isThere =
@@ -60,10 +57,8 @@ export function resultOfPod(
   turn: PodAttempt,
   seconds: number,
 ): ConfiguredPodResult {
-  let best: PartRule | undefined;
-  for (const rule of rules) {
-    if (isFor(rule, turn) && (best === undefined || closeness(rule) >= closeness(best))) best = rule;
-  }
-  if (best === undefined) return { seconds, end: outcome === 'failed' ? FAILED : SUCCEEDED };
+  const matching = rules.filter((rule) => isFor(rule, turn));
+  const best = matching.sort((a, b) => closeness(a) - closeness(b)).at(-1);
+  if (best === undefined) return { seconds, end: { exitCode: outcome === 'failed' ? 1 : 0 } };
   return best.ends[turn.before] ?? best.ends.at(-1) ?? best.ends[0];
 }
