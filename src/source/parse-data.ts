@@ -51,7 +51,6 @@ export function parseData(file: string, text: string): ParsedData {
   const diagnostics = readings.flatMap(({ findings }) =>
     findings.problems().map(({ at, ...finding }): Diagnostic => ({ ...finding, place: placeAt(at) })),
   );
-
   if (second !== undefined || readings.length > 1) {
     const what = 'the file contains more than one document, but only one is allowed';
     const place = placeAt(second?.start ?? first.start);

@@ -96,7 +96,6 @@ function controlCharacter({ text }: DocumentText): Problem | undefined {
   const index = /^[ -~\t\n\r]*$/.test(text) ? -1 : text.search(/[^\P{Cc}\t\n\r\u0085]/u);
   if (index < 0) return undefined;
   const code = text.charCodeAt(index).toString(16).toUpperCase().padStart(4, '0');
-
   return {
     code: 'InvalidYaml',
     severity: 'error',

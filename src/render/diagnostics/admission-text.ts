@@ -10,19 +10,10 @@ interface OpenRule {
 
 /** Groups the rules by owner and reason, one line per group. */
 function lines(open: readonly OpenRule[]): readonly string[] {
-  const parts = new Map<
-    string,
-    { readonly owner: string; readonly reason: string; readonly parts: string[] }
-  >();
-  for (const { owner, part, reason } of open) {
-    const id = `${owner}\n${reason}`;
-    const known = parts.get(id) ?? { owner, reason, parts: [] };
-    if (part !== '') known.parts.push(part);
-    parts.set(id, known);
-  }
-  return [...parts.values()].map(({ owner, reason, parts: named }) => {
-    const which = named.length === 0 ? '' : `, ${named.join(', ')}`;
-    return `  ${escapeText(`${owner}${which}: ${reason}`)}\n`;
+  const groups = Map.groupBy(open, ({ owner, reason }) => `${owner}\n${reason}`);
+  return [...groups.values()].map((rules) => {
+    const parts = rules.map(({ part }) => part).filter((part) => part !== '');
+    return `  ${escapeText(`${[rules[0]?.owner, ...parts].join(', ')}: ${rules[0]?.reason}`)}\n`;
   });
 }
 

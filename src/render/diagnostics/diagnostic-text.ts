@@ -6,9 +6,23 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, Palette, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
-import { codeFrame } from './code-frame.ts';
 
-export interface DiagnosticTextOptions extends TextOptions {
+/** Shows the numbered source line with a caret under the column. Long lines are truncated around the caret. */
+export function codeFrame(line: string, { line: number, column }: Place, width: number): readonly string[] {
+  const gutter = `${number} | `;
+  const available = Math.max(20, width - gutter.length - 4);
+  const start = column > available ? column - 1 - Math.floor(available / 2) : 0;
+  const shown = line.replace(/\r$/, '').slice(start, start + available);
+  // Escape the prefix separately, because escapes shift the caret.
+  const before = escapeText(shown.slice(0, column - 1 - start));
+  const ellipsis = start > 0 ? '…' : '';
+  return [
+    `${gutter}${ellipsis}${before}${escapeText(shown.slice(column - 1 - start))}`,
+    `${' '.repeat(gutter.length - 2)}| ${' '.repeat(ellipsis.length + [...before].length)}^`,
+  ];
+}
+
+interface DiagnosticTextOptions extends TextOptions {
   /** Prints only the first line of a warning whose message was already explained. */
   readonly shortensRepeats?: boolean;
   /** Supplies the source line for a code frame, if available. */
@@ -29,18 +43,14 @@ function diagnosticText(diagnostic: Diagnostic, options: DiagnosticTextOptions):
   const { place, why, fix, object } = diagnostic;
   const line = place === undefined ? undefined : options.lineOf?.(place);
   const frame = place === undefined || line === undefined ? [] : codeFrame(line, place, options.width);
-  const details = [
-    ...(why === undefined ? [] : [['why', maskedText(why)] as const]),
-    ...(fix === undefined ? [] : [['fix', maskedText(fix)] as const]),
-    ...(object === undefined ? [] : [['object', objectText(object)] as const]),
-  ];
-  const body = details.map(([label, text]) =>
-    hanging(`${INDENT}${`${label}:`.padEnd(8)}`, text, options.width),
-  );
+  const detail = (label: string, text: string): string =>
+    hanging(INDENT + label.padEnd(8), text, options.width);
   return [
     head(diagnostic, options.palette),
     ...frame.map((row) => INDENT + options.palette.faint(row)),
-    ...body,
+    ...(why === undefined ? [] : [detail('why:', maskedText(why))]),
+    ...(fix === undefined ? [] : [detail('fix:', maskedText(fix))]),
+    ...(object === undefined ? [] : [detail('object:', objectText(object))]),
   ].join('\n');
 }
 

@@ -1,5 +1,4 @@
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
-import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { compareDiagnostics, type Diagnostic, SEVERITIES, type Severity } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Place } from '#core/object/object.ts';
@@ -41,22 +40,15 @@ function placeProperties(place: Place | undefined, pathOf: PathOf): Readonly<Rec
   return { file: path, line: String(place.line), col: String(place.column) };
 }
 
-function messageOf(document: DiagnosticDocument, where: string): string {
-  const lines = [where + document.what, ...adviceLines(document)];
-  return lines.map(escapeText).join('\n');
-}
-
 function annotation(diagnostic: Diagnostic, pathOf: PathOf): string {
   const { code, severity, object, place } = diagnostic;
   const properties = placeProperties(place, pathOf);
   const isShown = place === undefined || 'file' in properties;
   const where = isShown ? '' : `${place.file}:${place.line}:${place.column}: `;
   const subject = object === undefined ? '' : `: ${escapeText(keyText(object))}`;
-  return command(
-    severity,
-    { ...properties, title: `${code}${subject}` },
-    messageOf(toDiagnosticDocument(diagnostic), where),
-  );
+  const document = toDiagnosticDocument(diagnostic);
+  const message = [where + document.what, ...adviceLines(document)].map(escapeText).join('\n');
+  return command(severity, { ...properties, title: `${code}${subject}` }, message);
 }
 
 function rest(severity: Severity, count: number, fullReport: string | undefined): string {
@@ -71,10 +63,7 @@ export function githubAnnotations(diagnostics: readonly Diagnostic[], options: A
   return SEVERITIES.flatMap((severity) => {
     const all = sorted.filter((one) => one.severity === severity);
     if (all.length <= MAX_PER_SEVERITY) return all.map((one) => annotation(one, pathOf));
-    const shown = all.slice(0, MAX_PER_SEVERITY - 1);
-    return [
-      ...shown.map((one) => annotation(one, pathOf)),
-      rest(severity, all.length - shown.length, fullReport),
-    ];
+    const shown = all.slice(0, MAX_PER_SEVERITY - 1).map((one) => annotation(one, pathOf));
+    return [...shown, rest(severity, all.length - shown.length, fullReport)];
   }).join('');
 }

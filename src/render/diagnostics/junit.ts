@@ -1,6 +1,6 @@
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
-import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
+import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { compareText, keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { escapeMarkup } from '#render/text/escape-markup.ts';
@@ -74,10 +74,8 @@ function linesOf(document: DiagnosticDocument, pathOf: PathOf): readonly string[
 }
 
 function textOf(documents: readonly DiagnosticDocument[], pathOf: PathOf): string {
-  return documents
-    .flatMap((one) => linesOf(one, pathOf))
-    .map(inert)
-    .join('\n');
+  const lines = documents.flatMap((one) => linesOf(one, pathOf));
+  return lines.map(inert).join('\n');
 }
 
 /** JUnit readers expect one failure per test case, so all errors are combined under the first. */
@@ -85,9 +83,8 @@ function failureOf(errors: readonly DiagnosticDocument[], pathOf: PathOf): reado
   const [first] = errors;
   if (first === undefined) return [];
   const more = errors.length === 1 ? '' : ` (and ${errors.length - 1} more)`;
-  return [
-    `      <failure message="${inert(first.what + more)}" type="${first.code}">${textOf(errors, pathOf)}</failure>`,
-  ];
+  const message = inert(first.what + more);
+  return [`      <failure message="${message}" type="${first.code}">${textOf(errors, pathOf)}</failure>`];
 }
 
 function caseText(suite: string, { name, found }: TestCase, pathOf: PathOf): string {
@@ -103,12 +100,9 @@ function caseText(suite: string, { name, found }: TestCase, pathOf: PathOf): str
   return content.length === 0 ? `${open}/>` : [`${open}>`, ...content, '    </testcase>'].join('\n');
 }
 
-function isFailure({ found }: TestCase): boolean {
-  return found.some(({ severity }) => severity === 'error');
-}
-
 function counts(cases: readonly TestCase[]): string {
-  return `tests="${cases.length}" failures="${cases.filter(isFailure).length}" errors="0" skipped="0"`;
+  const failures = cases.filter(({ found }) => found.some(isError));
+  return `tests="${cases.length}" failures="${failures.length}" errors="0" skipped="0"`;
 }
 
 function suiteText(name: string, cases: readonly TestCase[], pathOf: PathOf): string {
@@ -118,12 +112,11 @@ function suiteText(name: string, cases: readonly TestCase[], pathOf: PathOf): st
 
 /** Renders one suite per file and one test case per object. Errors are failures; other findings are output. */
 export function junitText(diagnostics: readonly Diagnostic[], options: JunitOptions): string {
-  const suites = [...suitesOf(diagnostics, options)]
-    .sort(([a], [b]) => compareText(a, b))
-    .map(([name, byId]) => ({
-      name,
-      cases: [...byId].sort(([a], [b]) => compareText(a, b)).map(([, one]) => one),
-    }));
+  const byKey = <T>(map: ReadonlyMap<string, T>) => [...map].sort(([a], [b]) => compareText(a, b));
+  const suites = byKey(suitesOf(diagnostics, options)).map(([name, byId]) => ({
+    name,
+    cases: byKey(byId).map(([, one]) => one),
+  }));
   const all = suites.flatMap(({ cases }) => cases);
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',

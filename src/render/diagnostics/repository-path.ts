@@ -1,5 +1,6 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 
 /** Maps a position to a path relative to the repository root, or undefined if the file is outside the tree. */
 export type PathOf = (place: Place) => string | undefined;
@@ -51,13 +52,9 @@ export function repositoryPaths({ root, prefix = '', isBuilt, head, base }: Repo
 export function withRelativePaths(diagnostics: readonly Diagnostic[], root: string): readonly Diagnostic[] {
   const directory = directoryOf(root);
   const shorter = (text: string): string => text.replaceAll(directory, '');
-  return diagnostics.map((diagnostic) => {
-    const { what, why, fix } = diagnostic;
-    return {
-      ...diagnostic,
-      what: shorter(what),
-      ...(why === undefined ? {} : { why: shorter(why) }),
-      ...(fix === undefined ? {} : { fix: shorter(fix) }),
-    };
-  });
+  return diagnostics.map(({ what, why, fix, ...rest }) => ({
+    ...rest,
+    what: shorter(what),
+    ...omitUndefined({ why: why && shorter(why), fix: fix && shorter(fix) }),
+  }));
 }

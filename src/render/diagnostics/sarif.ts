@@ -1,11 +1,10 @@
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
-import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { compareDiagnostics, type Diagnostic, type DiagnosticCode } from '#core/model/diagnostic.ts';
 import { DIAGNOSTIC_HELP } from '#core/model/diagnostic-help.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { fnv1a64 } from '#core/object/fnv64.ts';
 import { compareText, keyId } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import { unlessEmpty } from '#core/object/omit-undefined.ts';
 import { plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { escapeJson } from '#render/text/json.ts';
@@ -51,32 +50,22 @@ function messageText(text: string): string {
   return escapeText(text).replace(/\[([^[\]]*)\](?=\()/g, '\\[$1\\]');
 }
 
-function messageOf(document: DiagnosticDocument): { readonly text: string } {
-  const lines = [document.what, ...adviceLines(document)];
-  return { text: lines.map(messageText).join('\n') };
-}
-
 /** Percent-encodes a path as a relative URI. */
 function uriOf(path: string): string {
   return path.toWellFormed().split('/').map(encodeURIComponent).join('/');
 }
 
-function logicalLocationOf(key: ObjectKey): object {
-  return { name: escapeText(key.name), fullyQualifiedName: escapeText(keyId(key)), kind: 'object' };
-}
-
 function locationOf({ object, place }: Diagnostic, path: string | undefined): readonly object[] {
-  const physical =
-    place === undefined || path === undefined
-      ? {}
-      : {
-          physicalLocation: {
-            artifactLocation: { uri: uriOf(path), uriBaseId: '%SRCROOT%' },
-            region: { startLine: Math.max(1, place.line), startColumn: Math.max(1, place.column) },
-          },
-        };
-  const logical = object === undefined ? {} : { logicalLocations: [logicalLocationOf(object)] };
-  const location = { ...physical, ...logical };
+  const location: Record<string, object> = {};
+  if (place !== undefined && path !== undefined)
+    location['physicalLocation'] = {
+      artifactLocation: { uri: uriOf(path), uriBaseId: '%SRCROOT%' },
+      region: { startLine: Math.max(1, place.line), startColumn: Math.max(1, place.column) },
+    };
+  if (object !== undefined)
+    location['logicalLocations'] = [
+      { name: escapeText(object.name), fullyQualifiedName: escapeText(keyId(object)), kind: 'object' },
+    ];
   return Object.keys(location).length === 0 ? [] : [location];
 }
 
@@ -104,34 +93,25 @@ function rulesOf(diagnostics: readonly Diagnostic[]): readonly Rule[] {
 }
 
 function ruleDocument({ id, level }: Rule): object {
-  const text = DIAGNOSTIC_HELP[id];
-  return {
-    id,
-    name: id,
-    shortDescription: { text },
-    fullDescription: { text },
-    help: { text },
-    defaultConfiguration: { level },
-  };
+  const help = { text: DIAGNOSTIC_HELP[id] };
+  const defaultConfiguration = { level };
+  return { id, name: id, shortDescription: help, fullDescription: help, help, defaultConfiguration };
 }
 
 /** Findings without a file become tool notifications, because code scanning rejects results without a location. */
-function entriesOf(
-  diagnostics: readonly Diagnostic[],
-  rules: readonly Rule[],
-  pathOf: PathOf,
-): readonly Entry[] {
+function entriesOf(diagnostics: readonly Diagnostic[], rules: readonly Rule[], pathOf: PathOf): Entry[] {
   const indexOf = new Map(rules.map(({ id }, index) => [id, index]));
   const fingerprint = fingerprints();
   return diagnostics.map((diagnostic) => {
     const { place, code, severity: level } = diagnostic;
     const path = place === undefined ? undefined : pathOf(place);
     const locations = locationOf(diagnostic, path);
-    const message = messageOf(toDiagnosticDocument(diagnostic));
+    const document = toDiagnosticDocument(diagnostic);
+    const message = { text: [document.what, ...adviceLines(document)].map(messageText).join('\n') };
     const rule = { id: code, index: indexOf.get(code) ?? -1 };
     const value =
       path === undefined
-        ? { level, message, associatedRule: rule, ...(locations.length === 0 ? {} : { locations }) }
+        ? { level, message, associatedRule: rule, locations: unlessEmpty(locations) }
         : {
             ruleId: rule.id,
             ruleIndex: rule.index,
@@ -175,12 +155,7 @@ export function sarifText(diagnostics: readonly Diagnostic[], options: SarifOpti
     tool: { driver: { name: 'minutehand', version, semanticVersion: version, rules: ruleDocuments } },
     automationDetails: { id: `minutehand/${verb}/` },
     columnKind: 'utf16CodeUnits',
-    invocations: [
-      {
-        executionSuccessful: true,
-        ...(notifications.length === 0 ? {} : { toolExecutionNotifications: notifications }),
-      },
-    ],
+    invocations: [{ executionSuccessful: true, toolExecutionNotifications: unlessEmpty(notifications) }],
     results: of(true),
   };
   const log = {

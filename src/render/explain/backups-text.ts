@@ -1,12 +1,13 @@
-import type { BackupRow } from '#analysis/explain/plan-explanation.ts';
+import type { BackupRow, PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
-import { listed } from '#core/text/plural.ts';
+import { listed, plural } from '#core/text/plural.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { table } from '#render/text/table.ts';
+import { headedTable } from '#render/text/table.ts';
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
@@ -18,13 +19,13 @@ export function sizeText(bytes: number | undefined): string {
   return `${power === 0 ? value : value.toFixed(1)} ${UNITS[power] ?? ''}`;
 }
 
-export function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
+function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
   if (verifyingSince !== undefined) return 'in progress';
   return verification === undefined ? '-' : verificationText(verification, now);
 }
 
 /** For example `Ready,Incomplete`. The text is not escaped. */
-export function backupPhaseText({ phase, imported, observation, warnings, contents }: BackupRow): string {
+function backupPhaseText({ phase, imported, observation, warnings, contents }: BackupRow): string {
   const state = observation?.state;
   return [
     phase || '-',
@@ -38,41 +39,66 @@ export function backupPhaseText({ phase, imported, observation, warnings, conten
     .join(',');
 }
 
-function cells(backup: BackupRow, now: Instant): readonly string[] {
-  const { key, application, plan, takenAt, uri, sizeBytes, contents } = backup;
-  return [
-    key.namespace,
-    key.name,
-    `${application.kind}/${application.name}`,
-    plan ?? '-',
-    takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, ''),
-    takenAt === undefined ? '?' : distanceText(takenAt - now),
-    backupPhaseText(backup),
-    sizeText(sizeBytes),
-    testText(backup, now),
-    uri ?? '-',
-    listed(contents?.databases ?? [], 4) || '-',
-  ].map(escapeText);
-}
+/** The text of each column, before escaping. */
+const COLUMNS: Readonly<Record<string, (backup: BackupRow, now: Instant) => string>> = {
+  NAMESPACE: ({ key }) => key.namespace,
+  NAME: ({ key }) => key.name,
+  APPLICATION: ({ application }) => `${application.kind}/${application.name}`,
+  PLAN: ({ plan }) => plan ?? '-',
+  'TAKEN (UTC)': ({ takenAt }) => (takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, '')),
+  AGE: ({ takenAt }, now) => (takenAt === undefined ? '?' : distanceText(takenAt - now)),
+  PHASE: backupPhaseText,
+  SIZE: ({ sizeBytes }) => sizeText(sizeBytes),
+  'RESTORE TEST': testText,
+  ARTIFACT: ({ uri }) => uri ?? '-',
+  DATABASES: ({ contents }) => listed(contents?.databases ?? [], 4) || '-',
+};
 
 /** Renders one row per Backup, in the given order. */
 export function backupsText(backups: readonly BackupRow[], now: Instant, { palette }: TextOptions): string {
   if (backups.length === 0) return 'No backups were found.\n';
-  const [head = '', ...lines] = table(
-    [
-      'NAMESPACE',
-      'NAME',
-      'APPLICATION',
-      'PLAN',
-      'TAKEN (UTC)',
-      'AGE',
-      'PHASE',
-      'SIZE',
-      'RESTORE TEST',
-      'ARTIFACT',
-      'DATABASES',
-    ],
-    backups.map((backup) => cells(backup, now)),
-  );
-  return `${[palette.faint(head), ...lines].join('\n')}\n`;
+  const rows = backups.map((backup) => Object.values(COLUMNS).map((cell) => escapeText(cell(backup, now))));
+  return `${headedTable(Object.keys(COLUMNS), rows, palette).join('\n')}\n`;
+}
+
+function retentionText({ strategy, retention, retentionPaused }: PlanExplanation): string {
+  if (strategy?.isJobDriver === false) return "left to the strategy's driver";
+  if (retention === null) return 'all Backups; set minutehand.dev/retention to delete old ones';
+  return retentionPaused ? `${retention}, but nothing is deleted, because ${retentionPaused}` : retention;
+}
+
+function verifyText({ strategy, verify }: PlanExplanation): string {
+  if (strategy?.isJobDriver === false) return 'none; they need the Job driver';
+  return verify === 'each' ? 'after each backup' : (verify ?? 'none; set minutehand.dev/verify');
+}
+
+export function backupFacts(plan: PlanExplanation): readonly Fact[] {
+  const { application, parameters, className, strategy, destination, encryptionSecret } = plan;
+  const unknown = strategy
+    ? 'chosen by the strategy'
+    : `unknown without a BackupClass ${className} for this application`;
+  return [
+    { label: 'application', text: `${application.kind} ${application.name}` },
+    ...Object.entries(parameters).map(([name, value]) => ({ label: '', text: `${name}: ${value}` })),
+    { label: 'class', text: strategy ? `${className}, with ${strategy.kind} ${strategy.name}` : className },
+    { label: 'destination', text: destination ?? unknown },
+    ...(encryptionSecret ? [{ label: 'encrypted', text: `with the Secret ${encryptionSecret}` }] : []),
+    { label: 'keeps', text: retentionText(plan) },
+    { label: 'restore tests', text: verifyText(plan) },
+  ].map(({ label, text }) => ({ label, text: escapeText(text) }));
+}
+
+export function latestBackupFacts({ count, latest }: PlanExplanation, now: Instant): readonly Fact[] {
+  if (!count) return [{ label: 'Backups', text: count === null ? 'could not be read' : 'none found' }];
+  const facts = latest.map((backup) => {
+    const parts = [backup.key.name, backupPhaseText(backup)];
+    if (backup.sizeBytes !== undefined) parts.push(sizeText(backup.sizeBytes));
+    if (backup.verification || backup.verifyingSince) parts.push(`test ${testText(backup, now)}`);
+    const label = backup.takenAt ? distanceText(backup.takenAt - now) : '';
+    return { label, text: escapeText(parts.join(', ')) };
+  });
+  const older = count - latest.length;
+  return older === 0
+    ? facts
+    : [...facts, { label: '', text: `and ${plural(older, 'older one')}, which get backups lists` }];
 }

@@ -11,15 +11,13 @@ import { configKeyOf } from '#core/text/field-of.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { labelled } from '#render/plan/schedule-text.ts';
-import { verdictWord } from '#render/plan/verdict-style.ts';
-import { type Fact, verdictFacts } from '#render/plan/verdict-text.ts';
+import { type Fact, listFacts, verdictFacts, verdictWord } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { clockText, momentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { slotOutcomeText } from './outcome-text.ts';
-import { backupFacts, latestBackupFacts } from './plan-text.ts';
-import { remedyFacts } from './remedy-text.ts';
+import { backupFacts, latestBackupFacts } from './backups-text.ts';
+import { remedyFacts, slotOutcomeText } from './outcome-text.ts';
 import { ruleFacts, timingFacts } from './rules-text.ts';
 import { runHistoryFacts, runPhaseText } from './run-history-text.ts';
 
@@ -52,20 +50,7 @@ function ruleText(rule: RetentionExplanation): string {
 
 /** Describes each policy's retention rule and the controller that applies it. */
 function retentionFacts(rules: readonly RetentionExplanation[]): readonly Fact[] {
-  const more = rules.length - MOST;
-  return [
-    ...rules.slice(0, MOST).map((rule, index) => ({
-      label: index === 0 ? 'retention' : '',
-      text: ruleText(rule),
-    })),
-    ...(more > 0 ? [{ label: '', text: `and ${grouped(more)} more` }] : []),
-  ];
-}
-
-function section(title: string, facts: readonly Fact[], options: TextOptions): readonly string[] {
-  if (facts.length === 0) return [];
-  const lines = facts.map(({ label, text }) => labelled(label, text, options));
-  return [[options.palette.strong(title), ...lines].join('\n')];
+  return listFacts('retention', rules.map(ruleText), MOST, (count) => `${grouped(count)} more`);
 }
 
 function dueFacts(explanation: Explanation): readonly Fact[] {
@@ -76,10 +61,8 @@ function dueFacts(explanation: Explanation): readonly Fact[] {
     return [{ label: 'due', text: pinned ? 'no slot is due yet' : 'no slot is due since the anchor' }];
   }
   const { count, oldest, latest, fates } = owed;
-  const span =
-    count === 1
-      ? momentText(latest, timing.zone)
-      : `${momentText(oldest, timing.zone)} to ${momentText(latest, timing.zone)}`;
+  const [first, last] = [momentText(oldest, timing.zone), momentText(latest, timing.zone)];
+  const span = count === 1 ? last : `${first} to ${last}`;
   const older = count - fates.length;
   return [
     { label: 'due', text: `${plural(count, 'slot')}: ${span}` },
@@ -89,14 +72,8 @@ function dueFacts(explanation: Explanation): readonly Fact[] {
 }
 
 /** Omits the facts that the list of due slots already shows. */
-function withoutSlot({
-  slot: _slot,
-  superseded: _superseded,
-  expired: _expired,
-  runs: _runs,
-  foreseen,
-  ...rest
-}: Verdict): Verdict {
+function withoutSlot(verdict: Verdict): Verdict {
+  const { slot: _slot, superseded: _superseded, expired: _expired, runs: _runs, foreseen, ...rest } = verdict;
   return foreseen === undefined ? rest : { ...rest, foreseen: withoutSlot(foreseen) };
 }
 
@@ -130,13 +107,6 @@ function slotText({ slot, base, until, note }: ForecastSlot, { timing }: Explana
     parts.push(`base ${clockText(base, timing.zone)} and ${spanText(slot - base)} of jitter`);
   if (note !== undefined) parts.push(escapeText(note));
   return parts.join('; ');
-}
-
-function slotFacts(slots: readonly ForecastSlot[], explanation: Explanation): readonly Fact[] {
-  return slots.map((slot) => ({
-    label: distanceText(slot.slot - explanation.now),
-    text: slotText(slot, explanation),
-  }));
 }
 
 /** Explains why a past slot has no run. */
@@ -178,8 +148,9 @@ function previousFacts(explanation: Explanation): readonly Fact[] {
 }
 
 function nextFacts(explanation: Explanation): readonly Fact[] {
-  const { next } = explanation;
-  return next.length === 0 ? [{ label: 'next', text: 'none' }] : slotFacts(next, explanation);
+  const { next, now } = explanation;
+  if (next.length === 0) return [{ label: 'next', text: 'none' }];
+  return next.map((slot) => ({ label: distanceText(slot.slot - now), text: slotText(slot, explanation) }));
 }
 
 function differences({ mayDiffer }: Explanation): readonly Fact[] {
@@ -189,45 +160,38 @@ function differences({ mayDiffer }: Explanation): readonly Fact[] {
   }));
 }
 
+function unscheduledFacts({ unscheduled, handedOverFrom }: Explanation): readonly Fact[] {
+  if (!unscheduled) return [];
+  return [
+    { label: 'why', text: `${unscheduled.why}; ${handedOverFrom} ignores it, because it is handed over` },
+    { label: 'fix', text: `run Minutehand again, or hand the schedule back: ${unscheduled.handBack}` },
+  ];
+}
+
 export function explainText(explanation: Explanation, options: TextOptions): string {
-  const { key, now, verdict, timing, handedOverFrom, unscheduled, backup } = explanation;
+  const { key, now, verdict, timing, handedOverFrom, backup } = explanation;
   const { palette } = options;
   const scheduler = handedOverFrom
     ? [{ label: 'scheduler', text: `Minutehand, handed over from ${handedOverFrom}` }]
     : [];
+  const section = (title: string, facts: readonly Fact[]): readonly string[] => {
+    const lines = facts.map(({ label, text }) => labelled(label, text, options));
+    return lines.length === 0 ? [] : [[palette.strong(title), ...lines].join('\n')];
+  };
   const parts = [
     // The state is hypothetical, because explain writes nothing.
     `${palette.strong(objectText(key))}, if a tick ran now: ${verdictWord(verdict.code, palette)}`,
-    ...section(
-      'Nothing is scheduling it',
-      unscheduled
-        ? [
-            {
-              label: 'why',
-              text: `${unscheduled.why}; ${handedOverFrom} ignores it, because it is handed over`,
-            },
-            {
-              label: 'fix',
-              text: `run Minutehand again, or hand the schedule back: ${unscheduled.handBack}`,
-            },
-          ]
-        : [],
-      options,
-    ),
-    ...section('Backup', backup ? backupFacts(backup) : [], options),
-    ...section('Latest Backups', backup ? latestBackupFacts(backup, now) : [], options),
-    ...section('When', timingFacts(timing), options),
-    ...section(
-      'Rules',
-      [...scheduler, ...ruleFacts(explanation), ...retentionFacts(explanation.retention)],
-      options,
-    ),
-    ...section('So far', runHistoryFacts(explanation), options),
-    ...section('Latest events', eventFacts(explanation), options),
-    ...section(`What a tick would do now, ${utcText(now)}`, tickFacts(explanation), options),
-    ...section('Previous slots', previousFacts(explanation), options),
-    ...section('Next slots', nextFacts(explanation), options),
-    ...section('Possible differences from this forecast', differences(explanation), options),
+    ...section('Nothing is scheduling it', unscheduledFacts(explanation)),
+    ...section('Backup', backup ? backupFacts(backup) : []),
+    ...section('Latest Backups', backup ? latestBackupFacts(backup, now) : []),
+    ...section('When', timingFacts(timing)),
+    ...section('Rules', [...scheduler, ...ruleFacts(explanation), ...retentionFacts(explanation.retention)]),
+    ...section('So far', runHistoryFacts(explanation)),
+    ...section('Latest events', eventFacts(explanation)),
+    ...section(`What a tick would do now, ${utcText(now)}`, tickFacts(explanation)),
+    ...section('Previous slots', previousFacts(explanation)),
+    ...section('Next slots', nextFacts(explanation)),
+    ...section('Possible differences from this forecast', differences(explanation)),
   ];
   return `${parts.join('\n\n')}\n`;
 }

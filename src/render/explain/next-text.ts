@@ -7,8 +7,8 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { localText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { table } from '#render/text/table.ts';
-import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { headedTable } from '#render/text/table.ts';
+import { incompleteLines, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 
 interface Row {
   readonly schedule: ScheduleForecast;
@@ -66,16 +66,19 @@ export function nextSlotsText(
     .map(targetShortener(schedules))
     .flatMap((schedule) => schedule.slots.map((slot): Row => ({ schedule, slot })))
     .sort((a, b) => a.slot.slot - b.slot.slot || compareKeys(a.schedule.key, b.schedule.key));
-  const [head = '', ...lines] = table(
-    ['UTC', ...(hasZones ? ['LOCAL'] : []), 'IN', 'OBJECT', ...(hasTargets ? ['TARGET'] : []), 'NOTE'],
-    rows.map((row) => cells(row, now, hasTargets, hasZones)),
-  );
-  const listed = rows.length === 0 ? [] : [options.palette.faint(head), ...lines];
+  const head = [
+    'UTC',
+    ...(hasZones ? ['LOCAL'] : []),
+    'IN',
+    'OBJECT',
+    ...(hasTargets ? ['TARGET'] : []),
+    'NOTE',
+  ];
+  const lines = rows.map((row) => cells(row, now, hasTargets, hasZones));
+  const listed = rows.length === 0 ? [] : headedTable(head, lines, options.palette);
   const none = schedules
     .filter(({ slots }) => slots.length === 0)
     .map(({ key, why = '' }) => `No next slot for ${objectText(key)}: ${escapeText(why)}.`);
   const gap = listed.length > 0 && none.length > 0 ? [''] : [];
-  const missing = incompleteText(options);
-  const end = missing === undefined ? [] : ['', missing];
-  return `${[...listed, ...gap, ...none, ...end].join('\n')}\n`;
+  return `${[...listed, ...gap, ...none, ...incompleteLines(options)].join('\n')}\n`;
 }

@@ -1,8 +1,8 @@
 import { splitLogs } from '#core/decide/pod-cause.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
-import { colorOfOrderState } from '#render/plan/order-tone.ts';
 import { labelled } from '#render/plan/schedule-text.ts';
+import { orderStateWord } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -14,7 +14,7 @@ export function orderText({ work }: PlannedOrder, options: TextOptions): string 
   // The state is hypothetical, because explain writes nothing.
   const condition = steps.length === 0 || outcome !== undefined ? '' : ', if a tick ran now';
   const why = reason === undefined ? '' : ` (${escapeText(reason)})`;
-  const heading = `${palette.strong(objectText(keyOf(source.object)))}${condition}: ${palette[colorOfOrderState(state)](state)}${why}`;
+  const heading = `${palette.strong(objectText(keyOf(source.object)))}${condition}: ${orderStateWord(state, palette)}${why}`;
   const { text, logs } = splitLogs(detail ?? '');
   const lines = [
     ...(detail === undefined ? [] : [{ label: steps.length === 0 ? 'because' : 'would report', text }]),

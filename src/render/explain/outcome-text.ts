@@ -1,45 +1,31 @@
 import type { Explanation } from '#analysis/explain/explanation.ts';
 import type { DueSlot } from '#analysis/past/due-slots.ts';
+import type { Verdict } from '#core/model/verdict.ts';
+import { slotDeadline } from '#core/slot/decide-slot.ts';
 import { listed } from '#core/text/plural.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { distanceText, spanText } from '#core/text/span-text.ts';
+import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { isUtc, localText, momentText, utcText } from '#render/text/moment-text.ts';
+import { momentText, shortMomentText } from '#render/text/moment-text.ts';
 
 function runNames({ runs = [] }: DueSlot): string {
   return listed(runs.map(escapeText));
 }
 
-function suspendedText({ rules }: Explanation): string {
-  switch (rules.suspendedSlots) {
-    case 'consumed':
-      return 'it passed while suspended and will not run';
-    case 'owed':
-      return 'it stays due until the schedule is resumed';
-    case 'none':
-      return '';
-  }
-}
+const SUSPENDED = {
+  consumed: 'it passed while suspended and will not run',
+  owed: 'it stays due until the schedule is resumed',
+  none: '',
+};
 
-function shortMoment(at: Instant, { timing }: Explanation): string {
-  return timing.zone === undefined || isUtc(timing.zone) ? utcText(at) : localText(at, timing.zone);
-}
-
-function expiredText({ wantedUntil }: DueSlot, explanation: Explanation): string {
-  return wantedUntil === undefined ? '' : `its deadline was ${shortMoment(wantedUntil, explanation)}`;
-}
-
-function heldText(outcome: DueSlot, explanation: Explanation): string {
-  const { detail = '' } = explanation.verdict;
-  const by =
-    outcome.runs === undefined || outcome.runs.length === 0 ? escapeText(detail) : `by ${runNames(outcome)}`;
-  switch (explanation.rules.heldSlots) {
-    case 'consumed':
-      return explanation.verdict.code === 'observed' ? `${by}, and skipped` : `${by}, and would be skipped`;
-    case 'kept':
-      return outcome.wantedUntil === undefined
-        ? by
-        : `${by}; it can start until ${shortMoment(outcome.wantedUntil, explanation)}`;
-  }
+function heldText(outcome: DueSlot, { verdict, rules, timing }: Explanation): string {
+  const { runs, wantedUntil } = outcome;
+  const by = runs?.length ? `by ${runNames(outcome)}` : escapeText(verdict.detail ?? '');
+  if (rules.heldSlots === 'consumed')
+    return verdict.code === 'observed' ? `${by}, and skipped` : `${by}, and would be skipped`;
+  return wantedUntil === undefined
+    ? by
+    : `${by}; it can start until ${shortMomentText(wantedUntil, timing.zone)}`;
 }
 
 /** Describes a slot that fires. Its run may already exist even though the status does not record it yet. */
@@ -51,6 +37,8 @@ function firedText(outcome: DueSlot, { verdict, lastRun }: Explanation): string 
 
 /** Returns the detail that follows the outcome code. */
 function because(outcome: DueSlot, explanation: Explanation): string {
+  const { by, wantedUntil } = outcome;
+  const { zone } = explanation.timing;
   switch (outcome.code) {
     case 'fired':
       return firedText(outcome, explanation);
@@ -59,11 +47,11 @@ function because(outcome: DueSlot, explanation: Explanation): string {
     case 'held':
       return heldText(outcome, explanation);
     case 'expired':
-      return expiredText(outcome, explanation);
+      return wantedUntil === undefined ? '' : `its deadline was ${shortMomentText(wantedUntil, zone)}`;
     case 'superseded':
-      return outcome.by === undefined ? '' : `by ${shortMoment(outcome.by, explanation)}`;
+      return by === undefined ? '' : `by ${shortMomentText(by, zone)}`;
     case 'suspended':
-      return suspendedText(explanation);
+      return SUSPENDED[explanation.rules.suspendedSlots];
     case 'conflict':
       return `the name ${runNames(outcome)} is taken`;
     case 'empty':
@@ -86,4 +74,62 @@ export function slotOutcomeText(outcome: DueSlot, explanation: Explanation): str
   const word = explanation.verdict.code === 'observed' ? `forecast as ${outcome.code}` : outcome.code;
   const joint = why.startsWith('by ') ? ' ' : ', ';
   return `${momentText(outcome.slot, explanation.timing.zone)}: ${word}${why === '' ? '' : joint + why}`;
+}
+
+function heldUntil(verdict: Verdict, { rules, timing }: Explanation): string {
+  const { runs = [], slot } = verdict;
+  const what = runs.length === 0 ? 'that is resolved' : `${listed(runs.map(escapeText))} ends`;
+  const until = slot === undefined ? undefined : slotDeadline(slot, rules);
+  const deadline = until === undefined ? '' : `; it expires after ${momentText(until, timing.zone)}`;
+  return `it fires once ${what}${deadline}`;
+}
+
+const RESUMING = {
+  consumed: 'resume it to run future slots; missed slots do not run',
+  owed: 'resume it to run the latest missed slot at once, if its deadline has not passed',
+  none: undefined,
+};
+
+/** Describes the action or event that would change the verdict, if any. */
+function change(verdict: Verdict, explanation: Explanation): string | undefined {
+  switch (verdict.code) {
+    case 'waiting':
+      return verdict.next === undefined
+        ? 'use an expression that matches a future time'
+        : `wait for its next slot ${distanceText(verdict.next - explanation.now)}, or edit the schedule`;
+    case 'held':
+      return explanation.rules.heldSlots === 'consumed' ? undefined : heldUntil(verdict, explanation);
+    case 'expired': {
+      const late = spanText(verdict.lateSeconds ?? 0);
+      return `raise the deadline above ${late} to allow this delay; the next slot is not affected`;
+    }
+    case 'suspended':
+      return explanation.suspended ? RESUMING[explanation.rules.suspendedSlots] : undefined;
+    case 'empty':
+      return 'add or resume a target before the next slot';
+    case 'invalid':
+      return escapeText(explanation.timing.refused?.fix ?? 'use a valid expression and time zone');
+    case 'unreadable':
+      return 'fix the read errors';
+    case 'conflict':
+      return `delete or rename ${listed((verdict.runs ?? []).map(escapeText))}`;
+    case 'failed':
+    case 'deferred':
+      return 'the next tick tries again';
+    case 'fired': {
+      // Nothing can change the verdict once the run exists.
+      if (explanation.lastRun !== undefined && verdict.runs?.includes(explanation.lastRun.name))
+        return undefined;
+      const stop = explanation.rules.suspendedSlots === 'none' ? 'edit' : 'suspend';
+      return `to prevent the run, ${stop} the schedule before the tick`;
+    }
+    case 'observed':
+    case 'deleting':
+      return undefined;
+  }
+}
+
+export function remedyFacts(explanation: Explanation): readonly Fact[] {
+  const text = explanation.unscheduled ? undefined : change(explanation.verdict, explanation);
+  return text === undefined ? [] : [{ label: 'hint', text }];
 }

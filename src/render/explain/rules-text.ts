@@ -1,5 +1,4 @@
 import type { Explanation, RulesExplanation, TimingExplanation } from '#analysis/explain/explanation.ts';
-import type { HistoryPool } from '#core/run/history.ts';
 import { grouped } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
@@ -20,22 +19,16 @@ function zoneText({ zoneName, zoneProblem, zoneOrigin }: TimingExplanation): str
   }
 }
 
-function clocksText({ dst }: TimingExplanation): string {
-  switch (dst) {
-    case 'clean':
-      return 'a time skipped by a clock change does not run, and a repeated time runs twice (clean)';
-    case 'safe':
-      return 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once (safe)';
-  }
-}
+const CLOCK_CHANGES = {
+  clean: 'a time skipped by a clock change does not run, and a repeated time runs twice (clean)',
+  safe: 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once (safe)',
+};
 
 export function timingFacts(timing: TimingExplanation): readonly Fact[] {
-  const { zone } = timing;
-  const moves = zone !== undefined && !isUtc(zone);
   return [
     { label: 'schedule', text: scheduleText(timing) },
     { label: 'zone', text: zoneText(timing) },
-    ...(moves ? [{ label: 'clocks', text: clocksText(timing) }] : []),
+    ...(isUtc(timing.zone) ? [] : [{ label: 'clocks', text: CLOCK_CHANGES[timing.dst] }]),
     ...jitterFacts(timing),
   ];
 }
@@ -82,24 +75,18 @@ function concurrencyText({ concurrency, heldSlots, deadlineSeconds }: RulesExpla
   }
 }
 
-function pauseText({ suspendedSlots }: RulesExplanation): string {
-  switch (suspendedSlots) {
-    case 'consumed':
-      return 'slots that pass while suspended do not run later';
-    case 'owed':
-      return 'the latest missed slot runs on resume, if it is within its deadline';
-    case 'none':
-      return 'this kind cannot be suspended';
-  }
-}
-
-function poolText({ phases, limit }: HistoryPool): string {
-  return `the latest ${grouped(limit)} that ${phases.join(' or ')}`;
-}
+const SUSPENSION = {
+  consumed: 'slots that pass while suspended do not run later',
+  owed: 'the latest missed slot runs on resume, if it is within its deadline',
+  none: 'this kind cannot be suspended',
+};
 
 function historyText({ history }: RulesExplanation): string {
   if (history.length === 0) return 'finished runs are kept';
-  return `keeps ${history.map(poolText).join(' and ')}`;
+  const pools = history.map(
+    ({ phases, limit }) => `the latest ${grouped(limit)} that ${phases.join(' or ')}`,
+  );
+  return `keeps ${pools.join(' and ')}`;
 }
 
 /** A Plan shows only the rules that it sets. Its history limits count BackupJobs, and not Backups. */
@@ -107,7 +94,7 @@ export function ruleFacts({ rules, backup, suspended }: Explanation): readonly F
   return [
     { label: 'deadline', text: deadlineText(rules), isSet: rules.deadlineSeconds !== undefined },
     { label: 'concurrency', text: concurrencyText(rules), isSet: rules.concurrency !== 'Allow' },
-    { label: 'suspension', text: pauseText(rules), isSet: suspended },
+    { label: 'suspension', text: SUSPENSION[rules.suspendedSlots], isSet: suspended },
     { label: backup ? 'BackupJobs' : 'history', text: historyText(rules), isSet: rules.history.length > 0 },
   ].filter(({ isSet }) => isSet || !backup);
 }

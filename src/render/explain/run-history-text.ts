@@ -3,6 +3,7 @@ import { listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
+import { listFacts } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
 
@@ -37,24 +38,6 @@ function manualRunText({ finishedAt, madeAt, ...run }: ManualRun, { now, timing 
   return `${what}, created ${momentText(madeAt, timing.zone)}, ${end}`;
 }
 
-function manualFacts(explanation: Explanation): readonly Fact[] {
-  const { byHand } = explanation;
-  const older = byHand.length - MAX_MANUAL_RUNS;
-  return [
-    ...byHand.slice(0, MAX_MANUAL_RUNS).map((run, index) => ({
-      label: index === 0 ? 'manual' : '',
-      text: manualRunText(run, explanation),
-    })),
-    ...(older > 0 ? [{ label: '', text: `and ${plural(older, 'older one')}` }] : []),
-  ];
-}
-
-function lastRunFact(explanation: Explanation): Fact {
-  const { lastRun, byHand } = explanation;
-  const none = byHand.length === 0 ? 'none found' : 'no scheduled run found';
-  return { label: 'last run', text: lastRun === undefined ? none : lastRunText(lastRun, explanation) };
-}
-
 function unfinishedFacts({ active, byHand }: Explanation): readonly Fact[] {
   if (active.length === 0) return [];
   const made = new Set(byHand.map(({ name }) => name));
@@ -79,29 +62,22 @@ function anchorFact({ at, from }: Explanation['anchor'], { timing }: Explanation
 }
 
 export function runHistoryFacts(explanation: Explanation): readonly Fact[] {
-  const { anchor, proved, lastSuccess, timing, now } = explanation;
+  const { anchor, proved, lastRun, byHand, lastSuccess, failures, timing, now } = explanation;
+  const moment = (at: Instant): string => momentText(at, timing.zone);
+  const noRun = byHand.length === 0 ? 'none found' : 'no scheduled run found';
+  const manual = byHand.map((run) => manualRunText(run, explanation));
+  const unrecorded = 'its run exists but is not recorded in the status';
+  const success =
+    lastSuccess === undefined
+      ? 'none is known'
+      : `${moment(lastSuccess)}, ${distanceText(lastSuccess - now)}`;
   return [
     ...(explanation.backup && !explanation.owed ? [] : [anchorFact(anchor, explanation)]),
-    ...(proved === undefined
-      ? []
-      : [
-          {
-            label: 'unrecorded',
-            text: `${momentText(proved, timing.zone)}, its run exists but is not recorded in the status`,
-          },
-        ]),
-    lastRunFact(explanation),
-    ...manualFacts(explanation),
-    {
-      label: 'last success',
-      text:
-        lastSuccess === undefined
-          ? 'none is known'
-          : `${momentText(lastSuccess, timing.zone)}, ${distanceText(lastSuccess - now)}`,
-    },
-    ...(explanation.failures === undefined || explanation.failures === 0
-      ? []
-      : [{ label: 'failures', text: `${plural(explanation.failures, 'slot')} in a row` }]),
+    ...(proved === undefined ? [] : [{ label: 'unrecorded', text: `${moment(proved)}, ${unrecorded}` }]),
+    { label: 'last run', text: lastRun === undefined ? noRun : lastRunText(lastRun, explanation) },
+    ...listFacts('manual', manual, MAX_MANUAL_RUNS, (count) => plural(count, 'older one')),
+    { label: 'last success', text: success },
+    ...(failures ? [{ label: 'failures', text: `${plural(failures, 'slot')} in a row` }] : []),
     ...unfinishedFacts(explanation),
   ];
 }

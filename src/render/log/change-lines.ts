@@ -5,6 +5,7 @@ import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { LogLevel, LogLine } from './log-line.ts';
@@ -14,31 +15,18 @@ type Owner = Pick<
   'schedule' | 'order' | 'policy' | 'verdict' | 'state' | 'reason' | 'slot' | 'lateSeconds'
 >;
 
-function levelOf(state: AppliedChange['state']): LogLevel {
-  switch (state) {
-    case 'done':
-    case 'unnecessary':
-      return 'info';
-    case 'skipped':
-      return 'warn';
-    case 'failed':
-      return 'error';
-  }
-}
+const LEVELS: Readonly<Record<AppliedChange['state'], LogLevel>> = {
+  done: 'info',
+  unnecessary: 'info',
+  skipped: 'warn',
+  failed: 'error',
+};
 
 /** Describes a change. Events are shown by reason, because their names are generated. */
 function describeChange({ change }: AppliedChange): string {
-  switch (change.verb) {
-    case 'create':
-    case 'delete':
-    case 'annotate':
-    case 'release':
-      return `${change.verb} ${keyText(change.key)}`;
-    case 'apply':
-      return `status of ${keyText(change.key)}`;
-    case 'event':
-      return typeof change.object.reason === 'string' ? `event ${change.object.reason}` : 'event';
-  }
+  if (change.verb === 'event')
+    return typeof change.object.reason === 'string' ? `event ${change.object.reason}` : 'event';
+  return `${change.verb === 'apply' ? 'status of' : change.verb} ${keyText(change.key)}`;
 }
 
 function documentOf({ type, key }: { readonly type: ResourceType; readonly key: ObjectKey }): ObjectDocument {
@@ -52,7 +40,7 @@ function changeLine(applied: AppliedChange, owner: Owner): LogLine<'change'> {
   const masked = message === undefined ? undefined : maskText(message, newMask());
   const why = masked === undefined ? '' : `, ${masked}`;
   return {
-    level: levelOf(state),
+    level: LEVELS[state],
     msg: `${describeChange(applied)}: ${state}${why}`,
     type: 'change',
     ...owner,
@@ -67,34 +55,20 @@ function changeLine(applied: AppliedChange, owner: Owner): LogLine<'change'> {
 
 /** Whether a change results from the verdict: the status write, or a create or event for the verdict's slot. */
 function followsFrom(change: AppliedChange['change'], { slot }: Verdict): boolean {
-  switch (change.verb) {
-    case 'apply':
-      return true;
-    case 'create':
-    case 'event':
-      return ('slot' in change ? change.slot : undefined) === slot;
-    case 'delete':
-    case 'annotate':
-    case 'release':
-      return false;
-  }
+  if (change.verb !== 'create' && change.verb !== 'event') return change.verb === 'apply';
+  return ('slot' in change ? change.slot : undefined) === slot;
 }
 
 function ofVerdict({ code, reason, slot, lateSeconds }: Verdict): Owner {
-  return {
-    verdict: code,
-    ...(reason === undefined ? {} : { reason }),
-    ...(slot === undefined ? {} : { slot: formatInstant(slot) }),
-    ...(lateSeconds === undefined ? {} : { lateSeconds }),
-  };
+  const time = slot === undefined ? undefined : formatInstant(slot);
+  return omitUndefined({ verdict: code, reason, slot: time, lateSeconds });
 }
 
 /** Returns one log line per change, in write order. */
-export function changeLines({
-  schedules,
-  retention,
-  works,
-}: Pick<ApplyReport, 'schedules' | 'retention' | 'works'>): readonly LogLine<'change'>[] {
+export function changeLines(
+  report: Pick<ApplyReport, 'schedules' | 'retention' | 'works'>,
+): readonly LogLine<'change'>[] {
+  const { schedules, retention, works } = report;
   return [
     ...schedules.flatMap(({ schedule, verdict, applied }) => {
       const owner = { schedule: documentOf(schedule) };

@@ -4,22 +4,13 @@ import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import type { LogLevel, LogLine } from './log-line.ts';
 
-function levelOf(severity: Severity): LogLevel {
-  switch (severity) {
-    case 'error':
-      return 'error';
-    case 'warning':
-      return 'warn';
-    case 'note':
-      return 'info';
-  }
-}
+const LEVELS: Readonly<Record<Severity, LogLevel>> = { error: 'error', warning: 'warn', note: 'info' };
 
 export function diagnosticLine(diagnostic: Diagnostic): LogLine<'diagnostic'> {
   const { severity, object } = diagnostic;
   const document = toDiagnosticDocument(diagnostic);
   const subject = object === undefined ? '' : `${keyText(object)}: `;
-  return { level: levelOf(severity), msg: `${subject}${document.what}`, type: 'diagnostic', ...document };
+  return { level: LEVELS[severity], msg: `${subject}${document.what}`, type: 'diagnostic', ...document };
 }
 
 const PREFIX = /^(error|warning|note): /;
@@ -27,6 +18,6 @@ const PREFIX = /^(error|warning|note): /;
 /** Wraps a plain message. Its first word determines the level. */
 export function messageLine(text: string): LogLine<'message'> {
   const [prefix = '', severity] = PREFIX.exec(text) ?? [];
-  const level = severity === 'error' || severity === 'warning' ? levelOf(severity) : 'info';
+  const level = severity === 'error' || severity === 'warning' ? LEVELS[severity] : 'info';
   return { level, msg: maskText(text.slice(prefix.length).trimEnd(), newMask()), type: 'message' };
 }

@@ -13,8 +13,7 @@ import {
 import type { Verdict } from '#core/model/verdict.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { stateCountsText } from '#render/plan/order-counts-text.ts';
-import { verdictCounts } from '#render/plan/summary-text.ts';
+import { stateCountsText, verdictCounts } from '#render/plan/summary-text.ts';
 import type { LogLevel, LogLine } from './log-line.ts';
 
 type Counts = Readonly<Record<string, number>>;
@@ -100,30 +99,16 @@ function sentence(
   const written = Object.entries(changes.outcomes).map(([word, count]) => `${grouped(count)} ${word}`);
   const orderSummary = orders === undefined ? undefined : stateCountsText(orders.states);
   const writes = written.length === 0 ? 'no changes' : `changes: ${written.join(', ')}`;
-  return [
-    end,
-    `${plural(verdicts.length, 'schedule')}${sums}`,
-    ...(orderSummary === undefined ? [] : [orderSummary]),
-    writes,
-  ].join('; ');
+  const parts = [end, `${plural(verdicts.length, 'schedule')}${sums}`, orderSummary, writes];
+  return parts.filter((part) => part !== undefined).join('; ');
 }
 
 export function tickLine(
   record: TickRecord,
   { version, dryRun, told, cause }: TickLineOptions,
 ): LogLine<'tick'> {
-  const {
-    exitCode,
-    now,
-    outcome,
-    durations,
-    requests,
-    lag,
-    shard,
-    health = [],
-    healthComplete,
-    notifications,
-  } = record;
+  const { exitCode, now, outcome, durations, requests, lag, shard } = record;
+  const { health = [], healthComplete, notifications } = record;
   const verdicts = outcome === undefined ? [] : finalVerdicts(outcome).map(({ verdict }) => verdict);
   const part = outcome === undefined ? {} : outcomePart(outcome, verdicts);
   return {

@@ -11,26 +11,16 @@ export interface BackfillRange {
   readonly maxCreatesPerLane?: number | undefined;
 }
 
-function whyLeft(
-  leftBy: NonNullable<Backfill['leftBy']>,
-  { maxCreates, maxCreatesPerLane }: BackfillRange,
-): string {
-  switch (leftBy) {
-    case 'budget':
-      return `--max-creates is ${maxCreates}`;
-    case 'lane':
-      return `budgets.maxCreatesPerLane is ${maxCreatesPerLane}`;
-    case 'concurrency':
-      return 'its concurrencyPolicy lets one slot run at a time; --despite-running starts all at once';
-  }
-}
-
 function leftText({ left, leftBy }: Backfill, range: BackfillRange): string[] {
   if (leftBy === undefined) return [];
   const [stays, it] = left === 1 ? ['is', 'it'] : ['are', 'them'];
-  const why = whyLeft(leftBy, range);
+  const reasons = {
+    budget: `--max-creates is ${range.maxCreates}`,
+    lane: `budgets.maxCreatesPerLane is ${range.maxCreatesPerLane}`,
+    concurrency: 'its concurrencyPolicy lets one slot run at a time; --despite-running starts all at once',
+  };
   return [
-    `${plural(left, 'missing run')} ${stays} left: ${why}. Run the command again later to create ${it}.`,
+    `${plural(left, 'missing run')} ${stays} left: ${reasons[leftBy]}. Run the command again later to create ${it}.`,
   ];
 }
 

@@ -1,20 +1,16 @@
 import type { Handover } from '#core/kind/handover.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { table } from '#render/text/table.ts';
+import { headedTable } from '#render/text/table.ts';
 
 export function handoversText(handovers: readonly Handover[], { palette }: TextOptions): string {
   if (handovers.length === 0) return 'No schedules are handed over.\n';
-  const [head = '', ...lines] = table(
-    ['NAMESPACE', 'KIND', 'NAME', 'PAUSED'],
-    handovers.map(({ key, paused }) =>
-      [key.namespace, key.kind, key.name, paused ? 'yes' : 'no'].map(escapeText),
-    ),
+  const rows = handovers.map(({ key, paused }) =>
+    [key.namespace, key.kind, key.name, paused ? 'yes' : 'no'].map(escapeText),
   );
   const edits = new Map(handovers.map(({ key, handBack }) => [key.kind, handBack]));
   return [
-    palette.faint(head),
-    ...lines,
+    ...headedTable(['NAMESPACE', 'KIND', 'NAME', 'PAUSED'], rows, palette),
     '',
     'Without Minutehand, these schedules stay suspended. Hand them back before you uninstall it:',
     ...[...edits].map(([kind, edit]) => `  ${kind}: ${edit}`),

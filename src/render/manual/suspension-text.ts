@@ -43,16 +43,9 @@ export function suspendedText(
   }
   if (undoneBy !== undefined && outcome === 'done')
     return `${what} was suspended, but only until ${undoneBy} applies it again.\n`;
-  switch (outcome) {
-    case 'unchanged':
-      return `${what} is already suspended: nothing was written.\n`;
-    case 'done':
-      return `${what} was suspended: no new runs start until it is resumed, and active runs continue. ${PASSING[slots]}\n`;
-    case 'client':
-    case 'server':
-    case 'refused':
-      return `${what} would be suspended. ${PASSING[slots]}\n${DRY[outcome]}\n`;
-  }
+  if (outcome === 'unchanged') return `${what} is already suspended: nothing was written.\n`;
+  if (outcome !== 'done') return `${what} would be suspended. ${PASSING[slots]}\n${DRY[outcome]}\n`;
+  return `${what} was suspended: no new runs start until it is resumed, and active runs continue. ${PASSING[slots]}\n`;
 }
 
 /** Previews the next tick for a schedule that is about to be resumed. */
@@ -67,14 +60,7 @@ export function resumePreviewText(
 
 export function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undoneBy }: Limits = {}): string {
   const what = objectText(key);
-  switch (outcome) {
-    case 'unchanged':
-      return `${what} is not suspended: nothing was written.\n`;
-    case 'done':
-      return `${what} was resumed${undoneBy === undefined ? '' : `, but only until ${undoneBy} applies it again`}.\n`;
-    case 'client':
-    case 'server':
-    case 'refused':
-      return `${DRY[outcome]}\n`;
-  }
+  if (outcome === 'unchanged') return `${what} is not suspended: nothing was written.\n`;
+  if (outcome !== 'done') return `${DRY[outcome]}\n`;
+  return `${what} was resumed${undoneBy === undefined ? '' : `, but only until ${undoneBy} applies it again`}.\n`;
 }

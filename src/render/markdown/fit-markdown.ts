@@ -79,10 +79,6 @@ function fittingLines(text: string, limit: number): string {
   return left < 0 ? '' : kept.join('\n') + HEAD_CUT;
 }
 
-function sum(sizes: readonly number[]): number {
-  return sizes.reduce((total, size) => total + size, 0);
-}
-
 /**
  * Chooses the full or brief form of each section, most dangerous first. Up to half of the space is reserved
  * for names, which help a reviewer more than one more diff.
@@ -93,7 +89,7 @@ function chooseForms(
 ): readonly (Form | undefined)[] {
   const names = Math.floor(available / 2);
   let left = available;
-  let waiting = sum(sizes.map(({ brief }) => brief));
+  let waiting = sizes.reduce((sum, { brief }) => sum + brief, 0);
   const inFull = sizes.map(({ full, brief }) => {
     const fits = full <= left - Math.min(waiting - brief, names);
     if (fits) {
@@ -119,10 +115,7 @@ function written(
   const [full, brief] = [of('full'), of('brief')];
   const names = brief.length === 0 ? '' : BY_NAME + brief.join('');
   const leftOut = pieces.length - full.length - brief.length;
-  return {
-    text: full.join('') + names,
-    shown: { full: full.length, brief: brief.length, leftOut },
-  };
+  return { text: full.join('') + names, shown: { full: full.length, brief: brief.length, leftOut } };
 }
 
 /**
@@ -135,10 +128,8 @@ export function fitMarkdown(comment: MarkdownComment, options: FitOptions = {}):
   const pieces = [...comment.sections].sort((a, b) => a.rank - b.rank).map(pieceOf);
   const count = pieces.length;
   const startOf = (head: string): string => `${comment.marker}\n${head.trimEnd()}\n\n`;
-  const whole = written(
-    pieces,
-    pieces.map(({ full }) => (full === undefined ? 'brief' : 'full')),
-  );
+  const longestForms = pieces.map(({ full }) => (full === undefined ? 'brief' : 'full'));
+  const whole = written(pieces, longestForms);
   const folded = (text: string): string =>
     comment.fold === undefined || text === '' ? text : `${collapsibleSection(comment.fold, text)}\n`;
   const body = startOf(comment.head) + folded(whole.text) + (comment.foot ?? '');
@@ -149,10 +140,7 @@ export function fitMarkdown(comment: MarkdownComment, options: FitOptions = {}):
   if (frame > limit) throw new RangeError(`a comment limit of ${limit} characters is too small`);
   const start = startOf(fittingLines(comment.head, limit - frame));
   const available = limit - (start + longestNote + folded(BY_NAME)).length;
-  const sizes = pieces.map(({ full, brief }) => ({
-    full: full?.length ?? Number.POSITIVE_INFINITY,
-    brief: brief.length,
-  }));
+  const sizes = pieces.map(({ full, brief }) => ({ full: full?.length ?? Infinity, brief: brief.length }));
   const { text, shown } = written(pieces, chooseForms(sizes, available));
   return { body: finish(start + noteOf(shown, fullReport) + folded(text)), shown };
 }

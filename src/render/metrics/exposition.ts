@@ -22,13 +22,10 @@ export function expositionText(families: readonly MetricFamily[]): string {
   for (const { definition, samples } of families) {
     const { name, help } = definition;
     chunks.push(`# HELP ${name} ${help}\n# TYPE ${name} gauge\n`);
-    for (let first = 0; first < samples.length; first += CHUNK)
-      chunks.push(
-        samples
-          .slice(first, first + CHUNK)
-          .map((sample) => sampleLine(definition, sample))
-          .join(''),
-      );
+    for (let first = 0; first < samples.length; first += CHUNK) {
+      const lines = samples.slice(first, first + CHUNK).map((sample) => sampleLine(definition, sample));
+      chunks.push(lines.join(''));
+    }
   }
   return chunks.join('');
 }

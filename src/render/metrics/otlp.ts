@@ -3,49 +3,22 @@ import type { MetricFamily } from './tick-metrics.ts';
 /** Resource attributes, such as `service.name`. */
 export type ResourceAttributes = Readonly<Record<string, string>>;
 
-interface KeyValue {
-  readonly key: string;
-  readonly value: { readonly stringValue: string };
-}
-
-interface DataPoint {
-  readonly attributes: readonly KeyValue[];
-  /** Protobuf JSON encodes 64-bit integers as strings. */
-  readonly timeUnixNano: string;
-  readonly asDouble: number;
-}
-
-interface OtlpMetric {
-  readonly name: string;
-  readonly description: string;
-  readonly unit: string;
-  readonly gauge: { readonly dataPoints: readonly DataPoint[] };
-}
-
 /** The subset of `ExportMetricsServiceRequest` (opentelemetry-proto v1) needed for gauges. */
-export interface OtlpRequest {
-  readonly resourceMetrics: readonly {
-    readonly resource: { readonly attributes: readonly KeyValue[] };
-    readonly scopeMetrics: readonly {
-      readonly scope: { readonly name: string; readonly version: string };
-      readonly metrics: readonly OtlpMetric[];
-    }[];
-  }[];
+export type OtlpRequest = ReturnType<typeof otlpRequest>;
+
+interface OtlpOptions {
+  readonly resource: ResourceAttributes;
+  readonly version: string;
+  /** Milliseconds since 1970. */
+  readonly atMs: number;
 }
 
-function keyValues(words: readonly (readonly [string, string])[]): readonly KeyValue[] {
+function keyValues(words: readonly (readonly [string, string])[]) {
   return words.map(([key, stringValue]) => ({ key, value: { stringValue } }));
 }
 
-/** @param atMs milliseconds since 1970 */
-export function otlpRequest(
-  families: readonly MetricFamily[],
-  {
-    resource,
-    version,
-    atMs,
-  }: { readonly resource: ResourceAttributes; readonly version: string; readonly atMs: number },
-): OtlpRequest {
+export function otlpRequest(families: readonly MetricFamily[], { resource, version, atMs }: OtlpOptions) {
+  // Protobuf JSON encodes 64-bit integers as strings.
   const timeUnixNano = `${Math.trunc(atMs)}000000`;
   const metrics = families.map(({ definition, samples }) => {
     const { dotted, help, unit, labels } = definition;

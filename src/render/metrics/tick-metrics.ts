@@ -40,25 +40,16 @@ function single(definition: MetricDefinition, value: number): MetricFamily {
 }
 
 /** Emits every label combination, including zeros, because receivers keep the last value of an omitted series. */
-function pairs<Row extends string, Column extends string>(
-  definition: MetricDefinition,
-  rows: readonly Row[],
-  columns: readonly Column[],
-  count: (row: Row, column: Column) => number,
-): MetricFamily {
-  const samples = rows.flatMap((row) =>
-    columns.map((column) => ({ labels: [row, column], value: count(row, column) })),
-  );
-  return { definition, samples };
-}
-
 function table<Row extends string, Column extends string>(
   definition: MetricDefinition,
   rows: readonly Row[],
   columns: readonly Column[],
   counts: Table<Row, Column>,
 ): MetricFamily {
-  return pairs(definition, rows, columns, (row, column) => counts.get(row)?.get(column) ?? 0);
+  const samples = rows.flatMap((row) =>
+    columns.map((column) => ({ labels: [row, column], value: counts.get(row)?.get(column) ?? 0 })),
+  );
+  return { definition, samples };
 }
 
 function durationFamily(durations: TickDurations): MetricFamily {
@@ -136,12 +127,9 @@ function notificationFamilies({ healthComplete, notifications = [] }: TickRecord
   ];
 }
 
-function requestFamilies(requests: Requests): readonly MetricFamily[] {
-  const { sent, retries } = requests;
-  return [
-    pairs(METRICS.requests, REQUEST_VERBS, RESPONSE_CLASSES, (verb, answer) => sent[verb][answer]),
-    single(METRICS.retries, retries),
-  ];
+function requestFamilies({ sent, retries }: Requests): readonly MetricFamily[] {
+  const counts = new Map(REQUEST_VERBS.map((verb) => [verb, new Map(Object.entries(sent[verb]))]));
+  return [table(METRICS.requests, REQUEST_VERBS, RESPONSE_CLASSES, counts), single(METRICS.retries, retries)];
 }
 
 /** There is no lag before the first completed tick. */

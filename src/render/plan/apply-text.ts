@@ -6,9 +6,8 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
-import { colorOfOrderState } from './order-tone.ts';
 import { labelled } from './schedule-text.ts';
-import { verdictWord } from './verdict-style.ts';
+import { orderStateWord, verdictWord } from './verdict-text.ts';
 
 /** The last line of a server-side dry run. */
 export const SERVER_DRY_RUN_FOOTER = 'This was a dry run: the server checked every write and stored none.\n';
@@ -20,56 +19,30 @@ export interface ApplyTextOptions extends TextOptions {
   readonly dryRun?: boolean;
 }
 
-function toneOfState(state: AppliedChange['state']): ColorRole {
-  switch (state) {
-    case 'done':
-      return 'good';
-    case 'unnecessary':
-      return 'faint';
-    case 'failed':
-      return 'bad';
-    case 'skipped':
-      return 'warning';
-  }
-}
+const STATES: Readonly<Record<AppliedChange['state'], { word: string; tone: ColorRole }>> = {
+  done: { word: 'done', tone: 'good' },
+  unnecessary: { word: 'not needed', tone: 'faint' },
+  failed: { word: 'failed', tone: 'bad' },
+  skipped: { word: 'skipped', tone: 'warning' },
+};
 
 function verbText({ change }: AppliedChange): string {
-  switch (change.verb) {
-    case 'create':
-      return `create ${objectText(change.key)}`;
-    case 'delete':
-      return `delete ${objectText(change.key)}`;
-    case 'annotate':
-      return `annotate ${objectText(change.key)}`;
-    case 'apply':
-      return change.precondition === undefined ? `status of ${objectText(change.key)}` : 'status';
-    case 'release':
-      return `release ${objectText(change.key)}`;
-    case 'event':
-      return `event ${typeof change.object.reason === 'string' ? escapeText(change.object.reason) : ''}`;
-  }
-}
-
-function wordOf(state: AppliedChange['state'], { dryRun = false }: ApplyTextOptions): string {
-  switch (state) {
-    case 'done':
-      return dryRun ? 'accepted' : 'done';
-    case 'unnecessary':
-      return 'not needed';
-    case 'failed':
-    case 'skipped':
-      return state;
-  }
+  if (change.verb === 'event')
+    return `event ${typeof change.object.reason === 'string' ? escapeText(change.object.reason) : ''}`;
+  if (change.verb !== 'apply') return `${change.verb} ${objectText(change.key)}`;
+  return change.precondition === undefined ? `status of ${objectText(change.key)}` : 'status';
 }
 
 function changeLine(applied: AppliedChange, options: ApplyTextOptions): string {
   const { state, message } = applied;
   const why = message === undefined ? '' : `: ${maskedText(message)}`;
-  return labelled(wordOf(state, options), verbText(applied) + why, options, toneOfState(state));
-}
-
-function isNoteworthy({ state, message }: AppliedChange): boolean {
-  return state !== 'done' || message !== undefined;
+  const { word, tone } = STATES[state];
+  return labelled(
+    state === 'done' && options.dryRun ? 'accepted' : word,
+    verbText(applied) + why,
+    options,
+    tone,
+  );
 }
 
 interface Block {
@@ -78,8 +51,10 @@ interface Block {
   readonly applied: readonly AppliedChange[];
 }
 
-function blockLines({ word, key, applied }: Block, options: ApplyTextOptions, all: boolean): string[] {
-  const shown = all ? applied : applied.filter(isNoteworthy);
+function blockLines({ word, key, applied }: Block, options: ApplyTextOptions): string[] {
+  const shown = applied.filter(
+    ({ state, message }) => options.all || state !== 'done' || message !== undefined,
+  );
   if (shown.length === 0) return [];
   const head = `${word}  ${options.palette.strong(objectText(key))}`;
   return [[head, ...shown.map((one) => changeLine(one, options))].join('\n')];
@@ -91,7 +66,7 @@ function blocksOf({ schedules, retention, works }: ApplyReport, { palette }: Tex
       return { word: verdictWord(code, palette), key, applied };
     }),
     ...works.map(({ state, work: { key }, applied }) => {
-      return { word: palette[colorOfOrderState(state)](state), key, applied };
+      return { word: orderStateWord(state, palette), key, applied };
     }),
     ...retention.map(({ owner: { key }, applied }) => ({ word: palette.warning('prunes'), key, applied })),
   ];
@@ -111,6 +86,6 @@ function sum(report: ApplyReport, { dryRun = false }: ApplyTextOptions): string 
 export function applyReportText(report: ApplyReport, options: ApplyTextOptions): string {
   const all = blocksOf(report, options);
   if (all.length === 0) return 'Nothing to do.\n';
-  const blocks = all.flatMap((one) => blockLines(one, options, options.all === true));
+  const blocks = all.flatMap((one) => blockLines(one, options));
   return `${[...blocks, sum(report, options)].join('\n\n')}\n`;
 }

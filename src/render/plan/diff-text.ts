@@ -1,23 +1,28 @@
 import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
-import { canonicalJson, isObject } from '#core/object/canonical.ts';
+import { canonicalJson, isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { cut } from '#render/text/wrap.ts';
 
 const MAX_SHOWN = 160;
 const NONE = '(none)';
 
-function conditionText(status: string, { reason, message }: JsonObject): string {
-  const why = typeof reason === 'string' && reason !== '' ? ` (${reason})` : '';
-  return `${status}${why}${typeof message === 'string' && message !== '' ? `: ${message}` : ''}`;
+function statusText(condition: JsonObject): string {
+  const reason = textMember(condition, 'reason');
+  return `${textMember(condition, 'status') ?? '?'}${reason ? ` (${reason})` : ''}`;
+}
+
+function conditionText(condition: JsonObject): string {
+  const message = textMember(condition, 'message');
+  return `${statusText(condition)}${message ? `: ${message}` : ''}`;
 }
 
 /** Abbreviates conditions and references. JSON output has the full values. */
 function shortText(item: Json): string {
   if (!isObject(item)) return typeof item === 'string' && item !== '' ? item : canonicalJson(item);
   const { type, status, kind, name, at } = item;
-  if (typeof type === 'string' && typeof status === 'string') return conditionText(status, item);
+  if (typeof type === 'string' && typeof status === 'string') return conditionText(item);
   if (typeof at === 'string') return slotText(at, item);
   if (typeof name === 'string') return typeof kind === 'string' ? `${kind} ${name}` : name;
   return canonicalJson(item);
@@ -67,4 +72,41 @@ function readablePath(pointer: string, root: Json): string {
 export function fieldDiffText(diff: FieldDiff, before: Json, after: Json): string {
   const path = readablePath(diff.path, diff.after === undefined ? { status: before } : { status: after });
   return `${path}: ${valueText(diff.before)} → ${valueText(diff.after)}`;
+}
+
+/** Returns undefined if only the observed generation changed. */
+function changeLine(before: JsonObject | undefined, after: JsonObject): string | undefined {
+  const type = textMember(after, 'type') ?? '?';
+  if (before !== undefined && statusText(before) !== statusText(after))
+    return `${type}: ${statusText(before)} → ${conditionText(after)}`;
+  return before !== undefined && before.message === after.message
+    ? undefined
+    : `${type}: ${conditionText(after)}`;
+}
+
+/** Returns one line per changed condition, or a single line if there were no conditions before. */
+export function conditionLines(before: JsonObject, after: JsonObject): readonly string[] {
+  const known = itemsAt(before, 'conditions').filter(isObject);
+  const list = itemsAt(after, 'conditions').filter(isObject);
+  if (known.length === 0 && list.length > 1) {
+    return [
+      `conditions: ${list.map((one) => `${textMember(one, 'type') ?? '?'}=${textMember(one, 'status') ?? '?'}`).join(', ')}`,
+    ].map(escapeText);
+  }
+  const lines: string[] = [];
+  const seen: string[] = [];
+  for (const condition of list) {
+    const type = textMember(condition, 'type');
+    const same = known.find((one) => textMember(one, 'type') === type);
+    if (same !== undefined && sameValue(same, condition)) continue;
+    const line = changeLine(same, condition);
+    if (line === undefined) seen.push(escapeText(`${type ?? '?'}=${statusText(condition)}`));
+    else lines.push(escapeText(line));
+  }
+  const gone = known.filter((one) => !list.some(({ type }) => type === one.type));
+  lines.push(
+    ...gone.map((one) => escapeText(`${textMember(one, 'type') ?? '?'}: ${statusText(one)} → (none)`)),
+  );
+  if (seen.length > 0) lines.push(`observedGeneration updated: ${seen.join(', ')}`);
+  return lines;
 }

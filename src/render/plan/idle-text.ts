@@ -1,5 +1,5 @@
 import type { ScheduleChanges } from '#core/change/change-set.ts';
-import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
+import type { Verdict } from '#core/model/verdict.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
@@ -7,8 +7,7 @@ import { momentText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { verdictCounts } from './summary-text.ts';
-import { VERDICT_STYLES, verdictWord } from './verdict-style.ts';
-import { nextSlotOf, nextText, type VerdictView } from './verdict-text.ts';
+import { nextSlotOf, nextText, VERDICT_STYLES, type VerdictView, verdictWord } from './verdict-text.ts';
 
 export interface IdleSchedule {
   readonly schedule: ScheduleChanges;
@@ -20,7 +19,8 @@ const WIDEST_NAME = 48;
 /** Whether the schedule has no changes and needs no attention. */
 export function isIdle({ verdict, changes }: ScheduleChanges): boolean {
   if (changes.length > 0 || !VERDICT_STYLES[verdict.code].isIdle) return false;
-  return verdict.code !== 'observed' || verdict.foreseen === undefined || isIdleCode(verdict.foreseen);
+  if (verdict.code !== 'observed' || verdict.foreseen === undefined) return true;
+  return ['waiting', 'suspended', 'deleting'].includes(verdict.foreseen.code);
 }
 
 /** Like `isIdle`, but includes held and expired slots, which an earlier tick reported. */
@@ -29,10 +29,6 @@ export function hasNothingNew(schedule: ScheduleChanges): boolean {
   return (
     isIdle(schedule) || (changes.length === 0 && (verdict.code === 'held' || verdict.code === 'expired'))
   );
-}
-
-function isIdleCode({ code }: Verdict): boolean {
-  return code === 'waiting' || code === 'suspended' || code === 'deleting';
 }
 
 function idleDetail(verdict: Verdict, view: VerdictView): string {
@@ -48,23 +44,10 @@ function idleDetail(verdict: Verdict, view: VerdictView): string {
   return parts.join('; ');
 }
 
+/** Finds the schedule with the earliest next slot. */
 function soonest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
-  const at = ({ schedule }: IdleSchedule): number => nextSlotOf(schedule.verdict) ?? Number.POSITIVE_INFINITY;
-  const first = idle.reduce<IdleSchedule | undefined>(
-    (best, one) => (best === undefined || at(one) < at(best) ? one : best),
-    undefined,
-  );
-  return first === undefined || at(first) === Number.POSITIVE_INFINITY ? undefined : first;
-}
-
-/** Finds the schedule with the earliest next slot, preferring managed schedules to observed ones. */
-function nearest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
-  return soonest(idle.filter(({ schedule }) => schedule.verdict.code !== 'observed')) ?? soonest(idle);
-}
-
-/** Schedules with these verdicts are listed by name, not just counted. */
-function needsAttention(code: VerdictCode): boolean {
-  return ['warning', 'bad'].includes(VERDICT_STYLES[code].color);
+  const at = (one: IdleSchedule | undefined): number => (one && nextSlotOf(one.schedule.verdict)) ?? Infinity;
+  return idle.reduce<IdleSchedule | undefined>((best, one) => (at(one) < at(best) ? one : best), undefined);
 }
 
 const MAX_NAMED = 5;
@@ -76,7 +59,10 @@ function attentionText({ schedule: { key, verdict }, view }: IdleSchedule): stri
 
 /** `Not run: CronJob a/b: held, slot …; CronJob a/c: expired, slot …; and 3 more.` */
 function attentionLine(idle: readonly IdleSchedule[]): readonly string[] {
-  const notable = idle.filter(({ schedule }) => needsAttention(schedule.verdict.code));
+  // Schedules that need attention are listed by name, not just counted.
+  const notable = idle.filter(({ schedule }) =>
+    ['warning', 'bad'].includes(VERDICT_STYLES[schedule.verdict.code].color),
+  );
   if (notable.length === 0) return [];
   const more = notable.length > MAX_NAMED ? [`and ${grouped(notable.length - MAX_NAMED)} more`] : [];
   return [`Not run: ${[...notable.slice(0, MAX_NAMED).map(attentionText), ...more].join('; ')}.`];
@@ -85,18 +71,12 @@ function attentionLine(idle: readonly IdleSchedule[]): readonly string[] {
 /** Returns lines for the totals, the schedules that did not run and the next slot. */
 export function idleCountLines(idle: readonly IdleSchedule[]): readonly string[] {
   const counts = verdictCounts(idle.map(({ schedule }) => schedule.verdict));
-  const first = nearest(idle);
-  const next =
-    first === undefined
-      ? []
-      : [
-          `The next slot is for ${objectText(first.schedule.key)}: ${nextText(first.schedule.verdict, first.view)}.`,
-        ];
-  return [
-    `Nothing to do for ${plural(idle.length, 'schedule')}: ${counts}.`,
-    ...attentionLine(idle),
-    ...next,
-  ];
+  const lines = [`Nothing to do for ${plural(idle.length, 'schedule')}: ${counts}.`, ...attentionLine(idle)];
+  // Managed schedules are preferred to observed ones.
+  const first = soonest(idle.filter(({ schedule }) => schedule.verdict.code !== 'observed')) ?? soonest(idle);
+  if (first === undefined) return lines;
+  const { key, verdict } = first.schedule;
+  return [...lines, `The next slot is for ${objectText(key)}: ${nextText(verdict, first.view)}.`];
 }
 
 /** Lists idle schedules, or only their totals if there are more than `limit`. */

@@ -1,7 +1,7 @@
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { hasNothingNew, idleCountLines } from './idle-text.ts';
-import { orderCountsText } from './order-counts-text.ts';
 import { zoneOf } from './plan-text.ts';
+import { orderCountsText } from './summary-text.ts';
 
 /** Returns a one-line summary if the tick has no changes and nothing new to report. */
 export function quietText(plan: Pick<Reconciliation, 'changeSet' | 'entries' | 'works'>): string | undefined {

@@ -1,13 +1,93 @@
+import { statusDiff } from '#core/change/change-document.ts';
 import type { OrderChanges, RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
-import type { Change, OrderChange } from '#core/model/change.ts';
+import { newMask } from '#core/change/mask.ts';
+import type {
+  Change,
+  DeleteReason,
+  OrderChange,
+  OrderDeleteReason,
+  OrderReleaseReason,
+} from '#core/model/change.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
-import { changeText } from './change-text.ts';
-import { colorOfOrderState } from './order-tone.ts';
-import { VERDICT_STYLES, verdictWord } from './verdict-style.ts';
-import { nextText, type VerdictView, verdictFacts } from './verdict-text.ts';
+import { conditionLines, fieldDiffText } from './diff-text.ts';
+import {
+  nextText,
+  orderStateWord,
+  VERDICT_STYLES,
+  type VerdictView,
+  verdictFacts,
+  verdictWord,
+} from './verdict-text.ts';
+
+/** A change as a symbol, a verb and lines of text. */
+interface ChangeText {
+  readonly label: string;
+  readonly tone: ColorRole;
+  readonly lines: readonly string[];
+}
+
+const REASONS: Readonly<Record<DeleteReason | OrderDeleteReason | OrderReleaseReason, string>> = {
+  Replaced: 'it is replaced by the new run',
+  HistoryLimit: 'it is beyond the history limit',
+  TimeToLive: 'its TTL has expired',
+  Retention: 'it exceeds the retention of its policy',
+  WorkSurplus: 'the Job has too many pods',
+  WorkSuspended: 'its Job is suspended',
+  WorkEnded: 'it failed and will be replaced',
+  FinalizerDone: 'no cleanup is needed',
+  WorkCounted: 'it no longer needs tracking',
+  WorkDropped: 'it is discarded without being counted',
+};
+
+function member(object: KubeObject, key: string): string {
+  const value = object[key];
+  return typeof value === 'string' ? maskedText(value) : '';
+}
+
+function changeText(change: Change | OrderChange): ChangeText {
+  switch (change.verb) {
+    case 'create':
+      return { label: '+ create', tone: 'good', lines: [objectText(change.key)] };
+    case 'delete': {
+      const isEndedPod = change.reason === 'WorkEnded' && change.key.kind === 'Pod';
+      const why = isEndedPod ? 'its Job is finishing' : REASONS[change.reason];
+      return { label: '- delete', tone: 'bad', lines: [`${objectText(change.key)}: ${why}`] };
+    }
+    case 'annotate': {
+      const names = Object.keys(change.annotations).map(escapeText).join(', ');
+      const what =
+        change.reason === 'LeftoverMark'
+          ? `${names} is removed because the run was not deleted`
+          : `set ${names}`;
+      return { label: '~ annotate', tone: 'warning', lines: [`${objectText(change.key)}: ${what}`] };
+    }
+    case 'apply': {
+      const lines = [
+        ...(change.precondition === undefined ? [objectText(change.key)] : []),
+        ...statusDiff(change, newMask())
+          .filter(({ path }) => !/^\/status\/conditions(?:\/|$)/.test(path))
+          .map((diff) => fieldDiffText(diff, change.before, change.fields)),
+        ...conditionLines(change.before, change.fields),
+      ];
+      return { label: '~ status', tone: 'warning', lines };
+    }
+    case 'release': {
+      const names = change.finalizers.map(escapeText).join(', ');
+      const what = `the finalizer ${names} is removed, ${REASONS[change.reason]}`;
+      return { label: '~ release', tone: 'warning', lines: [`${objectText(change.key)}: ${what}`] };
+    }
+    case 'event': {
+      const { object } = change;
+      const line = `${member(object, 'type')} ${member(object, 'reason')}: ${member(object, 'note')}`;
+      return { label: '* event', tone: 'faint', lines: [line] };
+    }
+  }
+}
 
 const INDENT = '    ';
 const LABEL = 16;
@@ -24,9 +104,8 @@ export function labelled(
   return INDENT + options.palette[tone](label) + plain.slice(INDENT.length + label.length);
 }
 
-function headingText({ verdict, key }: ScheduleChanges, { palette }: TextOptions): string {
-  const reason = verdict.reason === undefined ? '' : ` (${escapeText(verdict.reason)})`;
-  return `${verdictWord(verdict.code, palette)}  ${palette.strong(objectText(key))}${reason}`;
+function headingText(word: string, key: ObjectKey, { palette }: TextOptions, reason?: string): string {
+  return `${word}  ${palette.strong(objectText(key))}${reason === undefined ? '' : ` (${escapeText(reason)})`}`;
 }
 
 function changeLines(changes: readonly (Change | OrderChange)[], options: TextOptions): readonly string[] {
@@ -37,8 +116,7 @@ function changeLines(changes: readonly (Change | OrderChange)[], options: TextOp
 }
 
 export function retentionText({ key, changes }: RetentionChanges, options: TextOptions): string {
-  const { palette } = options;
-  const heading = `${palette.warning('prunes')}  ${palette.strong(objectText(key))}`;
+  const heading = headingText(options.palette.warning('prunes'), key, options);
   return [heading, ...changeLines(changes, options)].join('\n');
 }
 
@@ -47,9 +125,7 @@ export function orderChangesText(
   { key, state, reason, detail, changes }: OrderChanges,
   options: TextOptions,
 ): string {
-  const { palette } = options;
-  const why = reason === undefined ? '' : ` (${escapeText(reason)})`;
-  const heading = `${palette[colorOfOrderState(state)](state)}  ${palette.strong(objectText(key))}${why}`;
+  const heading = headingText(orderStateWord(state, options.palette), key, options, reason);
   const facts = detail === undefined ? [] : [labelled('because', escapeText(detail), options)];
   return [heading, ...facts, ...changeLines(changes, options)].join('\n');
 }
@@ -65,5 +141,11 @@ export function scheduleText(schedule: ScheduleChanges, view: VerdictView, optio
   const next = VERDICT_STYLES[verdict.code].hasNext
     ? [labelled('next', nextText(verdict, view), options)]
     : [];
-  return [headingText(schedule, options), ...facts, ...written, ...next].join('\n');
+  const heading = headingText(
+    verdictWord(verdict.code, options.palette),
+    schedule.key,
+    options,
+    verdict.reason,
+  );
+  return [heading, ...facts, ...written, ...next].join('\n');
 }

@@ -1,46 +1,47 @@
 import type { ChangeCounts, OrderCounts } from '#core/change/change-set.ts';
-import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
+import type { OrderState } from '#core/kind/driver.ts';
+import type { Verdict } from '#core/model/verdict.ts';
+import { countedState, isReported, type PlannedOrder } from '#core/reconcile/orders.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
-import { orderCountsText } from './order-counts-text.ts';
+import { ORDER_STYLES, VERDICT_STYLES } from './verdict-text.ts';
 
-/** Verdicts that need attention come first. */
-const ORDER: Readonly<Record<VerdictCode, number>> = {
-  fired: 0,
-  empty: 0.5,
-  held: 1,
-  deferred: 2,
-  expired: 3,
-  failed: 4,
-  conflict: 5,
-  invalid: 6,
-  unreadable: 7,
-  observed: 8,
-  suspended: 9,
-  deleting: 10,
-  waiting: 11,
-};
+/** Shows unfinished orders, and failed ones until they are deleted. */
+function shownState({ work }: PlannedOrder): OrderState | undefined {
+  const state = countedState(work, work.state);
+  return state === 'failed' || isReported(work) ? state : undefined;
+}
+
+/** For example `2 jobs: 1 failed, 1 pending`. Undefined if there are none to show. */
+export function stateCountsText(counts: Readonly<Partial<Record<string, number>>>): string | undefined {
+  const shown = Object.entries(ORDER_STYLES)
+    .map(([state, { isCounted }]) => ({ state, count: isCounted ? (counts[state] ?? 0) : 0 }))
+    .filter(({ count }) => count > 0);
+  if (shown.length === 0) return undefined;
+  const all = shown.reduce((sum, { count }) => sum + count, 0);
+  return `${plural(all, 'job')}: ${shown.map(({ state, count }) => `${grouped(count)} ${state}`).join(', ')}`;
+}
+
+export function orderCountsText(works: Iterable<PlannedOrder>): string | undefined {
+  const counts: Partial<Record<OrderState, number>> = {};
+  for (const work of works) {
+    const state = shownState(work);
+    if (state !== undefined) counts[state] = (counts[state] ?? 0) + 1;
+  }
+  return stateCountsText(counts);
+}
 
 /** `2 fired, 1 held, 3 waiting`. */
 export function verdictCounts(verdicts: readonly Verdict[]): string {
-  const counts = new Map<VerdictCode, number>();
-  for (const { code } of verdicts) counts.set(code, (counts.get(code) ?? 0) + 1);
-  return [...counts]
-    .sort(([a], [b]) => ORDER[a] - ORDER[b])
-    .map(([code, count]) => `${grouped(count)} ${code}`)
-    .join(', ');
+  const groups = Map.groupBy(verdicts, ({ code }): string => code);
+  const codes = Object.keys(VERDICT_STYLES).filter((code) => groups.has(code));
+  return codes.map((code) => `${grouped(groups.get(code)?.length ?? 0)} ${code}`).join(', ');
 }
 
 /** For example `2 to create, 0 to delete, 1 status to write, 1 event to emit`. Undefined if there are no writes. */
-function writesText({
-  works,
-  creates,
-  deletes,
-  annotations = 0,
-  statuses,
-  events,
-}: ChangeCounts): string | undefined {
+function writesText(counts: ChangeCounts): string | undefined {
+  const { works, creates, deletes, annotations = 0, statuses, events } = counts;
   const { releases = 0, ...more }: Partial<OrderCounts> = works ?? {};
   const created = creates + (more.creates ?? 0);
   const deleted = deletes + (more.deletes ?? 0);
@@ -64,11 +65,11 @@ export function summaryText(
   options: UnreadOptions,
 ): string {
   const { schedules, retention, counts } = changeSet;
-  const eventCount = orderCountsText(works.values());
-  if (schedules.length + retention.length + changeSet.works.length === 0 && eventCount === undefined)
+  const jobs = orderCountsText(works.values());
+  if (schedules.length + retention.length + changeSet.works.length === 0 && jobs === undefined)
     return noneText(options);
   const sums = verdictCounts(schedules.map(({ verdict }) => verdict));
-  const orders = eventCount === undefined ? '' : ` ${eventCount}.`;
+  const orders = jobs === undefined ? '' : ` ${jobs}.`;
   const verdicts = `${plural(schedules.length, 'schedule')}${sums === '' ? '' : ': '}${sums}.${orders}`;
   const writes = writesText(counts);
   const missing = incompleteText(options);

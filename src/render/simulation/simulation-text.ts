@@ -9,11 +9,11 @@ import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { isUtc, localText, momentText, utcText } from '#render/text/moment-text.ts';
+import { momentText, shortMomentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { table } from '#render/text/table.ts';
-import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { headedTable } from '#render/text/table.ts';
+import { incompleteLines, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 import { simulatedOrderLines } from './simulated-orders-text.ts';
 
 export interface SimulationTextOptions extends TextOptions, UnreadOptions {
@@ -58,17 +58,11 @@ function namesLine(label: string, schedules: readonly ScheduleSimulation[]): rea
 
 /** Lists schedules that never start or never succeed, which the longest-gap statistic cannot show. */
 function silentLines(schedules: readonly ScheduleSimulation[]): readonly string[] {
-  const started = schedules.filter(({ account }) => account.starts.count > 0);
-  return [
-    ...namesLine(
-      'never starts',
-      schedules.filter(({ account }) => account.starts.count === 0),
-    ),
-    ...namesLine(
-      'starts, and never succeeds',
-      started.filter(({ account }) => account.successes.count === 0),
-    ),
-  ];
+  const unstarted = schedules.filter(({ account }) => account.starts.count === 0);
+  const failing = schedules.filter(
+    ({ account }) => account.starts.count > 0 && account.successes.count === 0,
+  );
+  return [...namesLine('never starts', unstarted), ...namesLine('starts, and never succeeds', failing)];
 }
 
 function totalLines(schedules: readonly ScheduleSimulation[]): readonly string[] {
@@ -89,8 +83,7 @@ function totalLines(schedules: readonly ScheduleSimulation[]): readonly string[]
 }
 
 function shortMoment(at: Instant | undefined, zone: Zone | undefined): string {
-  if (at === undefined) return '';
-  return zone === undefined || isUtc(zone) ? utcText(at) : localText(at, zone);
+  return at === undefined ? '' : shortMomentText(at, zone);
 }
 
 function durationText({ duration, byParts }: ScheduleSimulation): string {
@@ -116,39 +109,25 @@ function gapText({ count, longestGap }: TimeSeriesSummary): string {
   return count === 0 ? 'never' : 'once';
 }
 
-function row(schedule: ScheduleSimulation): readonly string[] {
-  const { key, zone, account } = schedule;
-  const { starts, successes, held, replaced, fates } = account;
-  const missed = Object.entries(fates).reduce(
-    (sum, [outcome, count]) => sum + (outcome === 'fired' || outcome === 'ran' ? 0 : count),
-    0,
+function missedCount({ account }: ScheduleSimulation): number {
+  const missed = Object.entries(account.fates).filter(
+    ([outcome]) => outcome !== 'fired' && outcome !== 'ran',
   );
-  return [
-    objectText(key),
-    grouped(fates.fired ?? 0),
-    grouped(missed),
-    held.slots === 0 ? '' : spanText(held.seconds),
-    grouped(replaced),
-    gapText(starts),
-    gapText(successes),
-    shortMoment(starts.first, zone),
-    shortMoment(starts.last, zone),
-    durationText(schedule),
-  ];
+  return missed.reduce((sum, [, count]) => sum + count, 0);
 }
 
-const HEAD = [
-  'OBJECT',
-  'FIRED',
-  'MISSED',
-  'HELD',
-  'REPLACED',
-  'GAP',
-  'SUCCESS GAP',
-  'FIRST START',
-  'LAST START',
-  'A RUN TAKES',
-] as const;
+const COLUMNS: Readonly<Record<string, (schedule: ScheduleSimulation) => string>> = {
+  OBJECT: ({ key }) => objectText(key),
+  FIRED: ({ account }) => grouped(account.fates.fired ?? 0),
+  MISSED: (schedule) => grouped(missedCount(schedule)),
+  HELD: ({ account }) => (account.held.slots === 0 ? '' : spanText(account.held.seconds)),
+  REPLACED: ({ account }) => grouped(account.replaced),
+  GAP: ({ account }) => gapText(account.starts),
+  'SUCCESS GAP': ({ account }) => gapText(account.successes),
+  'FIRST START': ({ account, zone }) => shortMoment(account.starts.first, zone),
+  'LAST START': ({ account, zone }) => shortMoment(account.starts.last, zone),
+  'A RUN TAKES': durationText,
+};
 
 function missedText({ key, zone }: ScheduleSimulation, missed: MissedSlots): string {
   const { fate, first, last, count, settledAt, by, reason, runs = [], heldSeconds } = missed;
@@ -243,41 +222,29 @@ function remarkLines(
   });
 }
 
-function onlyJobs(
-  { from, until }: Simulation,
-  jobs: readonly string[],
-  options: SimulationTextOptions,
-): string {
-  if (jobs.length === 0) return `${noneText(options)}\n`;
-  const part = incompleteText(options);
-  return `${[
-    options.palette.strong(`${spanText(until - from)} from ${utcText(from)}, a tick every minute`),
-    ...jobs,
-    ...(part === undefined ? [] : ['', part]),
-  ].join('\n')}\n`;
-}
-
 /** Renders the totals, one line per schedule, then the missed slots. */
 export function simulationText(simulation: Simulation, options: SimulationTextOptions): string {
   const { from, until, schedules } = simulation;
   const jobs = simulatedOrderLines(simulation.orders, { ...options, until });
-  if (schedules.length === 0) return onlyJobs(simulation, jobs, options);
   const { palette } = options;
-  const [head = '', ...lines] = table(HEAD, schedules.map(row));
+  const period = `${spanText(until - from)} from ${utcText(from)}, a tick every minute`;
+  if (schedules.length === 0) {
+    if (jobs.length === 0) return `${noneText(options)}\n`;
+    return `${[palette.strong(period), ...jobs, ...incompleteLines(options)].join('\n')}\n`;
+  }
+  const rows = schedules.map((schedule) => Object.values(COLUMNS).map((cell) => cell(schedule)));
   const missed = schedules.flatMap(missedLines);
   const remarks = remarkLines(schedules, options);
-  const part = incompleteText(options);
   return `${[
     palette.strong(
-      `${plural(schedules.length, 'schedule')}, ${spanText(until - from)} from ${utcText(from)}, a tick every minute; ${endsText(schedules, options.outcome)}`,
+      `${plural(schedules.length, 'schedule')}, ${period}; ${endsText(schedules, options.outcome)}`,
     ),
     ...totalLines(schedules),
     '',
-    palette.faint(head),
-    ...lines,
+    ...headedTable(Object.keys(COLUMNS), rows, palette),
     ...(jobs.length === 0 ? [] : ['', ...jobs]),
     ...(missed.length === 0 ? [] : ['', 'Slots that did not run:', ...missed.map((line) => `  ${line}`)]),
     ...(remarks.length === 0 ? [] : ['', ...remarks]),
-    ...(part === undefined ? [] : ['', part]),
+    ...incompleteLines(options),
   ].join('\n')}\n`;
 }

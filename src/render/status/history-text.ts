@@ -30,14 +30,8 @@ export function slotRangeText({ slot, last, count }: SlotRecord): string {
 }
 
 /** Describes a record without its time and cause. */
-export function outcomeText({
-  outcome,
-  slot,
-  count,
-  isManual,
-  startedAt = slot,
-  seconds,
-}: SlotRecord): string {
+export function outcomeText(record: SlotRecord): string {
+  const { outcome, slot, count, isManual, startedAt = slot, seconds } = record;
   const unit = isManual ? 'manual run' : 'slot';
   const subject = count > 1 ? `${grouped(count)} ${unit}s ` : isManual ? `${unit} ` : '';
   const delay = count === 1 && startedAt - slot >= 60 ? `, started ${spanText(startedAt - slot)} late` : '';

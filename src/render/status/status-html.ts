@@ -57,19 +57,15 @@ function details(row: ScheduleHealth, now: Instant): readonly string[] {
   const { cause, logs } = escapedCauseAndLogs(row);
   const began = since === undefined ? '' : ` <span class="muted date">since ${utcText(since)}</span>`;
   const isObvious = reason === 'Succeeded' || reason === 'Suspended';
+  const test =
+    verification &&
+    `${verificationText(verification, now)} <span class="muted">· Backup ${escapeMarkup(verification.backup)}</span>`;
   return [
     ...(isObvious ? [] : [field('Status', `${safe(message)}${began && ','}${began}`)]),
     ...(cause === undefined ? [] : [field('Cause', `<samp>${encodeEntities(cause)}</samp>`)]),
     ...(logs === undefined ? [] : [field('Logs', `<code>${encodeEntities(logs)}</code>`)]),
     ...warnings.map((one) => field('Warning', `<span class="warning">${safe(one)}</span>`)),
-    ...(verification === undefined
-      ? []
-      : [
-          field(
-            'Restore test',
-            `${verificationText(verification, now)} <span class="muted">· Backup ${escapeMarkup(verification.backup)}</span>`,
-          ),
-        ]),
+    ...(test === undefined ? [] : [field('Restore test', test)]),
   ];
 }
 

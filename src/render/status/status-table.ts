@@ -72,10 +72,7 @@ function historyCells({ history }: ScheduleHealth): readonly string[] {
 }
 
 /** Adds the cron expression before the reason, and the run history if any schedule has one. */
-function statusTable({ rows, now, expressions }: HealthReport): {
-  columns: readonly string[];
-  cells: (readonly string[])[];
-} {
+function statusTable({ rows, now, expressions }: HealthReport) {
   const hasHistory = rows.some(({ history }) => history);
   const widened = (cells: readonly string[], cron: string, history: readonly string[]) =>
     cells.toSpliced(-1, 0, cron, ...(hasHistory ? history : []));
@@ -119,10 +116,8 @@ export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): st
 export function statusText(report: HealthReport, { palette, width }: TextOptions): string {
   const { rows } = report;
   const { columns, cells } = statusTable(report);
-  const [head = '', ...lines] = table(
-    columns.map((title) => title.toUpperCase()),
-    cells,
-  );
+  const titles = columns.map((title) => title.toUpperCase());
+  const [head = '', ...lines] = table(titles, cells);
   const colored = rows.flatMap((row, index) => {
     const { cause, logs } = escapedCauseAndLogs(row);
     return [
@@ -148,13 +143,8 @@ export function statusMarkdown(report: HealthReport): string {
     );
     return [isUnhealthy(row.state) ? `**${state}**` : state, ...rest];
   });
-  const body =
-    rows.length === 0
-      ? ''
-      : `\n${markdownTable(
-          columns.map((title) => ({ title })),
-          rows,
-        )}`;
+  const head = columns.map((title) => ({ title }));
+  const body = rows.length === 0 ? '' : `\n${markdownTable(head, rows)}`;
   const causes = report.rows.flatMap((row) => {
     const { cause, logs } = escapedCauseAndLogs(row);
     const lines = Object.entries({ Cause: cause, Logs: logs }).flatMap(([label, text]) =>

@@ -1,7 +1,7 @@
 import { isPlainText } from '#core/object/plain-text.ts';
 
 /** Control, line-separator, bidirectional and invisible characters. */
-const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
+export const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 /** CI log commands: `::name` at the start of a word, or `##[name` anywhere. */
 const LOG_COMMAND = /(^|\s)::|##\[/g;
 

@@ -1,17 +1,15 @@
 import { canonicalJson } from '#core/object/canonical.ts';
+import { INVISIBLE } from './escape-text.ts';
 
 /** Serializes deterministically, with sorted keys, two-space indentation and a final newline. */
 export function toJson(document: unknown): string {
   return `${escapeJson(canonicalJson(document, 2))}\n`;
 }
 
-/** Characters that are valid in JSON strings but unsafe for a terminal. */
-const INVISIBLE = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
-
-function escapeUnits(text: string): string {
+/** Escapes each UTF-16 code unit, except a line break. */
+export function escapeUnits(text: string): string {
   if (text === '\n') return text;
-  const units = [...Array(text.length).keys()].map((index) => text.charCodeAt(index));
-  return units.map((unit) => `\\u${unit.toString(16).padStart(4, '0')}`).join('');
+  return text.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }
 
 /** Escapes control and invisible characters in JSON, keeping its line breaks. */

@@ -5,18 +5,12 @@ import { escapeText } from './escape-text.ts';
 const WEEKDAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'] as const;
 const DAY = 86_400;
 
-interface Civil {
-  readonly day: string;
-  readonly date: string;
-  readonly clock: string;
-}
-
 /** @param dayNumber days since Thursday 1970-01-01; may be negative */
 export function weekdayOf(dayNumber: number): string {
   return WEEKDAYS[((dayNumber % 7) + 7) % 7] ?? '';
 }
 
-function civil(at: Instant, offset: number): Civil {
+function civil(at: Instant, offset: number): { day: string; date: string; clock: string } {
   const local = instant(at + offset);
   const text = formatInstant(local);
   const seconds = text.slice(17, 19);
@@ -63,4 +57,9 @@ export function momentText(at: Instant, zone: Zone | undefined): string {
 /** The local time of day, such as `02:35`. */
 export function clockText(at: Instant, zone: Zone | undefined): string {
   return civil(at, zone === undefined ? 0 : offsetAt(zone, at)).clock;
+}
+
+/** The local time without the zone's name, or the time in UTC. */
+export function shortMomentText(at: Instant, zone: Zone | undefined): string {
+  return zone === undefined || isUtc(zone) ? utcText(at) : localText(at, zone);
 }

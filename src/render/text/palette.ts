@@ -1,18 +1,9 @@
+export type ColorRole = 'strong' | 'faint' | 'good' | 'warning' | 'bad' | 'accent';
+
 /** Text styles. Each function expects escaped text. */
-export interface Palette {
-  readonly strong: (text: string) => string;
-  readonly faint: (text: string) => string;
-  readonly good: (text: string) => string;
-  readonly warning: (text: string) => string;
-  readonly bad: (text: string) => string;
-  readonly accent: (text: string) => string;
-}
+export type Palette = Readonly<Record<ColorRole, (text: string) => string>>;
 
-export type ColorRole = keyof Palette;
-
-function same(text: string): string {
-  return text;
-}
+const same = (text: string): string => text;
 
 /** Without a terminal, or with NO_COLOR. */
 export const PLAIN_PALETTE: Palette = {

@@ -1,3 +1,4 @@
+import type { Palette } from './palette.ts';
 /** Aligns columns without padding the last. Cells must be escaped and uncoloured. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
   // Spreading the rows into Math.max could exceed the argument limit.
@@ -10,4 +11,13 @@ export function table(head: readonly string[], rows: readonly (readonly string[]
       .join('  ')
       .trimEnd();
   return [head, ...rows].map(line);
+}
+
+/** The same with a faint heading. */
+export function headedTable(
+  head: readonly string[],
+  rows: readonly (readonly string[])[],
+  palette: Palette,
+): readonly string[] {
+  return table(head, rows).map((line, index) => (index === 0 ? palette.faint(line) : line));
 }

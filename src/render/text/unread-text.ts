@@ -13,3 +13,9 @@ export function noneText({ failedReads = false }: UnreadOptions): string {
 export function incompleteText({ failedReads = false }: UnreadOptions): string | undefined {
   return failedReads ? 'Some input could not be read, so this report is incomplete.' : undefined;
 }
+
+/** The footer after an empty line, if the report is incomplete. */
+export function incompleteLines(options: UnreadOptions): readonly string[] {
+  const text = incompleteText(options);
+  return text === undefined ? [] : ['', text];
+}

@@ -4,16 +4,8 @@ import { weekdayOf } from '#render/text/moment-text.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'] as const;
 
-export interface DayParts {
-  /** `2026-11-30` */
-  readonly date: string;
-  readonly weekday: string;
-  readonly day: number;
-  readonly month: string;
-  readonly year: string;
-}
-
-export function dayParts({ number }: Pick<CalendarDay, 'number'>): DayParts {
+/** `date` has the form `2026-11-30`. */
+export function dayParts({ number }: Pick<CalendarDay, 'number'>) {
   const date = formatInstant(instant(number * 86_400)).slice(0, 10);
   return {
     date,

@@ -6,7 +6,7 @@ import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { clockText, momentText } from '#render/text/moment-text.ts';
-import { suspendedSlotsText } from './row-text.ts';
+import { SUSPENDED_SLOTS } from './row-text.ts';
 import { mostImportantStyle, SLOT_STYLES, type SlotStyle, slotStyleOf } from './slot-styles.ts';
 
 export function styleOfMark(piece: TimelineMark): SlotStyle {
@@ -34,7 +34,8 @@ function runsText({ code, runs = [], phase }: SlotMark): readonly string[] {
 }
 
 function pauseDetail(codes: readonly { readonly code: SlotCode }[], row: TimelineRow): readonly string[] {
-  return codes.some(({ code }) => code === 'suspended') ? [suspendedSlotsText(row)].filter(Boolean) : [];
+  const text = SUSPENDED_SLOTS[row.suspendedSlots];
+  return text && codes.some(({ code }) => code === 'suspended') ? [text] : [];
 }
 
 function markDetail(mark: SlotMark, row: TimelineRow): readonly string[] {
@@ -73,23 +74,6 @@ function bandDetail({ count, step, counts, provisional }: SlotBand, row: Timelin
 
 /** Returns escaped details other than the time and outcome. */
 export function markDetailText(piece: TimelineMark, row: TimelineRow): string {
-  switch (piece.shape) {
-    case 'mark':
-      return markDetail(piece, row).join('; ');
-    case 'band':
-      return bandDetail(piece, row).join('; ');
-    case 'rest':
-      return '';
-  }
-}
-
-export function slotCountOfMark(piece: TimelineMark): number {
-  switch (piece.shape) {
-    case 'mark':
-      return 1;
-    case 'band':
-      return piece.count;
-    case 'rest':
-      return 0;
-  }
+  if (piece.shape === 'rest') return '';
+  return (piece.shape === 'mark' ? markDetail(piece, row) : bandDetail(piece, row)).join('; ');
 }

@@ -3,7 +3,7 @@ import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { offsetAt, transitionsBetween, type Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { escapeJson } from '#render/text/json.ts';
+import { escapeJson, escapeUnits } from '#render/text/json.ts';
 import { markDetailText, styleOfMark } from './mark-text.ts';
 import { SLOT_STYLES } from './slot-styles.ts';
 
@@ -115,8 +115,5 @@ export function pageData(timeline: Timeline): PageData {
 
 /** Escapes JSON so that it cannot close a script element or open a comment. */
 export function scriptSafeJson(value: unknown): string {
-  return escapeJson(JSON.stringify(value)).replace(
-    /[<>&]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  return escapeJson(JSON.stringify(value)).replace(/[<>&]/g, escapeUnits);
 }

@@ -24,21 +24,16 @@ export function timingText({ expression, zone }: TimelineRow): string {
 }
 
 /** Describes how slots are handled while suspended. Empty if the kind cannot be suspended. */
-export function suspendedSlotsText({ suspendedSlots }: Pick<TimelineRow, 'suspendedSlots'>): string {
-  switch (suspendedSlots) {
-    case 'consumed':
-      return 'slots that pass while suspended do not run later';
-    case 'owed':
-      return 'the latest missed slot runs on resume';
-    case 'none':
-      return '';
-  }
-}
+export const SUSPENDED_SLOTS = {
+  consumed: 'slots that pass while suspended do not run later',
+  owed: 'the latest missed slot runs on resume',
+  none: '',
+};
 
 /** Returns escaped notes that apply to the whole schedule. */
 export function scheduleNotes(row: TimelineRow): readonly string[] {
   return [
-    ...(row.suspended ? [['suspended', suspendedSlotsText(row)].filter(Boolean).join(': ')] : []),
+    ...(row.suspended ? [['suspended', SUSPENDED_SLOTS[row.suspendedSlots]].filter(Boolean).join(': ')] : []),
     ...(row.observed ? ['observed: managed by another controller'] : []),
     ...row.notes.map(escapeText),
   ];

@@ -16,112 +16,80 @@ export interface SlotStyle {
   readonly weight: number;
 }
 
-const SYMBOLS: Readonly<Record<string, string>> = {
-  foretold: '',
-  observed: '',
-  suspended: 'II',
-  settled: '–',
-  ran: '✓',
-  works: '⋯',
-  'ended-badly': '✕',
-  fired: '►',
-  empty: '∅',
-  held: '⋯',
-  superseded: '»',
-  deferred: '→',
-  skipped: '»',
-};
-
-function look(id: string, letter: string, label: string, tone: ColorRole, weight: number): SlotStyle {
-  return { id, letter, symbol: SYMBOLS[id] ?? '!', label, tone, weight };
-}
-
-const UPCOMING = look('foretold', 'o', 'upcoming', 'accent', 1);
-const OBSERVED = look('observed', 'b', 'upcoming, managed by another controller', 'accent', 1);
-const SUSPENDED = look('suspended', 'P', 'suspended', 'faint', 2);
-const SETTLED = look('settled', '-', 'past, no run found', 'faint', 0);
-const RAN = look('ran', 'R', 'ran', 'good', 3);
-const RUNNING = look('works', 'W', 'running', 'accent', 4);
-const ENDED = look('ended-badly', 'X', 'its run failed', 'bad', 9);
-const FIRED = look('fired', 'F', 'fires now', 'accent', 5);
-const EMPTY = look('empty', 'N', 'nothing to start', 'warning', 5);
-const HELD = look('held', 'H', 'held', 'warning', 6);
-const EXPIRED = look('expired', 'E', 'expired', 'warning', 7);
-const SUPERSEDED = look('superseded', 'S', 'superseded', 'warning', 5);
-const MISSED = look('missed', 'M', 'missed', 'bad', 8);
-const SKIPPED = look('skipped', 'K', 'skipped', 'faint', 2);
-const DEFERRED = look('deferred', 'D', 'deferred', 'warning', 6);
-const CONFLICT = look('conflict', 'C', 'its name is taken', 'bad', 8);
-const BLOCKED = look('blocked', 'U', 'cannot be started', 'bad', 8);
-
 /** In legend order. */
-export const SLOT_STYLES: readonly SlotStyle[] = [
-  UPCOMING,
-  OBSERVED,
-  SUSPENDED,
-  RAN,
-  RUNNING,
-  ENDED,
-  MISSED,
-  SKIPPED,
-  FIRED,
-  HELD,
-  EXPIRED,
-  SUPERSEDED,
-  DEFERRED,
-  EMPTY,
-  CONFLICT,
-  BLOCKED,
-  SETTLED,
-];
+const STYLES = {
+  upcoming: { id: 'foretold', letter: 'o', symbol: '', label: 'upcoming', tone: 'accent', weight: 1 },
+  observed: {
+    id: 'observed',
+    letter: 'b',
+    symbol: '',
+    label: 'upcoming, managed by another controller',
+    tone: 'accent',
+    weight: 1,
+  },
+  suspended: { id: 'suspended', letter: 'P', symbol: 'II', label: 'suspended', tone: 'faint', weight: 2 },
+  ran: { id: 'ran', letter: 'R', symbol: '✓', label: 'ran', tone: 'good', weight: 3 },
+  running: { id: 'works', letter: 'W', symbol: '⋯', label: 'running', tone: 'accent', weight: 4 },
+  ended: { id: 'ended-badly', letter: 'X', symbol: '✕', label: 'its run failed', tone: 'bad', weight: 9 },
+  missed: { id: 'missed', letter: 'M', symbol: '!', label: 'missed', tone: 'bad', weight: 8 },
+  skipped: { id: 'skipped', letter: 'K', symbol: '»', label: 'skipped', tone: 'faint', weight: 2 },
+  fired: { id: 'fired', letter: 'F', symbol: '►', label: 'fires now', tone: 'accent', weight: 5 },
+  held: { id: 'held', letter: 'H', symbol: '⋯', label: 'held', tone: 'warning', weight: 6 },
+  expired: { id: 'expired', letter: 'E', symbol: '!', label: 'expired', tone: 'warning', weight: 7 },
+  superseded: { id: 'superseded', letter: 'S', symbol: '»', label: 'superseded', tone: 'warning', weight: 5 },
+  deferred: { id: 'deferred', letter: 'D', symbol: '→', label: 'deferred', tone: 'warning', weight: 6 },
+  empty: { id: 'empty', letter: 'N', symbol: '∅', label: 'nothing to start', tone: 'warning', weight: 5 },
+  conflict: { id: 'conflict', letter: 'C', symbol: '!', label: 'its name is taken', tone: 'bad', weight: 8 },
+  blocked: { id: 'blocked', letter: 'U', symbol: '!', label: 'cannot be started', tone: 'bad', weight: 8 },
+  settled: { id: 'settled', letter: '-', symbol: '–', label: 'past, no run found', tone: 'faint', weight: 0 },
+} satisfies Record<string, SlotStyle>;
+
+export const SLOT_STYLES: readonly SlotStyle[] = Object.values(STYLES);
 
 const BY_PHASE: Readonly<Record<RunPhase, SlotStyle>> = {
-  failed: ENDED,
-  pending: RUNNING,
-  running: RUNNING,
-  unknown: RUNNING,
-  succeeded: RAN,
-  inert: SETTLED,
+  failed: STYLES.ended,
+  pending: STYLES.running,
+  running: STYLES.running,
+  unknown: STYLES.running,
+  succeeded: STYLES.ran,
+  inert: STYLES.settled,
 };
 
 const BY_OUTCOME: Readonly<Record<SlotOutcome, SlotStyle | undefined>> = {
-  succeeded: RAN,
-  failed: ENDED,
-  running: RUNNING,
-  missed: MISSED,
-  skipped: SKIPPED,
+  succeeded: STYLES.ran,
+  failed: STYLES.ended,
+  running: STYLES.running,
+  missed: STYLES.missed,
+  skipped: STYLES.skipped,
   unknown: undefined,
 };
 
 const BY_CODE: Readonly<Record<SlotCode, SlotStyle>> = {
-  foretold: UPCOMING,
-  observed: OBSERVED,
-  suspended: SUSPENDED,
-  settled: SETTLED,
-  waiting: SETTLED,
-  ran: SETTLED,
-  fired: FIRED,
-  empty: EMPTY,
-  held: HELD,
-  expired: EXPIRED,
-  superseded: SUPERSEDED,
-  deferred: DEFERRED,
-  failed: DEFERRED,
-  conflict: CONFLICT,
-  invalid: BLOCKED,
-  unreadable: BLOCKED,
-  deleting: BLOCKED,
+  foretold: STYLES.upcoming,
+  observed: STYLES.observed,
+  suspended: STYLES.suspended,
+  settled: STYLES.settled,
+  waiting: STYLES.settled,
+  ran: STYLES.settled,
+  fired: STYLES.fired,
+  empty: STYLES.empty,
+  held: STYLES.held,
+  expired: STYLES.expired,
+  superseded: STYLES.superseded,
+  deferred: STYLES.deferred,
+  failed: STYLES.deferred,
+  conflict: STYLES.conflict,
+  invalid: STYLES.blocked,
+  unreadable: STYLES.blocked,
+  deleting: STYLES.blocked,
 };
 
 /** The recorded outcome comes first, because it includes the runs that were deleted. */
-export function slotStyleOf({
-  code,
-  phase,
-  outcome,
-}: Pick<TimelineSlot, 'code' | 'phase' | 'outcome'>): SlotStyle {
+export function slotStyleOf(slot: Pick<TimelineSlot, 'code' | 'phase' | 'outcome'>): SlotStyle {
+  const { code, phase, outcome } = slot;
   return (outcome && BY_OUTCOME[outcome]) ?? (phase ? BY_PHASE[phase] : BY_CODE[code]);
 }
 
 export function mostImportantStyle(looks: readonly SlotStyle[]): SlotStyle {
-  return looks.reduce((best, one) => (one.weight > best.weight ? one : best), looks[0] ?? SETTLED);
+  return looks.reduce((best, one) => (one.weight > best.weight ? one : best), looks[0] ?? STYLES.settled);
 }

@@ -5,11 +5,6 @@ import { listed, plural } from '#core/text/plural.ts';
 import { localText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 
-/** `03:00` */
-export function peakMinute({ minute }: StartPeak): string {
-  return minuteText(minute);
-}
-
 /** The day on which a peak is reached first, safe to print. */
 export function peakDay({ at }: StartPeak, { zone }: Timeline): string {
   return localText(at, zone).slice(0, 'Sun 2026-11-29'.length);
@@ -37,6 +32,14 @@ export function busiestMinuteSentence(timeline: Timeline): string {
   const peak =
     first === undefined
       ? 'never two in the same minute.'
-      : `at most ${starts.most} in the same minute, first at ${peakMinute(first)} on ${peakDay(first, timeline)}.`;
+      : `at most ${starts.most} in the same minute, first at ${minuteText(first.minute)} on ${peakDay(first, timeline)}.`;
   return `${plural(starts.total, 'start')} in all, ${peak}${unplaced}`;
+}
+
+/** The number of non-zero heat map levels. */
+export const HEAT_MAP_LEVELS = 6;
+
+export function heatLevel(count: number, most: number): number {
+  if (most <= 1) return 2;
+  return 1 + Math.round((HEAT_MAP_LEVELS - 1) * Math.sqrt((count - 1) / (most - 1)));
 }

@@ -1,17 +1,132 @@
-import type { Timeline } from '#analysis/timeline/timeline.ts';
+import type { CalendarDay } from '#analysis/timeline/days.ts';
+import { minuteText } from '#analysis/timeline/document.ts';
+import type { TimelineMark } from '#analysis/timeline/marks.ts';
+import type { StartPeak } from '#analysis/timeline/starts.ts';
+import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
+import { plural } from '#core/text/plural.ts';
 import { encodeEntities, escapeMarkup } from '#render/text/escape-markup.ts';
 import { isUtc, localText, utcText } from '#render/text/moment-text.ts';
 import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
-import { calendarTable } from './calendar-table.ts';
-import { dayRangeText } from './day-text.ts';
-import { healthSectionHtml } from './health-section.ts';
-import { busiestMinutesTable, heatMapLegend, heatMapTable } from './heat-table.ts';
+import { dayParts, dayRangeText, dayText } from './day-text.ts';
+import { healthBadge, healthSectionHtml } from './health-section.ts';
 import { barLegendText, usedSlotStyles } from './mark-text.ts';
 import PAGE from './page/compiled.json' with { type: 'json' };
 import { pageData, scriptSafeJson } from './page-data.ts';
 import { pageHead } from './page-head.ts';
-import { countsText } from './row-text.ts';
-import { busiestMinuteSentence } from './starts-text.ts';
+import { countsText, namespacedNameText, noSlotReasonText, scheduleNotes, timingText } from './row-text.ts';
+import { busiestMinuteSentence, HEAT_MAP_LEVELS, heatLevel, peakDay, peakSchedules } from './starts-text.ts';
+
+function dayHead(day: CalendarDay, today: number): string {
+  const { date, weekday, day: number, month } = dayParts(day);
+  const mark = day.number === today ? ' class="today" aria-current="date"' : '';
+  return `<th scope="col"${mark}><time datetime="${date}"><b>${weekday}</b> ${number} ${month}</time></th>`;
+}
+
+function rowHead(row: TimelineRow): string {
+  const { key, health, observed } = row;
+  const badges = ` ${health.state === 'unknown' && health.reason !== 'Unreadable' ? '' : healthBadge(health)}${observed ? ' <span class="badge">observed</span>' : ''}`;
+  const timing = timingText(row);
+  const when = timing === '' ? '' : `<span class="when">${encodeEntities(timing)}</span>`;
+  const notes = row.why === undefined ? row.notes : [];
+  const shownItems = notes.map((text) => `<span class="note">${escapeMarkup(text)}</span>`);
+  return (
+    `<th scope="row"><span class="kind">${escapeMarkup(key.kind)}</span> ` +
+    `<span class="name">${encodeEntities(namespacedNameText(key)).replace('/', '/<wbr>')}</span>${badges}${when}${shownItems.join('')}</th>`
+  );
+}
+
+function slotCountOfMark(piece: TimelineMark): number {
+  if (piece.shape === 'rest') return 0;
+  return piece.shape === 'band' ? piece.count : 1;
+}
+
+/** Cells contain slot counts. The page's script draws the marks. */
+function cells(row: TimelineRow): string {
+  if (row.why !== undefined) {
+    const text = [noSlotReasonText(row), ...scheduleNotes(row)].map(encodeEntities).join('; ');
+    return `<td class="why" colspan="${row.days.length}">${text}</td>`;
+  }
+  return row.days
+    .map((pieces) => {
+      const count = pieces.reduce((sum, piece) => sum + slotCountOfMark(piece), 0);
+      return count === 0 ? '<td>' : `<td>${count}`;
+    })
+    .join('');
+}
+
+export function calendarTable({ rows, days, zone, now }: Timeline): string {
+  const today = days.find(({ from, end }) => now >= from && now < end)?.number ?? Number.NaN;
+  const head = days.map((day) => dayHead(day, today)).join('');
+  const lines = rows.map((row) => `<tr>${rowHead(row)}${cells(row)}`).join('\n');
+  const first = days[0];
+  const caption =
+    first === undefined
+      ? 'Slots of each schedule'
+      : `Slots of each schedule by day, in ${escapeMarkup(zone.name)}, from ${dayText(first)}`;
+  return `<table id="calendar">
+<caption>${caption}</caption>
+<thead><tr><th scope="col">Schedule</th>${head}</tr></thead>
+<tbody>
+${lines}
+</tbody>
+</table>`;
+}
+
+function twoDigits(value: number): string {
+  return String(value).padStart(2, '0');
+}
+
+function range(length: number): readonly number[] {
+  return [...Array(length).keys()];
+}
+
+/** Starts per minute of the day: a row for each hour, a column for each minute. */
+export function heatMapTable({ starts, zone }: Timeline): string {
+  const head = range(60).map((minute) => `<th scope="col"><span>${twoDigits(minute)}</span></th>`);
+  const lines = range(24).map((hour) => {
+    const cells = range(60).map((minute) => {
+      const found = starts.minutes[hour * 60 + minute];
+      return found === undefined
+        ? '<td>'
+        : `<td class="h${heatLevel(found.most, starts.most)}"><span>${found.most}</span>`;
+    });
+    return `<tr><th scope="row">${twoDigits(hour)}</th>${cells.join('')}`;
+  });
+  return `<table id="heat">
+<caption>The most starts in each minute of the day, in ${escapeMarkup(zone.name)}; hours down, minutes across</caption>
+<thead><tr><td></td>${head.join('')}</tr></thead>
+<tbody>
+${lines.join('\n')}
+</tbody>
+</table>`;
+}
+
+/** The heat map's legend. */
+export function heatMapLegend({ starts }: Timeline): string {
+  if (starts.most === 0) return '';
+  const levels = range(HEAT_MAP_LEVELS).map((index) => `<i class="h${index + 1}"></i>`);
+  return `<p class="scale" aria-hidden="true">1 ${levels.join('')} ${starts.most}</p>`;
+}
+
+function peakRow(peak: StartPeak, timeline: Timeline): string {
+  return (
+    `<tr><th scope="row">${minuteText(peak.minute)}</th><td class="number">${peak.most}</td>` +
+    `<td>${encodeEntities(peakDay(peak, timeline))}</td><td class="number">${peak.total}</td>` +
+    `<td class="objects">${encodeEntities(peakSchedules(peak))}</td></tr>`
+  );
+}
+
+export function busiestMinutesTable(timeline: Timeline): string {
+  const { peaks } = timeline.starts;
+  if (peaks.length === 0) return '';
+  return `<table id="peaks">
+<caption>The ${peaks.length === 1 ? 'busiest minute' : plural(peaks.length, 'busiest minute')} of the day</caption>
+<thead><tr><th scope="col">Minute</th><th scope="col">Most at once</th><th scope="col">First on</th><th scope="col">On all days</th><th scope="col">Schedules</th></tr></thead>
+<tbody>
+${peaks.map((peak) => peakRow(peak, timeline)).join('\n')}
+</tbody>
+</table>`;
+}
 
 const DATE = /\w{3} \d{4}-\d\d-\d\d(?: \d\d:\d\d)?/g;
 

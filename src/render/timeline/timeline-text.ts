@@ -1,18 +1,85 @@
 import { type CalendarDay, secondOfDay } from '#analysis/timeline/days.ts';
+import { minuteText } from '#analysis/timeline/document.ts';
+import type { SlotBand, TimelineMark } from '#analysis/timeline/marks.ts';
 import type { Timeline, TimelineRow } from '#analysis/timeline/timeline.ts';
 import { spanText } from '#core/text/span-text.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-import type { Palette, TextOptions } from '#render/text/palette.ts';
-import { incompleteText, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
+import type { ColorRole, TextOptions } from '#render/text/palette.ts';
+import { incompleteLines, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 import { hanging, wrap } from '#render/text/wrap.ts';
-import { cellText, dayCells } from './day-cells.ts';
 import { dayParts, dayRangeText } from './day-text.ts';
-import { usedSlotStyles } from './mark-text.ts';
+import { styleOfMark, usedSlotStyles } from './mark-text.ts';
 import { countsText, noSlotReasonText } from './row-text.ts';
-import { busiestMinuteSentence, peakMinute, peakText } from './starts-text.ts';
+import { mostImportantStyle, type SlotStyle } from './slot-styles.ts';
+import { busiestMinuteSentence, peakText } from './starts-text.ts';
+
+/** One character position in a text timeline. */
+interface DayCell {
+  readonly looks: readonly SlotStyle[];
+  readonly count: number;
+  /** The cell is within the range of a slot whose exact time is unknown. */
+  readonly ranged: boolean;
+}
 
 const DAY = 86_400;
+const NOTHING: DayCell = { looks: [], count: 0, ranged: false };
+/** An outcome above this weight is shown as its letter, even if its cell has other slots. */
+const ORDINARY = 2;
+
+/** Spreads a band's slots evenly over its duration, which is exact for regular schedules. */
+function bandSlots({ slot, last, count }: SlotBand): readonly Instant[] {
+  const gap = count > 1 ? (last - slot) / (count - 1) : 0;
+  return [...Array(count).keys()].map((index) => instant(slot + Math.round(index * gap)));
+}
+
+/** Divides a schedule's day into `width` cells of equal local time. */
+function dayCells(
+  pieces: readonly TimelineMark[],
+  { from, end }: CalendarDay,
+  { zone, width }: { readonly zone: Zone; readonly width: number },
+): readonly DayCell[] {
+  const cells: DayCell[] = Array.from({ length: width }, () => NOTHING);
+  const placeOf = (at: Instant): number =>
+    Math.min(width - 1, Math.floor((secondOfDay(zone, at) * width) / DAY));
+  const put = (index: number, look: SlotStyle, ranged: boolean): void => {
+    const { looks, count, ranged: was } = cells[index] ?? NOTHING;
+    cells[index] = { looks: [...looks, look], count: count + 1, ranged: was || ranged };
+  };
+  const fill = (start: Instant, until: Instant, look: SlotStyle): void => {
+    const last = until >= end ? width - 1 : placeOf(until);
+    for (let index = placeOf(start); index <= last; index += 1) put(index, look, true);
+  };
+  for (const piece of pieces) {
+    const look = styleOfMark(piece);
+    switch (piece.shape) {
+      case 'mark':
+        if (piece.until === undefined) put(placeOf(piece.slot), look, false);
+        else fill(piece.slot, piece.until, look);
+        break;
+      case 'band':
+        if (piece.provisional) fill(piece.slot, piece.last, look);
+        else for (const slot of bandSlots(piece)) put(placeOf(slot), look, false);
+        break;
+      case 'rest':
+        fill(from, piece.until, look);
+        break;
+    }
+  }
+  return cells;
+}
+
+/** Returns an outcome letter, a slot count, `#` for ten or more, or `~` within a range. */
+function cellText({ looks, count, ranged }: DayCell): { character: string; tone: ColorRole } {
+  if (count === 0) return { character: '·', tone: 'faint' };
+  const { letter, tone, weight } = mostImportantStyle(looks);
+  if (ranged) return { character: '~', tone };
+  if (count === 1 || weight > ORDINARY) return { character: letter, tone };
+  return { character: count > 9 ? '#' : String(count), tone };
+}
+
 const HOURS = 24;
 /** The share of the line width used for names. */
 const NAME_PART = 0.36;
@@ -20,9 +87,7 @@ const NAME_PART = 0.36;
 const LABEL = 6;
 const BARS = '▁▂▃▄▅▆▇█';
 
-interface Layout {
-  readonly palette: Palette;
-  readonly width: number;
+interface Layout extends TextOptions {
   /** Width of the name column. */
   readonly name: number;
   /** Width of a day. */
@@ -124,32 +189,17 @@ function hourLines({ starts }: Timeline, { palette, width }: Layout): readonly s
     most === 0 ? '' : (BARS[Math.ceil((most * BARS.length) / starts.most) - 1] ?? '');
   return [...Array(HOURS / size).keys()].flatMap((part) => {
     const shown = hours.slice(part * size, part * size + size);
-    return [
-      palette.faint(
-        line(
-          'hour',
-          shown.map(({ hour }) => String(hour)),
-        ),
-      ),
-      palette.accent(
-        line(
-          '',
-          shown.map(({ most }) => bar(most)),
-        ),
-      ),
-      line(
-        'most',
-        shown.map(({ most }) => (most === 0 ? '·' : String(most))),
-      ),
-    ];
+    const numbers = shown.map(({ hour }) => String(hour));
+    const bars = shown.map(({ most }) => bar(most));
+    const counts = shown.map(({ most }) => (most === 0 ? '·' : String(most)));
+    return [palette.faint(line('hour', numbers)), palette.accent(line('', bars)), line('most', counts)];
   });
 }
 
 function peakLines(timeline: Timeline, { width }: Layout): readonly string[] {
-  const lines = timeline.starts.peaks.map((peak) => {
-    const label = `${peakMinute(peak)}  `;
-    return hanging(label, peakText(peak, timeline), width);
-  });
+  const lines = timeline.starts.peaks.map((peak) =>
+    hanging(`${minuteText(peak.minute)}  `, peakText(peak, timeline), width),
+  );
   return lines.length === 0
     ? []
     : ['', `${lines.length === 1 ? 'The busiest minute' : 'The busiest minutes'} of the day:`, ...lines];
@@ -176,7 +226,6 @@ export function timelineText(timeline: Timeline, options: TextOptions & UnreadOp
     ...wrap(busiestMinuteSentence(timeline), layout.width),
     ...peakLines(timeline, layout),
   ];
-  const missing = incompleteText(options);
   return `${[
     ...wrap(title, layout.width).map(options.palette.strong),
     '',
@@ -185,6 +234,6 @@ export function timelineText(timeline: Timeline, options: TextOptions & UnreadOp
     ...legend(timeline, layout),
     ...section('Starts: the most in any one minute of each hour of the day', starts, layout),
     ...section('Clock changes', noteLines(timeline, layout), layout),
-    ...(missing === undefined ? [] : ['', missing]),
+    ...incompleteLines(options),
   ].join('\n')}\n`;
 }

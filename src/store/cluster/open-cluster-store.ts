@@ -123,7 +123,6 @@ function absentNote(types: readonly ResourceType[]): Diagnostic {
 export function openClusterStore(options: ClusterOptions): ClusterStore {
   const { connection, clock, onLargeList } = options;
   const reach: NamespaceScope = { namespaces: [], fallback: [], ...options.reach };
-
   const found = new Map<string, Diagnostic>();
   const absent = new Map<string, ResourceType>();
   const incomplete = new Map<string, IncompleteList>();

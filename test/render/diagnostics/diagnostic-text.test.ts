@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
-import { codeFrame } from '#render/diagnostics/code-frame.ts';
-import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
+import { codeFrame, diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 
 const dump: ObjectKey = { group: 'batch', kind: 'CronJob', namespace: 'harbor', name: 'dump' };

@@ -3,8 +3,7 @@ import type { PodSpan } from '#analysis/simulation/orders/kept-spans.ts';
 import type { OrderSummary } from '#analysis/simulation/orders/order-recorder.ts';
 import { JOB } from '#api/resources.ts';
 import { instant } from '#core/time/instant.ts';
-import { podChartLines } from '#render/simulation/pod-chart.ts';
-import { simulatedOrderLines } from '#render/simulation/simulated-orders-text.ts';
+import { podChartLines, simulatedOrderLines } from '#render/simulation/simulated-orders-text.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
 import { at } from '#test/support/given-tick.ts';
 

@@ -4,7 +4,7 @@ import { listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
-import { conditionLines } from '#render/plan/condition-text.ts';
+import { conditionLines } from '#render/plan/diff-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
 import { cut, hanging, wrap } from '#render/text/wrap.ts';
 import { at } from '#test/support/given-tick.ts';

@@ -1,4 +1,4 @@
-import type { Environment } from '#app/sinks/sink.ts';
+import type { Environment } from '#net/proxy.ts';
 import {
   bearer,
   type ConnectContext,
