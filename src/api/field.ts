@@ -3,7 +3,7 @@ import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { type FieldProblem, type Issue, issueAt, wrongType } from './issue.ts';
 
 /** The base path and the collected issues of one validation. */
-export interface ValidationContext {
+interface ValidationContext {
   readonly base: FieldPath;
   readonly issues: Issue[];
 }
@@ -48,6 +48,16 @@ export function pathOf(field: FieldCursor, keys: FieldPath): FieldPath {
  */
 export function report(field: FieldCursor, keys: FieldPath, fault: FieldProblem): void {
   field.check.issues.push(issueAt(pathOf(field, keys), fault));
+}
+
+/** Reports a value as invalid if there is a `detail` that says why. */
+export function reportInvalid(
+  field: FieldCursor,
+  keys: FieldPath,
+  value: Json,
+  detail: string | undefined,
+): void {
+  if (detail !== undefined) report(field, keys, { kind: 'invalid', value, detail });
 }
 
 /** Treats a missing or null value as empty. Reports a non-object and returns undefined. */

@@ -2,15 +2,7 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { escapeForMessage, shownValue, typeName } from './shown-value.ts';
 
-export type IssueKind =
-  | 'required'
-  | 'invalid'
-  | 'unsupported'
-  | 'forbidden'
-  | 'tooLong'
-  | 'tooMany'
-  | 'duplicate'
-  | 'type';
+type IssueKind = keyof typeof HEADS;
 
 /** A violation of a Kubernetes API validation rule. */
 export interface Issue {
@@ -31,7 +23,7 @@ export interface FieldProblem {
 }
 
 /** The prefixes of apimachinery's field errors. */
-const HEADS: Readonly<Record<IssueKind, string>> = {
+const HEADS = {
   required: 'Required value',
   invalid: 'Invalid value',
   unsupported: 'Unsupported value',
@@ -70,14 +62,10 @@ export function issueAt(path: FieldPath, fault: FieldProblem): Issue {
  * @param expected a type with its article, such as 'a string'
  */
 export function wrongType(value: Json, expected: string): FieldProblem {
-  const detail = `must be ${expected}, not ${typeName(value)}`;
-  if (typeof value === 'number' && expected === 'a string') {
-    return { kind: 'type', value, detail, fix: 'put the value in quotes' };
-  }
-  if (typeof value === 'boolean' && expected === 'a string') {
-    return { kind: 'type', value, detail, fix: `put "${value}" in quotes` };
-  }
-  return { kind: 'type', value, detail };
+  const fault = { kind: 'type', value, detail: `must be ${expected}, not ${typeName(value)}` } as const;
+  if (expected !== 'a string') return fault;
+  if (typeof value === 'number') return { ...fault, fix: 'put the value in quotes' };
+  return typeof value === 'boolean' ? { ...fault, fix: `put "${value}" in quotes` } : fault;
 }
 
 /**
@@ -97,12 +85,10 @@ export function tooLong(limit: number): FieldProblem {
   return { kind: 'tooLong', detail: `may not be more than ${limit} bytes` };
 }
 
+export function invalidField(path: FieldPath, what: string, fix?: string): Finding {
+  return { code: 'InvalidField', severity: 'error', path, what, ...(fix === undefined ? {} : { fix }) };
+}
+
 export function issueFinding({ path, message, fix }: Issue): Finding {
-  return {
-    code: 'InvalidField',
-    severity: 'error',
-    path,
-    what: `${pathText(path)}: ${message}`,
-    ...(fix === undefined ? {} : { fix }),
-  };
+  return invalidField(path, `${pathText(path)}: ${message}`, fix);
 }

@@ -1,14 +1,7 @@
 import type { FieldPath, Metadata, OwnerReference } from '#core/object/object.ts';
-import { type ObjectField, report, rootObject } from './field.ts';
-import { type Issue, issueAt, tooLong } from './issue.ts';
+import { type FieldCursor, type ObjectField, report, reportInvalid, rootObject } from './field.ts';
+import { type Issue, tooLong } from './issue.ts';
 import { escapeForMessage } from './shown-value.ts';
-
-export interface NameRules {
-  readonly namespaced: boolean;
-  /** In characters; a kind whose runs add a suffix allows less than the 253 or 63 of the grammar. */
-  readonly maxNameLength: number;
-  readonly nameRule: 'subdomain' | 'label';
-}
 
 const LABEL_LENGTH = 63;
 const SUBDOMAIN_LENGTH = 253;
@@ -103,113 +96,68 @@ export function domainPathProblem(text: string): string | undefined {
 }
 
 /** Keys must be qualified names, and values at most 63 characters. Non-string values are skipped. */
-export function checkLabels(labels: ObjectField): void {
-  for (const key of Object.keys(labels.value)) {
-    const keyProblem = qualifiedNameProblem(key);
-    if (keyProblem !== undefined) report(labels, [key], { kind: 'invalid', value: key, detail: keyProblem });
-    const value = labels.value[key];
-    const problem = typeof value === 'string' ? labelValueProblem(value) : undefined;
-    if (problem !== undefined)
-      report(labels, [key], { kind: 'invalid', value: value ?? '', detail: problem });
+export function checkLabels(labels: ObjectField | undefined): void {
+  if (labels === undefined) return;
+  for (const [key, value] of Object.entries(labels.value)) {
+    reportInvalid(labels, [key], key, qualifiedNameProblem(key));
+    if (typeof value === 'string') reportInvalid(labels, [key], value, labelValueProblem(value));
   }
 }
 
 /** Annotation keys are qualified names in any letter case; keys and values are at most 256 KiB in all. */
-export function checkAnnotations(annotations: ObjectField): void {
+export function checkAnnotations(annotations: ObjectField | undefined): void {
+  if (annotations === undefined) return;
   let bytes = 0;
-  for (const key of Object.keys(annotations.value)) {
-    const problem = qualifiedNameProblem(key.toLowerCase());
-    if (problem !== undefined) report(annotations, [key], { kind: 'invalid', value: key, detail: problem });
-    const value = annotations.value[key];
+  for (const [key, value] of Object.entries(annotations.value)) {
+    reportInvalid(annotations, [key], key, qualifiedNameProblem(key.toLowerCase()));
     bytes += byteLength(key) + (typeof value === 'string' ? byteLength(value) : 0);
   }
   if (bytes > ANNOTATIONS_LENGTH) report(annotations, [], tooLong(ANNOTATIONS_LENGTH));
 }
 
-function checkName(name: string, rules: NameRules): Issue[] {
-  const path = ['metadata', 'name'];
-  if (name === '') return [issueAt(path, { kind: 'required', detail: 'name or generateName is required' })];
-  const problem = rules.nameRule === 'label' ? dnsLabelProblem(name) : dnsSubdomainProblem(name);
-  const issues =
-    problem === undefined ? [] : [issueAt(path, { kind: 'invalid', value: name, detail: problem })];
-  const naturalLength = rules.nameRule === 'label' ? LABEL_LENGTH : SUBDOMAIN_LENGTH;
-  if (rules.maxNameLength < naturalLength && name.length > rules.maxNameLength) {
-    const detail = `must be no more than ${rules.maxNameLength} characters`;
-    const fix = `shorten the name by ${name.length - rules.maxNameLength}`;
-    issues.push(issueAt(path, { kind: 'invalid', value: name, detail, fix }));
-  }
-  return issues;
-}
-
-/** A missing namespace is valid, because the client fills it in. */
-function checkNamespace(namespace: string | undefined, namespaced: boolean): Issue[] {
-  if (namespace === undefined || namespace === '') return [];
-  const path = ['metadata', 'namespace'];
-  if (!namespaced) return [issueAt(path, { kind: 'forbidden', detail: 'not allowed on this type' })];
-  const problem = dnsLabelProblem(namespace);
-  return problem === undefined ? [] : [issueAt(path, { kind: 'invalid', value: namespace, detail: problem })];
-}
-
-function checkOwner(owner: OwnerReference, path: FieldPath): Issue[] {
-  const issues: Issue[] = [];
+function checkOwner(root: FieldCursor, owner: OwnerReference, path: FieldPath): void {
   const parts = owner.apiVersion.split('/');
-  if (parts.length > 2 || parts.at(-1) === '') {
-    const fault = {
-      kind: 'invalid',
-      value: owner.apiVersion,
-      detail: 'version must not be empty',
-    } as const;
-    issues.push(issueAt([...path, 'apiVersion'], fault));
-  }
-  for (const key of ['kind', 'name', 'uid'] as const) {
-    if (owner[key] !== '') continue;
-    issues.push(issueAt([...path, key], { kind: 'invalid', value: '', detail: 'must not be empty' }));
-  }
-  if (owner.apiVersion === 'v1' && owner.kind === 'Event') {
-    const detail = '/v1, Kind=Event is disallowed from being an owner';
-    issues.push(issueAt(path, { kind: 'invalid', detail }));
-  }
-  return issues;
+  if (parts.length > 2 || parts.at(-1) === '')
+    reportInvalid(root, [...path, 'apiVersion'], owner.apiVersion, 'version must not be empty');
+  for (const key of ['kind', 'name', 'uid'] as const)
+    if (owner[key] === '') reportInvalid(root, [...path, key], '', 'must not be empty');
+  if (owner.apiVersion === 'v1' && owner.kind === 'Event')
+    report(root, path, { kind: 'invalid', detail: '/v1, Kind=Event is disallowed from being an owner' });
 }
 
-function checkOwners(owners: readonly OwnerReference[]): Issue[] {
-  const base = ['metadata', 'ownerReferences'];
-  const issues = owners.flatMap((owner, index) => checkOwner(owner, [...base, index]));
-  const [first, ...others] = owners.filter((owner) => owner.controller === true);
+function checkOwners(root: FieldCursor, owners: readonly OwnerReference[]): void {
+  for (const [index, owner] of owners.entries()) checkOwner(root, owner, ['ownerReferences', index]);
+  const [first, ...others] = owners
+    .filter((owner) => owner.controller === true)
+    .map((owner) => escapeForMessage(`${owner.kind}/${owner.name}`));
   for (const other of others) {
-    const names = [first ?? other, other]
-      .map((owner) => escapeForMessage(`${owner.kind}/${owner.name}`))
-      .join(' and ');
-    const detail = `Only one reference can have Controller set to true. Found "true" in references for ${names}`;
-    issues.push(issueAt(base, { kind: 'invalid', detail }));
+    const detail = `Only one reference can have Controller set to true. Found "true" in references for ${first} and ${other}`;
+    report(root, ['ownerReferences'], { kind: 'invalid', detail });
   }
-  return issues;
 }
 
-function checkFinalizers(finalizers: readonly string[]): Issue[] {
-  const base = ['metadata', 'finalizers'];
-  const issues: Issue[] = [];
-  for (const [index, name] of finalizers.entries()) {
-    const problem = qualifiedNameProblem(name);
-    if (problem === undefined) continue;
-    issues.push(issueAt([...base, index], { kind: 'invalid', value: name, detail: problem }));
-  }
+function checkFinalizers(root: FieldCursor, finalizers: readonly string[]): void {
+  for (const [index, name] of finalizers.entries())
+    reportInvalid(root, ['finalizers', index], name, qualifiedNameProblem(name));
   if (finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
     const detail = 'finalizer orphan and foregroundDeletion cannot be both set';
-    issues.push(issueAt(base, { kind: 'invalid', detail }));
+    report(root, ['finalizers'], { kind: 'invalid', detail });
   }
-  return issues;
 }
 
 /** Validates ObjectMeta for creation. Unlike the server, it includes the label or annotation key in the path. */
-export function checkObjectMeta(metadata: Metadata, options: NameRules): Issue[] {
-  const issues = checkName(metadata.name, options);
-  issues.push(...checkNamespace(metadata.namespace, options.namespaced));
-  const labels = rootObject(metadata.labels, { base: ['metadata', 'labels'], issues });
-  if (labels !== undefined) checkLabels(labels);
-  const annotations = rootObject(metadata.annotations, { base: ['metadata', 'annotations'], issues });
-  if (annotations !== undefined) checkAnnotations(annotations);
-  if (metadata.ownerReferences !== undefined) issues.push(...checkOwners(metadata.ownerReferences));
-  if (metadata.finalizers !== undefined) issues.push(...checkFinalizers(metadata.finalizers));
+export function checkObjectMeta(metadata: Metadata, namespaced: boolean): Issue[] {
+  const { name, namespace, labels, annotations, ownerReferences = [], finalizers = [] } = metadata;
+  const issues: Issue[] = [];
+  const root = { up: undefined, key: '', check: { base: ['metadata'], issues } };
+  if (name === '') report(root, ['name'], { kind: 'required', detail: 'name or generateName is required' });
+  else reportInvalid(root, ['name'], name, dnsSubdomainProblem(name));
+  // A missing namespace is valid, because the client fills it in.
+  if (namespace && namespaced) reportInvalid(root, ['namespace'], namespace, dnsLabelProblem(namespace));
+  else if (namespace) report(root, ['namespace'], { kind: 'forbidden', detail: 'not allowed on this type' });
+  checkLabels(rootObject(labels, { base: ['metadata', 'labels'], issues }));
+  checkAnnotations(rootObject(annotations, { base: ['metadata', 'annotations'], issues }));
+  checkOwners(root, ownerReferences);
+  checkFinalizers(root, finalizers);
   return issues;
 }

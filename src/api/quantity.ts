@@ -27,14 +27,7 @@ const DECIMAL_POWERS: Readonly<Record<string, number>> = {
   P: 15,
   E: 18,
 };
-const BINARY_POWERS: Readonly<Record<string, number>> = {
-  K: 10,
-  M: 20,
-  G: 30,
-  T: 40,
-  P: 50,
-  E: 60,
-};
+const BINARY_POWERS: Readonly<Record<string, number>> = { K: 10, M: 20, G: 30, T: 40, P: 50, E: 60 };
 
 /** Bounds the cost of exact arithmetic. */
 const MAX_LENGTH = 256;
@@ -102,6 +95,12 @@ export function compareQuantity(a: Quantity, b: Quantity): -1 | 0 | 1 {
   // Both begin at the same power of ten now, so the digits compare as text.
   if (a.digits === b.digits) return 0;
   return a.digits < b.digits ? smaller : larger;
+}
+
+/** Whether both values are quantities, and the first is the larger one. */
+export function exceedsQuantity(value: unknown, limit: unknown): boolean {
+  const [a, b] = [parseQuantity(value), parseQuantity(limit)];
+  return a !== undefined && b !== undefined && compareQuantity(a, b) > 0;
 }
 
 /** Returns the parse error in the API server's wording. */

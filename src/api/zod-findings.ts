@@ -1,11 +1,10 @@
 import type * as z from 'zod/mini';
 import type { Finding } from '#core/kind/kind.ts';
-import type { FieldPath, Json } from '#core/object/object.ts';
+import { withoutNulls } from '#core/object/nulls.ts';
+import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { pathText } from './issue.ts';
 import { shownValue, typeName } from './shown-value.ts';
-
-type ZodIssue = z.core.$ZodIssue;
 
 const TYPE_WORDS: Readonly<Record<string, string>> = {
   boolean: 'true or false, unquoted',
@@ -27,7 +26,11 @@ function wantedText({ message, expected }: z.core.$ZodIssueInvalidType): string 
   return isOurs(message) ? message : (TYPE_WORDS[expected] ?? expected);
 }
 
-function describe(issue: ZodIssue, path: FieldPath, value: Json | undefined): Pick<Finding, 'what' | 'fix'> {
+function describe(
+  issue: z.core.$ZodIssue,
+  path: FieldPath,
+  value: Json | undefined,
+): Pick<Finding, 'what' | 'fix'> {
   const field = pathText(path);
   const found = value === undefined ? 'nothing' : shownValue(value, path);
   switch (issue.code) {
@@ -37,10 +40,7 @@ function describe(issue: ZodIssue, path: FieldPath, value: Json | undefined): Pi
       return { what: `${field} is ${typeName(value)}, ${found}`, fix: `use ${wanted}` };
     }
     case 'invalid_value':
-      return {
-        what: `${field} is ${found}`,
-        fix: `use one of ${issue.values.map(String).join(', ')}`,
-      };
+      return { what: `${field} is ${found}`, fix: `use one of ${issue.values.map(String).join(', ')}` };
     case 'too_small':
       if (issue.origin === 'string' || issue.origin === 'array') return { what: `${field} is empty` };
       return { what: `${field} is ${found}`, fix: `use ${issue.minimum} or more` };
@@ -60,11 +60,21 @@ function describe(issue: ZodIssue, path: FieldPath, value: Json | undefined): Pi
 }
 
 /** Converts zod issues to findings. `prefix` is the path of the parsed value. */
-export function zodFindings(issues: readonly ZodIssue[], root: Json, prefix: FieldPath): Finding[] {
+export function zodFindings(issues: readonly z.core.$ZodIssue[], root: Json, prefix: FieldPath): Finding[] {
   return issues.map((issue) => {
     const own = issue.path.map((key) => (typeof key === 'symbol' ? String(key) : key));
     const path = [...prefix, ...own];
     const text = describe(issue, path, valueAt(root, own));
     return { code: 'InvalidField', severity: 'error', path, ...text };
   });
+}
+
+/** Parses an object's spec without its null members, which the API server drops. An invalid spec is undefined. */
+export function parseSpec<Spec>(
+  schema: z.ZodMiniType<Spec>,
+  object: KubeObject,
+): { readonly spec: Spec | undefined; readonly findings: readonly Finding[] } {
+  const value = withoutNulls(object.spec ?? {});
+  const { data: spec, error } = schema.safeParse(value);
+  return { spec, findings: error ? zodFindings(error.issues, value, ['spec']) : [] };
 }

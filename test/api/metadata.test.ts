@@ -7,7 +7,6 @@ import {
   dnsSubdomainProblem,
   domainPathProblem,
   labelValueProblem,
-  type NameRules,
   qualifiedNameProblem,
 } from '#api/metadata.ts';
 import type { Metadata } from '#core/object/object.ts';
@@ -124,13 +123,12 @@ test('lengths are counted in bytes of UTF-8', () => {
   );
 });
 
-const RULES: NameRules = { namespaced: true, maxNameLength: 253, nameRule: 'subdomain' };
 const OWNER = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'tick', uid: 'u', controller: true };
 
 interface Row {
   readonly name: string;
   readonly metadata: Partial<Metadata>;
-  readonly rules?: Partial<NameRules>;
+  readonly namespaced?: boolean;
   readonly says: readonly string[];
 }
 
@@ -152,30 +150,6 @@ const METADATA: readonly Row[] = [
     says: ['metadata.name: Required value: name or generateName is required'],
   },
   {
-    name: '52 characters where 52 are allowed',
-    metadata: { name: x(52) },
-    rules: { maxNameLength: 52 },
-    says: [],
-  },
-  {
-    name: '53 characters where 52 are allowed',
-    metadata: { name: x(53) },
-    rules: { maxNameLength: 52 },
-    says: [`metadata.name: Invalid value: "${x(53)}": must be no more than 52 characters`],
-  },
-  {
-    name: 'a dot where a label is asked for',
-    metadata: { name: 'a.b' },
-    rules: { nameRule: 'label', maxNameLength: 63 },
-    says: ['metadata.name: Invalid value: "a.b": must not contain dots'],
-  },
-  {
-    name: '64 characters where a label is asked for',
-    metadata: { name: x(64) },
-    rules: { nameRule: 'label', maxNameLength: 63 },
-    says: [`metadata.name: Invalid value: "${x(64)}": must be no more than 63 bytes`],
-  },
-  {
     name: 'a name in capitals',
     metadata: { name: 'Tick' },
     says: [`metadata.name: Invalid value: "Tick": ${SUBDOMAIN}`],
@@ -189,7 +163,7 @@ const METADATA: readonly Row[] = [
   {
     name: 'a namespace on a cluster-scoped type',
     metadata: { namespace: 'db' },
-    rules: { namespaced: false },
+    namespaced: false,
     says: ['metadata.namespace: Forbidden: not allowed on this type'],
   },
   {
@@ -256,8 +230,8 @@ const METADATA: readonly Row[] = [
 
 test.each(METADATA)(
   'metadata with $name is accepted or rejected like in the API server',
-  ({ metadata, rules, says }) => {
-    const issues = checkObjectMeta({ name: 'tick', ...metadata }, { ...RULES, ...rules });
+  ({ metadata, namespaced = true, says }) => {
+    const issues = checkObjectMeta({ name: 'tick', ...metadata }, namespaced);
     expect(issueLines(issues)).toEqual(says);
   },
 );

@@ -1,12 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
 import { JOB } from '#api/resources.ts';
+import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { validateJob } from '#drivers/managed-job/check.ts';
 import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { buildManualRun, runName } from '#kinds/cron-job/build.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { buildManualRun } from '#kinds/cron-job/runs.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { decideOne } from '#test/kinds/support/decide-one.ts';
 import type { ApiServer } from './support/api-server.ts';
@@ -223,7 +224,7 @@ describeOnServer('offline Job validation agrees with the API server', () => {
       const cronJob = cronJobOf(jobOf(spec, pod, name));
       expect(await post(CRON_JOB, cronJob)).toMatchObject({ status: 201 });
       const slot = parseInstant('2026-06-10T03:00:00Z') ?? expect.fail('no slot');
-      const { status, said } = await post(JOB, buildManualRun(cronJob, runName(name, slot)));
+      const { status, said } = await post(JOB, buildManualRun(cronJob, minuteRunName(name, slot)));
       const { changeSet, entries } = decideOne([cronJob], NOW);
       const inTemplate = [...said].map((word) =>
         word.replace(/^spec/, 'spec.jobTemplate.spec').replace(/-29684340\b/g, '-MINUTES'),

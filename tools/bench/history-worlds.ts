@@ -4,9 +4,9 @@ import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.t
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import * as plans from '#kinds/backup-plan/build.ts';
-import * as policies from '#kinds/etcd-defrag-policy/build.ts';
+import * as plans from '#kinds/backup-plan/runs.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import * as policies from '#kinds/etcd-defrag-policy/runs.ts';
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;

@@ -1,8 +1,9 @@
 import { pathText } from '#api/issue.ts';
 import { metadataFindings } from '#api/metadata-findings.ts';
-import { orderPhase, orderPhaseText } from '#backups/order-phase.ts';
+import { orderPhase } from '#backups/order-phase.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
+import { phaseText } from '#core/kind/run-fields.ts';
 import { statusWriter } from '#core/kind/writer.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { Order, OrderKindInfo } from './order.ts';
@@ -32,7 +33,7 @@ export function planFinished(order: Order, input: DriverInput): OrderPlan | unde
       };
     }
     case 'unknown': {
-      const what = `${sort.type.kind} ${order.name} has the unknown phase ${JSON.stringify(orderPhaseText(object))}`;
+      const what = `${sort.type.kind} ${order.name} has the unknown phase ${JSON.stringify(phaseText(object))}`;
       const why = 'Minutehand does not modify objects with an unknown phase';
       return orderPlan(order, 'invalid', {
         detail: what,

@@ -58,19 +58,14 @@ const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
   },
   types: [BACKUP_CLASS],
   sources: (plan, inventory) => {
-    const {
-      metadata: { namespace = '' },
-      spec,
-    } = plan;
+    const { spec } = plan;
+    const { namespace = '' } = plan.metadata;
     const application = applicationOf(looseReference(memberAt(spec, 'applicationRef')));
     const { apiGroup, kind, name } = application;
     const className = textMember(spec, 'backupClassName') ?? '';
     const entry = resolveBackupClass(inventory.referents.find(BACKUP_CLASS, '', className), application);
 
-    const parameters = {
-      ...(entry.state === 'matched' && entry.parameters),
-      ...annotatedParameters(plan),
-    };
+    const parameters = { ...(entry.state === 'matched' && entry.parameters), ...annotatedParameters(plan) };
     const { dataClaim } = parameters;
     if (dataClaim) return [{ key: keyIn(CLAIM, namespace, dataClaim), isNamed: true }];
     const type = inventory.dataTypes.find((one) => one.group === apiGroup && one.kind === kind);

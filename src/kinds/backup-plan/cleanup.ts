@@ -12,19 +12,17 @@ import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { HistoryPool } from '#core/run/history.ts';
 import type { Run } from '#core/run/phase.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { PlanSpec } from './schema.ts';
 
-export function historyPoolsOf({
-  successfulHistoryLimit,
-  failedHistoryLimit,
-}: PlanSettings): readonly HistoryPool[] {
+export function historyPoolsOf(own: PlanSettings): readonly HistoryPool[] {
+  const { successfulHistoryLimit: succeeded, failedHistoryLimit: failed } = own;
   const pools: HistoryPool[] = [];
-  if (successfulHistoryLimit !== undefined)
-    pools.push({ phases: ['succeeded'], limit: successfulHistoryLimit });
-  if (failedHistoryLimit !== undefined) pools.push({ phases: ['failed'], limit: failedHistoryLimit });
+  if (succeeded !== undefined) pools.push({ phases: ['succeeded'], limit: succeeded });
+  if (failed !== undefined) pools.push({ phases: ['failed'], limit: failed });
   return pools;
 }
 
@@ -50,9 +48,7 @@ export function prunableRunFilter(referents: Referents, namespace: string): (run
  */
 function canDelete(backup: KubeObject, referents: Referents): boolean {
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRefOf(backup).name);
-  return (
-    found.state !== 'found' || (isObject(found.object.spec) && isObject(found.object.spec.deleteTemplate))
-  );
+  return found.state !== 'found' || isObject(memberAt(found.object.spec, 'deleteTemplate'));
 }
 
 export function forecastRetention(

@@ -12,8 +12,7 @@ import { firstAfter } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { PlanSchedule } from './schema.ts';
-import { timingOf } from './timing.ts';
+import { type PlanSchedule, timingOf } from './schema.ts';
 
 export const COZYSTACK = 'the Cozystack backup controller';
 

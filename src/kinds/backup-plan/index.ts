@@ -1,5 +1,5 @@
-import { nameWarnings } from '#api/metadata-findings.ts';
-import { zodFindings } from '#api/zod-findings.ts';
+import { longNameFindings, nameWarnings } from '#api/metadata-findings.ts';
+import { parseSpec } from '#api/zod-findings.ts';
 import { absentBackupReferents } from '#backups/absent.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#backups/name-limits.ts';
 import { restoreBlocker } from '#backups/open-restores.ts';
@@ -14,17 +14,19 @@ import {
   RESTORE_JOB,
 } from '#backups/resources.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
-import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
+import type { OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
+import { minuteRunName } from '#core/kind/run-fields.ts';
+import type { TimingSource } from '#core/model/timing-source.ts';
 import { LAST_SCHEDULE_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
-import type { Json, KubeObject } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { controlledRunLookup, controllerKeys } from '#core/object/owner.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { phaseLifecycle } from '#core/run/lifecycle.ts';
 import { manualName } from '#core/run/manual-name.ts';
 import { singleRunPlan } from '#core/run/plan.ts';
 import { instant, parseInstant } from '#core/time/instant.ts';
 import { PLAN_BACKUP_RULES } from './backups.ts';
-import { buildRun, runName } from './build.ts';
 import { forecastRetention, historyPoolsOf, prunableRunFilter } from './cleanup.ts';
 import {
   COZYSTACK,
@@ -35,38 +37,24 @@ import {
   isAlsoScheduled,
   withOtherScheduler,
 } from './cozystack.ts';
-import { lifecycle } from './lifecycle.ts';
-import { phaseOf, readRun } from './observe.ts';
 import { restoreEvidence } from './restore-evidence.ts';
-import { RESULT_ANNOTATIONS, recordedResults } from './results.ts';
-import { PlanSchedule, PlanSpec } from './schema.ts';
-import { computePlanStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
-import { timingOf } from './timing.ts';
+import { buildRun, phaseOf, readRun } from './runs.ts';
+import { PlanSchedule, PlanSpec, timingOf } from './schema.ts';
+import {
+  computePlanStatus,
+  moveAnchor,
+  RESULT_ANNOTATIONS,
+  recordedResults,
+  STATUS_FIELDS,
+} from './status.ts';
 
 /** The look-back window for a Plan whose creation time is unknown. */
 const UNKNOWN_AGE_SECONDS = 300;
 
-function nameFindings(name: string): Finding[] {
-  if (name.length <= MAX_PLAN_NAME) return [];
-  return [
-    {
-      code: 'NameTooLong',
-      severity: 'error',
-      path: ['metadata', 'name'],
-      what: `metadata.name has ${name.length} characters, at most ${MAX_PLAN_NAME} are allowed`,
-      why: 'the names of its Jobs add 16 characters and must not exceed 63',
-      fix: `shorten the name by ${name.length - MAX_PLAN_NAME}`,
-    },
-  ];
-}
-
 /** Lets the schedule be checked even if other fields are invalid. */
-function readableTiming(spec: Json): Pick<Extract<Opened, { readonly state: 'invalid' }>, 'timing'> {
-  const schedule = isObject(spec) ? spec.schedule : undefined;
-  const parsed = PlanSchedule.safeParse(schedule);
-  return parsed.success && textMember(schedule, 'cron') !== undefined
-    ? { timing: timingOf(parsed.data) }
-    : {};
+function readableTiming({ spec = {} }: KubeObject): { readonly timing?: TimingSource } {
+  const schedule = PlanSchedule.safeParse(memberAt(withoutNulls(spec), 'schedule')).data;
+  return schedule?.cron === undefined ? {} : { timing: timingOf(schedule) };
 }
 
 /** The later of the creation time and the last recorded slot. An assumed creation time counts as unknown. */
@@ -88,31 +76,17 @@ function isObserved({ settings }: OpenContext): boolean {
 }
 
 function openPlan(object: KubeObject, context: OpenContext): Opened {
-  const spec = withoutNulls(object.spec ?? {});
-  const parsed = PlanSpec.safeParse(spec);
+  const { spec, findings: problems } = parseSpec(PlanSpec, object);
   const anchor = planAnchor(object, context);
-  const names = nameFindings(object.metadata.name);
+  const why = 'the names of its Jobs add 16 characters and must not exceed 63';
+  const names = longNameFindings(object.metadata.name, MAX_PLAN_NAME, why);
   const own = planSettings(object, context.settings);
-  if (!parsed.success) {
-    const findings = [
-      ...names,
-      ...zodFindings(parsed.error.issues, spec, ['spec']),
-      ...own.findings,
-      ...anchor.findings,
-    ];
-    return { state: 'invalid', findings, ...readableTiming(spec) };
-  }
+  const findings = [...names, ...problems, ...own.findings, ...anchor.findings];
+  if (spec === undefined) return { state: 'invalid', findings, ...readableTiming(object) };
   if (names.length > 0 || anchor.unreadable || (own.isInvalid && !isObserved(context)))
-    return {
-      state: 'invalid',
-      findings: [...names, ...own.findings, ...anchor.findings],
-      timing: timingOf(parsed.data.schedule),
-    };
-  const findings = [...own.findings, ...anchor.findings, ...nameWarnings(object.metadata.name)];
-  return {
-    state: 'open',
-    schedule: scheduleOf(object, { spec: parsed.data, own }, { ...anchor, findings }, context),
-  };
+    return { state: 'invalid', findings, timing: timingOf(spec.schedule) };
+  findings.push(...nameWarnings(object.metadata.name));
+  return { state: 'open', schedule: scheduleOf(object, { spec, own }, { ...anchor, findings }, context) };
 }
 
 function scheduleOf(
@@ -152,11 +126,11 @@ function scheduleOf(
     restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
     readRun: (run) => readRun(run, object),
     judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),
-    isRunName: (run, slot) => run === runName(name, slot),
+    isRunName: (run, slot) => run === minuteRunName(name, slot),
     blocker: () =>
       isOwn ? restoreBlocker(referents, namespace, applicationOf(spec.applicationRef)) : undefined,
     planRuns: (slot) => {
-      const run = runName(name, slot);
+      const run = minuteRunName(name, slot);
       return singleRunPlan(run, () => buildRun(object, spec, { name: run, slot }));
     },
     manualRuns: (at) => {
@@ -179,7 +153,7 @@ export const backupPlan: ScheduleKind = {
   completed: {
     field: { path: ['status', 'phase'], value: 'Succeeded' },
     awaited: ({ object, anchor, recordedSuccess = 0 }) =>
-      recordedSuccess > anchor ? [] : [runName(object.metadata.name, anchor)],
+      recordedSuccess > anchor ? [] : [minuteRunName(object.metadata.name, anchor)],
   },
   deadlineSection: 'plan',
   settings: PLAN_DEFAULTS,
@@ -215,7 +189,7 @@ export const backupPlan: ScheduleKind = {
   mayPrune: () => false,
   runKeys: controllerKeys,
   phaseOf,
-  lifecycle,
+  lifecycle: phaseLifecycle('Succeeded'),
   backups: PLAN_BACKUP_RULES,
   open: openPlan,
 };

@@ -1,22 +1,21 @@
 import type { SettleInput } from '#core/kind/kind.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { itemsAt } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 
 /** An entry of `status.active`. */
 export interface ActiveJobRef {
   readonly name: string;
-  readonly uid?: string;
-  readonly entry: JsonObject;
+  readonly uid: string | undefined;
+  readonly entry: Json;
 }
 
-export function activeJobRefs(cronJob: KubeObject): readonly ActiveJobRef[] {
-  const active = isObject(cronJob.status) ? cronJob.status.active : undefined;
-  if (!Array.isArray(active)) return [];
-  return active.flatMap((entry): ActiveJobRef[] => {
-    if (!isObject(entry) || typeof entry.name !== 'string') return [];
-    return [{ name: entry.name, entry, ...(typeof entry.uid === 'string' ? { uid: entry.uid } : {}) }];
+export function activeJobRefs({ status }: KubeObject): readonly ActiveJobRef[] {
+  return itemsAt(status, 'active').flatMap((entry) => {
+    const name = textMember(entry, 'name');
+    return name === undefined ? [] : { name, uid: textMember(entry, 'uid'), entry };
   });
 }
 
@@ -30,7 +29,7 @@ function reference(job: KubeObject): JsonObject {
   return omitUndefined({ apiVersion: job.apiVersion, kind: job.kind, name, namespace, resourceVersion, uid });
 }
 
-function entryFor(job: KubeObject, tracked: readonly ActiveJobRef[]): JsonObject {
+function entryFor(job: KubeObject, tracked: readonly ActiveJobRef[]): Json {
   const same = tracked.find((one) => one.name === job.metadata.name && one.uid === job.metadata.uid);
   return same?.entry ?? reference(job);
 }
@@ -62,6 +61,7 @@ export function computeActiveJobs(cronJob: KubeObject, input: SettleInput): read
   const found = running.filter((run) => position(run) < 0).sort((a, b) => (a.slot ?? 0) - (b.slot ?? 0));
   const started = startedJob(input);
   const entries = [...kept, ...found].map((run) => entryFor(run.object, tracked));
-  const known = started === undefined || entries.some((entry) => entry.name === started.metadata.name);
+  const known =
+    started === undefined || entries.some((entry) => textMember(entry, 'name') === started.metadata.name);
   return known ? entries : [...entries, reference(started)];
 }

@@ -1,5 +1,4 @@
 import type { Decision, Finding } from '#core/kind/kind.ts';
-import type { DueSlots } from '#core/slot/decide-slot.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
@@ -11,7 +10,7 @@ const DAY = 86_400;
 export interface SearchWindow {
   readonly anchor: Instant;
   readonly now: Instant;
-  /** `startingDeadlineSeconds`. If undefined, the range starts at the anchor. */
+  /** The deadline. If undefined, the range starts at the anchor. */
   readonly seconds: number | undefined;
 }
 
@@ -20,8 +19,8 @@ export interface SearchWindow {
  * multiples of the first interval, so it can miss the latest slot of an irregular schedule.
  */
 function estimatedSlot(timing: Timing, window: SearchWindow): Instant | undefined {
-  const { anchor, now, seconds } = window;
-  const from = seconds === undefined ? anchor : instant(Math.max(anchor, now - seconds));
+  const { now } = window;
+  const from = searchStart(window);
   // `@every` counts from the start of the search, so with a deadline its slots shift with the current time.
   const walk = timing.kind === 'every' ? { ...timing, anchor: from } : timing;
   const first = firstAfter(walk, from);
@@ -54,9 +53,13 @@ function slotText(slot: Instant | undefined): string {
   return slot === undefined ? 'no slot' : formatInstant(slot);
 }
 
-function clockNotes(timing: Timing, instants: readonly Instant[]): Finding[] {
+export function searchStart({ anchor, now, seconds }: SearchWindow): Instant {
+  return seconds === undefined ? anchor : instant(Math.max(anchor, now - seconds));
+}
+
+function clockNotes(timing: Timing, instants: readonly (Instant | undefined)[]): Finding[] {
   if (timing.kind === 'every') return [];
-  const changes = new Set(instants.flatMap((around) => oddTransitions(timing, around)));
+  const changes = new Set(instants.flatMap((at) => (at === undefined ? [] : oddTransitions(timing, at))));
   return [...changes].map((at) =>
     finding(
       `the built-in controller mishandles the clock change in ${timing.zone.name} at ${formatInstant(at)}`,
@@ -67,37 +70,12 @@ function clockNotes(timing: Timing, instants: readonly Instant[]): Finding[] {
 
 /** Warns if the built-in controller may start a different slot than the forecast. */
 export function forecastWarnings(decision: Decision, window: SearchWindow): readonly Finding[] {
-  switch (decision.state) {
-    case 'deleting':
-    case 'badTiming':
-    case 'never':
-    case 'suspended':
-    case 'resumed':
-      return [];
-    case 'waiting':
-      return clockNotes(decision.timing, [
-        window.now,
-        ...(decision.next === undefined ? [] : [decision.next]),
-      ]);
-    case 'expired':
-    case 'held':
-    case 'done':
-    case 'leaving':
-    case 'taken':
-    case 'deferred':
-    case 'blocked':
-    case 'empty':
-    case 'fire':
-      return dueNotes(decision, window);
-  }
-}
-
-type DueWindow = Extract<Decision, { readonly owed: DueSlots; readonly timing: Timing }>;
-
-function dueNotes({ state, timing, owed }: DueWindow, window: SearchWindow): readonly Finding[] {
+  if (decision.state === 'waiting') return clockNotes(decision.timing, [window.now, decision.next]);
+  if (!('owed' in decision) || decision.state === 'suspended' || decision.state === 'resumed') return [];
+  const { state, timing, owed } = decision;
   const wanted = state === 'expired' ? undefined : owed.slot;
   const estimate = estimatedSlot(timing, window);
-  const clocks = clockNotes(timing, [owed.slot, ...(owed.next === undefined ? [] : [owed.next])]);
+  const clocks = clockNotes(timing, [owed.slot, owed.next]);
   if (estimate === wanted) return clocks;
   return [
     finding(

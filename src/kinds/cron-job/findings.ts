@@ -1,8 +1,11 @@
-import { type Issue, issueFinding } from '#api/issue.ts';
+import { invalidField, issueFinding } from '#api/issue.ts';
 import type { JobContext } from '#api/job-name.ts';
 import { checkJobTemplate } from '#api/job-template.ts';
-import type { Finding } from '#core/kind/kind.ts';
-import type { JsonObject } from '#core/object/object.ts';
+import { longNameFindings } from '#api/metadata-findings.ts';
+import type { Finding, Schedule } from '#core/kind/kind.ts';
+import { DST_ANNOTATION } from '#core/object/annotations.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { valueAt } from '#core/object/value-at.ts';
 
 /** The API server rejects longer names on create. A stored CronJob still runs if its Job names fit. */
 const MAX_NAME = 52;
@@ -22,51 +25,61 @@ function jobContext(name: string): JobContext {
 
 export function nameFindings(name: string): Finding[] {
   if (name.length <= MAX_NAME) return [];
-  return [
-    {
-      code: 'NameTooLong',
-      severity: 'error',
-      path: ['metadata', 'name'],
-      what: `metadata.name has ${name.length} characters: must be no more than ${MAX_NAME} characters`,
-      why: isTooLongForJobName(name)
-        ? `the names of its Jobs would exceed ${MAX_RUN_NAME} characters`
-        : 'the API server rejects this name on create, but an existing CronJob still works',
-      fix: `shorten the name by ${name.length - MAX_NAME}`,
-    },
-  ];
+  const what = `metadata.name has ${name.length} characters: must be no more than ${MAX_NAME} characters`;
+  const why = isTooLongForJobName(name)
+    ? `the names of its Jobs would exceed ${MAX_RUN_NAME} characters`
+    : 'the API server rejects this name on create, but an existing CronJob still works';
+  return longNameFindings(name, MAX_NAME, why).map((finding) => ({ ...finding, what }));
 }
 
-/** Some errors are accepted in a CronJob but rejected in its Jobs. */
-function jobFinding(issue: Issue): Finding {
-  const finding = issueFinding(issue);
-  const why = 'the API server accepts the CronJob but rejects its Jobs';
-  return issue.path[0] === 'metadata' ? { ...finding, why } : finding;
-}
-
-export function templateFindings(
-  spec: JsonObject,
-  name: string,
-): {
-  readonly findings: readonly Finding[];
-  readonly blocking: boolean;
-} {
+export function templateFindings({ jobTemplate }: JsonObject, name: string): Finding[] {
   const path = ['spec', 'jobTemplate'];
-  if (spec.jobTemplate === undefined || spec.jobTemplate === null) {
-    // The API server rejects this, but the schedule can still be previewed.
-    return {
-      findings: [
-        {
-          code: 'InvalidField',
-          severity: 'error',
-          path,
-          what: 'spec.jobTemplate is required',
-          fix: 'add spec.jobTemplate',
-        },
-      ],
-      blocking: false,
-    };
-  }
-  const issues = checkJobTemplate(spec.jobTemplate, path, jobContext(name));
-  const findings = issues.map(jobFinding);
-  return { findings, blocking: findings.length > 0 };
+  if (jobTemplate === undefined)
+    return [invalidField(path, 'spec.jobTemplate is required', 'add spec.jobTemplate')];
+  const why = 'the API server accepts the CronJob but rejects its Jobs';
+  return checkJobTemplate(jobTemplate, path, jobContext(name)).map((issue) =>
+    issue.path[0] === 'metadata' ? { ...issueFinding(issue), why } : issueFinding(issue),
+  );
+}
+
+/** Reports an unknown value of the DST annotation, which would otherwise go unnoticed until the next clock change. */
+export function dstFindings(object: KubeObject): Finding[] {
+  const value = object.metadata.annotations?.[DST_ANNOTATION];
+  if (value === undefined || value === 'safe') return [];
+  const what = `the annotation ${DST_ANNOTATION} is ${JSON.stringify(value.slice(0, 40))}, which has no effect`;
+  const path = ['metadata', 'annotations', DST_ANNOTATION];
+  return [{ ...invalidField(path, what, 'set it to safe or remove it'), severity: 'warning' }];
+}
+
+const MISSING_ZONE: Finding = {
+  code: 'MissingTimeZone',
+  severity: 'note',
+  path: ['spec', 'schedule'],
+  what: 'the CronJob has no timeZone',
+  why: 'its schedule follows the time zone of its scheduler, which can differ between clusters',
+  fix: 'set spec.timeZone, such as Etc/UTC or Europe/Berlin',
+};
+
+const MISSING_DEADLINE: Finding = {
+  code: 'ForbidWithoutDeadline',
+  severity: 'note',
+  path: ['spec', 'concurrencyPolicy'],
+  what: 'the CronJob has concurrencyPolicy Forbid and no deadline',
+  why: 'a Job that hangs blocks all later slots, and the blocked slot then starts at any time of day',
+  fix: 'set spec.jobTemplate.spec.activeDeadlineSeconds to stop such a Job, and spec.startingDeadlineSeconds to skip a late slot',
+};
+
+const DEADLINES = [
+  ['startingDeadlineSeconds'],
+  ['jobTemplate', 'spec', 'activeDeadlineSeconds'],
+  ['jobTemplate', 'spec', 'template', 'spec', 'activeDeadlineSeconds'],
+];
+
+export function cronJobAdvice({ object, concurrency, timing }: Schedule): readonly Finding[] {
+  const isSet = (path: readonly string[]): boolean => (valueAt(object.spec ?? {}, path) ?? null) !== null;
+  const needsZone = !/^(?:@every|(?:CRON_)?TZ=)/.test(timing.expression);
+  return [
+    ...(needsZone && !isSet(['timeZone']) ? [MISSING_ZONE] : []),
+    ...(concurrency === 'Forbid' && !DEADLINES.some(isSet) ? [MISSING_DEADLINE] : []),
+  ];
 }

@@ -8,6 +8,7 @@ import { zodFindings } from '#api/zod-findings.ts';
 import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
+import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { DST_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -16,16 +17,20 @@ import { controlledRunLookup, controllerKeys } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { manualName } from '#core/run/manual-name.ts';
 import { singleRunPlan } from '#core/run/plan.ts';
-import { cronJobAdvice } from './advice.ts';
-import { buildManualRun, buildRun, runName } from './build.ts';
+import { DIALECTS } from '#core/slot/dialect.ts';
 import { forecastWarnings } from './estimate.ts';
-import { isTooLongForJobName, MAX_RUN_NAME, nameFindings, templateFindings } from './findings.ts';
-import { lifecycle } from './lifecycle.ts';
-import { readRun } from './observe.ts';
+import {
+  cronJobAdvice,
+  dstFindings,
+  isTooLongForJobName,
+  MAX_RUN_NAME,
+  nameFindings,
+  templateFindings,
+} from './findings.ts';
 import { CRON_JOB } from './resources.ts';
-import { CronJobBody, CronJobSpec, DEFAULTS } from './schema.ts';
+import { buildManualRun, buildRun, lifecycle, readRun } from './runs.ts';
+import { CronJobBody, CronJobSpec, DEFAULTS, TimingFields } from './schema.ts';
 import { computeCronJobStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
-import { timingOf } from './timing.ts';
 
 const ID = 'cron-job';
 function jobSpecOf({ jobTemplate }: JsonObject): JsonObject {
@@ -64,75 +69,54 @@ function noSpec(object: KubeObject, anchor: Anchor): Finding[] {
   return [...zodFindings(issues, body, []), ...anchor.findings];
 }
 
-type TimingFields = Pick<CronJobSpec, 'schedule' | 'timeZone'>;
-
-/** Lets the schedule be checked even if other fields are invalid. */
-function timingFields({ schedule, timeZone }: JsonObject): TimingFields | undefined {
-  if (typeof schedule !== 'string' || schedule === '') return undefined;
-  if (timeZone === undefined) return { schedule };
-  return typeof timeZone === 'string' ? { schedule, timeZone } : undefined;
-}
-
-/** Reports an unknown value of the DST annotation, which would otherwise go unnoticed until the next clock change. */
-function dstFindings(object: KubeObject): Finding[] {
-  const value = object.metadata.annotations?.[DST_ANNOTATION];
-  if (value === undefined || value === 'safe') return [];
-  const what = `the annotation ${DST_ANNOTATION} is ${JSON.stringify(value.slice(0, 40))}, which has no effect`;
-  return [
-    {
-      code: 'InvalidField',
-      severity: 'warning',
-      path: ['metadata', 'annotations', DST_ANNOTATION],
-      what,
-      fix: 'set it to safe or remove it',
-    },
-  ];
+/** `timeZone` defaults to the configured zone, then UTC. `@every` counts from the anchor. */
+function timingOf(object: KubeObject, spec: TimingFields, anchor: Anchor, settings: Settings): TimingSource {
+  // Only managed CronJobs can opt in to the `safe` rule, because the built-in controller does not support it.
+  const asksForSafe = isManaged(settings) && object.metadata.annotations?.[DST_ANNOTATION] === 'safe';
+  return {
+    expression: spec.schedule,
+    expressionPath: ['spec', 'schedule'],
+    dialect: DIALECTS.kubernetes,
+    zone: spec.timeZone ?? settings.defaultTimeZone,
+    zonePath: ['spec', 'timeZone'],
+    dst: settings.dst === 'safe' || asksForSafe ? 'safe' : 'clean',
+    every: anchor.at,
+    allowStoredPrefix: true,
+  };
 }
 
 function openCronJob(object: KubeObject, { settings, now }: OpenContext): Opened {
   const spec = specOf(object);
   const anchor = anchorOf(object, now);
   if (!isObject(object.spec)) return { state: 'invalid', findings: noSpec(object, anchor) };
+  const { name } = object.metadata;
   const parsed = CronJobSpec.safeParse(spec);
-  const names = nameFindings(object.metadata.name);
-  const template = templateFindings(spec, object.metadata.name);
-  const errors = [...names, ...template.findings, ...anchor.findings];
-  const readable = (timing: TimingFields): TimingSource =>
-    timingOf(object, timing, anchor.at, { settings, managed: isManaged(settings) });
-  if (!parsed.success) {
-    const findings = [...zodFindings(parsed.error.issues, spec, ['spec']), ...errors];
-    const timing = timingFields(spec);
-    return { state: 'invalid', findings, ...(timing === undefined ? {} : { timing: readable(timing) }) };
+  const template = templateFindings(spec, name);
+  const findings = [...nameFindings(name), ...template, ...anchor.findings];
+  // The API server rejects a missing template, but the schedule can still be previewed.
+  const isBroken = spec.jobTemplate !== undefined && template.length > 0;
+  if (!parsed.success || isTooLongForJobName(name) || isBroken || anchor.unreadable) {
+    findings.unshift(...zodFindings(parsed.error?.issues ?? [], spec, ['spec']));
+    const fields = TimingFields.safeParse(spec).data;
+    return {
+      state: 'invalid',
+      findings,
+      ...(fields && { timing: timingOf(object, fields, anchor, settings) }),
+    };
   }
-  if (isTooLongForJobName(object.metadata.name) || template.blocking || anchor.unreadable) {
-    return { state: 'invalid', findings: errors, timing: readable(parsed.data) };
-  }
-  const findings = [
-    ...errors,
-    ...nameWarnings(object.metadata.name),
-    ...dstFindings(object),
-    ...warnings(spec, parsed.data, settings),
-  ];
-  return { state: 'open', schedule: scheduleOf(object, parsed.data, { anchor, settings, findings }) };
+  findings.push(...nameWarnings(name), ...dstFindings(object), ...warnings(spec, parsed.data, settings));
+  return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings }, settings) };
 }
 
-interface ScheduleContext {
-  readonly anchor: Anchor;
-  readonly settings: Settings;
-  readonly findings: readonly Finding[];
-}
-
-function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleContext): Schedule {
-  const { anchor, settings } = context;
+function scheduleOf(object: KubeObject, spec: CronJobSpec, anchor: Anchor, settings: Settings): Schedule {
   const deadline = spec.startingDeadlineSeconds;
-  const managed = isManaged(settings);
   const { ttlSecondsAfterFinished: ttl, completions } = jobSpecOf(specOf(object));
   const seconds = deadline === undefined ? undefined : Math.max(deadline, settings.graceSeconds);
   return {
     object,
     suspended: spec.suspend === true,
     concurrency: spec.concurrencyPolicy ?? 'Allow',
-    timing: timingOf(object, spec, anchor.at, { settings, managed }),
+    timing: timingOf(object, spec, anchor, settings),
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: false,
@@ -144,7 +128,7 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleCont
       { phases: ['failed'], limit: spec.failedJobsHistoryLimit ?? DEFAULTS.failedJobsHistoryLimit },
     ],
     ttlSeconds: typeof ttl === 'number' ? ttl : undefined,
-    findings: context.findings,
+    findings: anchor.findings,
     misconfiguration: () =>
       completions === 0
         ? 'spec.jobTemplate.spec.completions is 0, so its Jobs succeed without a pod'
@@ -155,8 +139,9 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, context: ScheduleCont
     recordedFailures: undefined,
     recordedSuccess: timeOf(readTime(object.status, 'lastSuccessfulTime')),
     judged: () => () => true,
-    isRunName: (name, slot) => name === runName(object.metadata.name, slot),
-    planRuns: (slot) => singleRunPlan(runName(object.metadata.name, slot), () => buildRun(object, slot)),
+    isRunName: (name, slot) => name === minuteRunName(object.metadata.name, slot),
+    planRuns: (slot) =>
+      singleRunPlan(minuteRunName(object.metadata.name, slot), () => buildRun(object, slot)),
     manualRuns: (at) => {
       const reserved = hostNameSuffixLength(jobSpecOf(specOf(object)));
       const name = manualName(object.metadata.name, at, MAX_RUN_NAME - reserved);

@@ -18,5 +18,9 @@ export type CronJobSpec = z.infer<typeof CronJobSpec>;
 
 export const CronJobBody = z.object({ spec: CronJobSpec });
 
+/** Lets the schedule be checked even if other fields are invalid. */
+export const TimingFields = z.pick(CronJobSpec, { schedule: true, timeZone: true });
+export type TimingFields = z.infer<typeof TimingFields>;
+
 /** The API server's defaults. */
 export const DEFAULTS = { successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 } as const;

@@ -1,14 +1,14 @@
 import type { Finding, Settled, SettledSlot, SettleInput } from '#core/kind/kind.ts';
 import { scheduleTimes } from '#core/kind/schedule-times.ts';
+import { nameTakenFinding, storedFields } from '#core/kind/slot-outcome.ts';
 import { unknownPhaseFindings } from '#core/kind/unknown-phase.ts';
-import type { VerdictCode } from '#core/model/verdict.ts';
-import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import type { Run } from '#core/run/phase.ts';
 import { type Instant, later } from '#core/time/instant.ts';
 import { computeActiveJobs, startedJob } from './active.ts';
-import { cronJobEvents, type MissedWindow } from './events.ts';
+import type { SearchWindow } from './estimate.ts';
+import { cronJobEvents } from './events.ts';
 
 export const STATUS_FIELDS = ['active', 'lastScheduleTime', 'lastSuccessfulTime'];
 
@@ -26,37 +26,16 @@ function lastSuccess(runs: readonly Run[], stored: Instant | undefined): Instant
     .reduce(later, stored);
 }
 
-const REASONS: Readonly<Record<SettleInput['decision']['state'], string | undefined>> = {
-  deleting: undefined,
-  badTiming: undefined,
-  never: 'InvalidSchedule',
-  suspended: undefined,
-  resumed: undefined,
-  waiting: undefined,
-  expired: 'MissSchedule',
-  held: 'JobAlreadyActive',
-  done: undefined,
-  leaving: undefined,
-  taken: undefined,
-  deferred: undefined,
-  blocked: undefined,
-  empty: undefined,
-  fire: 'SuccessfulCreate',
-};
-
-interface VerdictPart {
-  readonly reason?: string;
-  readonly code?: VerdictCode;
-}
-
-function verdictPart({ decision, outcomes }: SettleInput): VerdictPart {
-  if (decision.state === 'badTiming') {
+/** The reasons are those of the built-in controller's events. */
+function verdictPart({ decision, outcomes }: SettleInput): Pick<Settled, 'reason' | 'code'> {
+  if (decision.state === 'badTiming')
     return {
       reason: decision.problem.code === 'UnknownTimeZone' ? 'UnknownTimeZone' : 'UnparseableSchedule',
     };
-  }
-  const reason = REASONS[decision.state];
-  if (decision.state !== 'fire') return reason === undefined ? {} : { reason };
+  if (decision.state === 'never') return { reason: 'InvalidSchedule' };
+  if (decision.state === 'expired') return { reason: 'MissSchedule' };
+  if (decision.state === 'held') return { reason: 'JobAlreadyActive' };
+  if (decision.state !== 'fire') return {};
   switch (outcomes.creates[0]?.state) {
     case 'created':
       return { reason: 'SuccessfulCreate' };
@@ -86,20 +65,13 @@ function findings(input: SettleInput): readonly Finding[] {
   const name = takenName(input);
   const unknown = unknownPhaseFindings(input.runs);
   if (name === undefined) return unknown;
-  return [
-    ...unknown,
-    {
-      code: 'NameTaken',
-      severity: 'error',
-      path: ['metadata', 'name'],
-      what: `the name ${name} is taken by a Job that this CronJob does not control`,
-      why: 'a CronJob does not adopt or delete Jobs that have a different owner',
-      fix: `delete or rename the Job ${name}; the slot stays due until then`,
-    },
-  ];
+  const what = `the name ${name} is taken by a Job that this CronJob does not control`;
+  const why = 'a CronJob does not adopt or delete Jobs that have a different owner';
+  const fix = `delete or rename the Job ${name}; the slot stays due until then`;
+  return [...unknown, nameTakenFinding(what, why, fix)];
 }
 
-export function computeCronJobStatus(cronJob: KubeObject, input: SettleInput, window: MissedWindow): Settled {
+export function computeCronJobStatus(cronJob: KubeObject, input: SettleInput, window: SearchWindow): Settled {
   const { status } = cronJob;
   const active = computeActiveJobs(cronJob, input);
   const success = lastSuccess(input.runs, timeOf(readTime(status, 'lastSuccessfulTime')));
@@ -115,9 +87,8 @@ export function computeCronJobStatus(cronJob: KubeObject, input: SettleInput, wi
 }
 
 /** Returns the owned status fields of a freshly read object with the anchor advanced. It never moves back. */
-export function moveAnchor(fresh: KubeObject, { slot }: Pick<SettledSlot, 'slot'>): JsonObject {
-  const { status } = fresh;
-  const active = isObject(status) && status.active !== undefined ? { active: status.active } : {};
+export function moveAnchor({ status }: KubeObject, { slot }: Pick<SettledSlot, 'slot'>): JsonObject {
   const settled = later(slot, timeOf(readTime(status, 'lastScheduleTime')));
-  return { ...active, ...scheduleTimes(status, settled, timeOf(readTime(status, 'lastSuccessfulTime'))) };
+  const success = timeOf(readTime(status, 'lastSuccessfulTime'));
+  return { ...storedFields(status, ['active']), ...scheduleTimes(status, settled, success) };
 }

@@ -1,115 +1,66 @@
-import { dnsSubdomainProblem } from '#api/metadata.ts';
-import { nameWarnings } from '#api/metadata-findings.ts';
-import { zodFindings } from '#api/zod-findings.ts';
+import { longNameFindings, nameWarnings } from '#api/metadata-findings.ts';
+import { parseSpec } from '#api/zod-findings.ts';
 import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
-import { anchorOf } from '#core/kind/anchor.ts';
-import type { Finding, OpenContext, Opened, ScheduleKind, Settings } from '#core/kind/kind.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
+import type { OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
+import type { TimingSource } from '#core/model/timing-source.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
-import { withoutNulls } from '#core/object/nulls.ts';
-import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { controlledRunLookup, controllerKeys } from '#core/object/owner.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { itemsAt } from '#core/object/value-at.ts';
+import { phaseLifecycle } from '#core/run/lifecycle.ts';
 import { manualName } from '#core/run/manual-name.ts';
 import { singleRunPlan } from '#core/run/plan.ts';
-import { ADVICE } from './advice.ts';
-import { buildRun, runName } from './build.ts';
-import { lifecycle } from './lifecycle.ts';
-import { phaseOf, readRun } from './observe.ts';
+import { DIALECTS } from '#core/slot/dialect.ts';
+import { clusterFindings, ruleFindings } from './findings.ts';
 import { DEFRAG, POLICY, POLICY_LABEL } from './resources.ts';
-import { ruleFindings } from './rule.ts';
+import { buildRun, phaseOf, readRun, runName } from './runs.ts';
 import { ClusterRef, DefragRule, PolicySpec } from './schema.ts';
 import { computeDefragPolicyStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
-import { timingOf } from './timing.ts';
 
 /** A run name adds a hyphen and ten digits, and must be a valid label value. */
 const MAX_NAME = 52;
 const MAX_RUN_NAME = 63;
 
-function nameFindings(name: string): Finding[] {
-  if (name.length <= MAX_NAME) return [];
-  return [
-    {
-      code: 'NameTooLong',
-      severity: 'error',
-      path: ['metadata', 'name'],
-      what: `metadata.name has ${name.length} characters, at most ${MAX_NAME} are allowed`,
-      why: 'the names of its runs add 11 characters and must not exceed 63',
-      fix: `shorten the name by ${name.length - MAX_NAME}`,
-    },
-  ];
-}
-
-function warnings(spec: PolicySpec, { graceSeconds }: Settings): Finding[] {
-  return [
-    ...deadlineWarnings(spec.startingDeadlineSeconds, graceSeconds),
-    ...shortTtlWarnings(spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
-  ];
-}
-
-/** The cluster name must be a valid object name and label value. */
-function clusterFindings(name: string): Finding[] {
-  const problem = dnsSubdomainProblem(name);
-  if (problem === undefined) return [];
-  const what = `spec.clusterRef.name is ${JSON.stringify(name.slice(0, 60))}: ${problem}`;
-  return [
-    {
-      code: 'InvalidField',
-      severity: 'error',
-      path: ['spec', 'clusterRef', 'name'],
-      what,
-      fix: ADVICE.cluster,
-    },
-  ];
-}
-
-/** Lets the schedule be checked even if other fields are invalid. */
-function readableTiming(spec: Json): Pick<Extract<Opened, { readonly state: 'invalid' }>, 'timing'> {
-  const schedule = textMember(spec, 'schedule') ?? '';
-  return schedule === '' ? {} : { timing: timingOf({ schedule }) };
+/** Five fields or a macro such as `@daily`, in UTC unless a `CRON_TZ=` prefix names a zone. */
+function timingOf(expression: string): TimingSource {
+  const path = ['spec', 'schedule'];
+  return { expression, expressionPath: path, dialect: DIALECTS.defrag, zone: 'UTC', zonePath: path };
 }
 
 function openPolicy(object: KubeObject, { settings, now }: OpenContext): Opened {
-  const spec = withoutNulls(object.spec ?? {});
-  const parsed = PolicySpec.safeParse(spec);
+  const { spec, findings: problems } = parseSpec(PolicySpec, object);
   const anchor = anchorOf(object, now);
-  const names = nameFindings(object.metadata.name);
-  if (!parsed.success) {
-    return {
-      state: 'invalid',
-      findings: [...names, ...zodFindings(parsed.error.issues, spec, ['spec']), ...anchor.findings],
-      ...readableTiming(spec),
-    };
+  const why = 'the names of its runs add 11 characters and must not exceed 63';
+  const errors = [...longNameFindings(object.metadata.name, MAX_NAME, why), ...problems];
+  if (spec !== undefined) errors.push(...clusterFindings(spec.clusterRef.name), ...ruleFindings(spec.rule));
+  if (spec === undefined || errors.length > 0 || anchor.unreadable) {
+    // The schedule is checked even if other fields are invalid.
+    const schedule = textMember(object.spec, 'schedule');
+    const findings = [...errors, ...anchor.findings];
+    return { state: 'invalid', findings, ...(schedule && { timing: timingOf(schedule) }) };
   }
   const findings = [
-    ...names,
-    ...clusterFindings(parsed.data.clusterRef.name),
-    ...ruleFindings(parsed.data.rule),
-  ];
-  if (findings.length > 0 || anchor.unreadable)
-    return { state: 'invalid', findings: [...findings, ...anchor.findings], timing: timingOf(parsed.data) };
-  const nonFatal = [
     ...anchor.findings,
     ...nameWarnings(object.metadata.name),
-    ...warnings(parsed.data, settings),
+    ...deadlineWarnings(spec.startingDeadlineSeconds, settings.graceSeconds),
+    ...shortTtlWarnings(spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
   ];
-  return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings: nonFatal }) };
+  return { state: 'open', schedule: scheduleOf(object, spec, { ...anchor, findings }) };
 }
 
-/** Runs on the same cluster share a lane, even across policies. */
-function clusterKey({ metadata: { namespace = '' } }: KubeObject, name: string): ObjectKey {
-  return { group: POLICY.group, kind: 'EtcdCluster', namespace, name };
-}
-
-type OpenSchedule = Extract<Opened, { readonly state: 'open' }>['schedule'];
-
-function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: ReturnType<typeof anchorOf>): OpenSchedule {
+function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: Anchor): Schedule {
+  const { namespace = '' } = object.metadata;
+  // Runs on the same cluster share a lane, even across policies.
+  const cluster = { group: POLICY.group, kind: 'EtcdCluster', namespace, name: spec.clusterRef.name };
   const suspended = spec.suspend === true;
   return {
     object,
     suspended,
     concurrency: spec.concurrencyPolicy ?? 'Forbid',
-    timing: timingOf(spec),
+    timing: timingOf(spec.schedule),
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: !suspended && conditionOf(object.status, 'Active')?.reason === 'Suspended',
@@ -118,20 +69,20 @@ function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: ReturnType<typ
     ttlSeconds: spec.ttlSecondsAfterFinished,
     findings: anchor.findings,
     readRun: (run) => readRun(run, object),
-    lanes: () => [clusterKey(object, spec.clusterRef.name)],
+    lanes: () => [cluster],
     absent: () => [],
-    needs: [{ ...clusterKey(object, spec.clusterRef.name), names: [spec.clusterRef.name] }],
+    needs: [{ ...cluster, names: [cluster.name] }],
     recordedFailures: undefined,
     recordedSuccess: timeOf(readTime(object.status, 'lastSuccessfulTime')),
     judged: () => () => true,
     isRunName: (name, slot) => name === runName(object.metadata.name, slot),
     planRuns: (slot) => {
       const name = runName(object.metadata.name, slot);
-      return singleRunPlan(name, () => buildRun(object, spec.clusterRef.name, { name, slot }));
+      return singleRunPlan(name, () => buildRun(object, cluster.name, { name, slot }));
     },
     manualRuns: (at) => {
       const name = manualName(object.metadata.name, at, MAX_RUN_NAME);
-      return singleRunPlan(name, () => buildRun(object, spec.clusterRef.name, { name, slot: undefined }));
+      return singleRunPlan(name, () => buildRun(object, cluster.name, { name, slot: undefined }));
     },
     settle: (input) => computeDefragPolicyStatus(object, input),
     foretell: () => [],
@@ -147,10 +98,7 @@ export const etcdDefragPolicy: ScheduleKind = {
   run: DEFRAG,
   completed: {
     field: { path: ['status', 'phase'], value: 'Complete' },
-    awaited: ({ object: { status } }) =>
-      isObject(status) && Array.isArray(status.active)
-        ? status.active.flatMap((one) => textMember(one, 'name') ?? [])
-        : [],
+    awaited: ({ object }) => itemsAt(object.status, 'active').flatMap((one) => textMember(one, 'name') ?? []),
   },
   knownFields: {
     spec: Object.keys(PolicySpec.shape),
@@ -187,6 +135,6 @@ export const etcdDefragPolicy: ScheduleKind = {
   mayPrune: (run) => ['succeeded', 'failed'].includes(phaseOf(run)),
   runKeys: controllerKeys,
   phaseOf,
-  lifecycle,
+  lifecycle: phaseLifecycle('Complete'),
   open: openPolicy,
 };

@@ -1,33 +1,46 @@
-import type { Decision } from '#core/kind/kind.ts';
-import { isObject } from '#core/object/canonical.ts';
+import type { Decision, SettleInput } from '#core/kind/kind.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { itemsAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
-import type { RunPlan } from '#core/run/plan.ts';
+import type { BlockedTarget, RunPlan } from '#core/run/plan.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { blockersOf } from './blockers.ts';
-import type { EffectiveTiming } from './defaults.ts';
+import type { ResolvedSchedule } from './pin.ts';
+import type { EffectiveTiming } from './timing.ts';
+
+/** Returns the reasons why some or all targets of a due slot cannot start. */
+export function blockersOf(decision: Decision): readonly BlockedTarget[] {
+  if (decision.state === 'blocked' || decision.state === 'taken' || decision.state === 'leaving')
+    return decision.plan.blocked;
+  if (decision.state !== 'fire') return [];
+  return decision.unmet.flatMap((unmet) => (unmet.state === 'blocked' ? [unmet.blocker] : []));
+}
 
 type Draft = Omit<ConditionDraft, 'observedGeneration'>;
 
+type Held = Extract<Decision, { readonly state: 'held' }>;
+
 const NAMED = 3;
 
-function names(runs: readonly Run[]): string {
-  const shown = runs
-    .slice(0, NAMED)
-    .map(({ object, phaseText }) => `${object.metadata.name} (${phaseText || 'no phase'})`);
-  const more = runs.length - shown.length;
-  return `${shown.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+/** The condition that reports each hold. An ordinary hold appears only in the verdict. */
+export const HOLDS = {
+  UnknownPhase: { type: 'ScheduleRunnable', status: 'False', reason: 'BlockedOnUnreadableRun' },
+  OtherRun: { type: 'HeldByOtherRun', status: 'True', reason: 'OtherRunActive' },
+  Parked: { type: 'ReplacementHeld', status: 'True', reason: 'WaitingForRepositorySlot' },
+} as const;
+
+function draft(type: string, status: Draft['status'], reason: string, message: string): Draft {
+  return { type, status, reason, message };
 }
 
-/** Preserves the record of a suspension, so that fixing the spec does not start slots from that period. */
-function invalid(message: string, paused: boolean): readonly Draft[] {
-  const draft = { status: 'False', reason: 'InvalidSchedule', message } as const;
-  return [
-    { ...draft, type: 'Ready' },
-    { ...draft, type: 'Reconciling', reason: paused ? 'Suspended' : draft.reason },
-    { ...draft, type: 'Stalled', status: 'True' },
-  ];
+export function runText({ object, phaseText }: Run): string {
+  return `${object.metadata.name} (${phaseText || 'no phase'})`;
+}
+
+function names(runs: readonly Run[]): string {
+  const more = runs.length - NAMED;
+  return `${runs.slice(0, NAMED).map(runText).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 /** Whether the stored status records a suspension. */
@@ -35,183 +48,97 @@ export function wasSuspended({ status }: KubeObject): boolean {
   return ['Ready', 'Reconciling'].some((type) => conditionOf(status, type)?.reason === 'Suspended');
 }
 
+/** Builds Ready and the other kstatus conditions. Exactly one of them is true. */
+function kstatus(current: 'Ready' | 'Reconciling' | 'Stalled', reason: string, message: string): Draft[] {
+  return ['Ready', 'Reconciling', 'Stalled'].map((type) =>
+    draft(type, type === current ? 'True' : 'False', reason, message),
+  );
+}
+
 /** Builds Ready and the other kstatus conditions. */
-function readiness(input: ConditionInput): readonly Draft[] {
-  const { decision, suspended, paused } = input;
-  const drafts = (
-    ready: Omit<Draft, 'type'>,
-    reconciling: 'True' | 'False',
-    stalled: 'True' | 'False',
-  ): readonly Draft[] => [
-    { type: 'Ready', ...ready },
-    { ...ready, type: 'Reconciling', status: reconciling },
-    { ...ready, type: 'Stalled', status: stalled },
-  ];
+function readiness(decision: Decision, { schedule, suspended, missing }: ResolvedSchedule): readonly Draft[] {
+  const blockers = blockersOf(decision).map(({ what }) => what);
+  // A referent that blocked an earlier slot is reported for as long as it is missing.
+  const wasBlocked = !suspended && hadCondition(schedule, 'Ready', 'False', 'MissingDependency');
+  const lacking = blockers.join('; ') || (wasBlocked ? missing : undefined);
+  if (lacking !== undefined) return kstatus('Reconciling', 'MissingDependency', lacking);
+  if (decision.state !== 'badTiming' && decision.state !== 'never')
+    return suspended
+      ? kstatus('Ready', 'Suspended', 'spec.schedule.suspend is true')
+      : kstatus('Ready', 'Scheduled', 'the next slot is computed');
   const message =
-    blockersOf(decision)
-      .map(({ what }) => what)
-      .join('; ') || input.stillMissing;
-  if (message !== undefined) {
-    return drafts({ status: 'False', reason: 'MissingDependency', message }, 'True', 'False');
-  }
-  switch (decision.state) {
-    case 'badTiming':
-      return invalid(decision.problem.what, paused);
-    case 'never':
-      return invalid(`the schedule ${JSON.stringify(decision.timing.expression)} never fires`, paused);
-    case 'blocked':
-    case 'deleting':
-    case 'suspended':
-    case 'resumed':
-    case 'waiting':
-    case 'expired':
-    case 'held':
-    case 'empty':
-    case 'done':
-    case 'leaving':
-    case 'taken':
-    case 'deferred':
-    case 'fire':
-      return drafts(
-        suspended
-          ? { status: 'True', reason: 'Suspended', message: 'spec.schedule.suspend is true' }
-          : { status: 'True', reason: 'Scheduled', message: 'the next slot is computed' },
-        'False',
-        'False',
-      );
-  }
+    decision.state === 'never'
+      ? `the schedule ${JSON.stringify(decision.timing.expression)} never fires`
+      : decision.problem.what;
+  const drafts = kstatus('Stalled', 'InvalidSchedule', message);
+  // Preserve the record of a suspension, so that fixing the spec does not start slots from that period.
+  const isPaused = suspended || wasSuspended(schedule);
+  return isPaused ? drafts.with(1, draft('Reconciling', 'False', 'Suspended', message)) : drafts;
 }
 
 /** The condition is unchanged while the referents are unreadable. */
 function ambiguity({ degraded, zoneIsOwn, zoneCandidates }: EffectiveTiming): readonly Draft[] {
   if (degraded !== undefined && !zoneIsOwn) return [];
-  if (zoneCandidates === undefined) {
-    const message = 'the time zone is not ambiguous';
-    return [{ type: 'TimezoneDefaultAmbiguous', status: 'False', reason: 'TimezoneResolved', message }];
-  }
+  if (zoneCandidates === undefined)
+    return [draft('TimezoneDefaultAmbiguous', 'False', 'TimezoneResolved', 'the time zone is not ambiguous')];
   const message = `the repositories of the matched policies have different time zones (${zoneCandidates.join(', ')}), so UTC is used; set spec.schedule.timezone`;
-  return [
-    { type: 'TimezoneDefaultAmbiguous', status: 'True', reason: 'RepositoryDefaultsDisagree', message },
-  ];
+  return [draft('TimezoneDefaultAmbiguous', 'True', 'RepositoryDefaultsDisagree', message)];
 }
 
-/** Always writes each condition as True or False, so that it clears when the hold ends. */
-function holds(decision: Decision, targetsKnown: boolean): readonly Draft[] {
-  const held = decision.state === 'held' ? decision : undefined;
-  const by = names(held?.by ?? []);
-  const unreadable = names(held?.by.filter(({ phase }) => phase === 'unknown') ?? []);
-  return [
-    held?.reason === 'UnknownPhase'
-      ? {
-          type: 'ScheduleRunnable',
-          status: 'False',
-          reason: 'BlockedOnUnreadableRun',
-          message: `cannot determine whether ${unreadable} is still running; finish upgrading the operator, or delete the Snapshot if it has finished`,
-        }
-      : {
-          type: 'ScheduleRunnable',
-          status: 'True',
-          reason: 'Runnable',
-          message: 'no run at an unknown phase is in the way',
-        },
-    held?.reason === 'Parked'
-      ? {
-          type: 'ReplacementHeld',
-          status: 'True',
-          reason: 'WaitingForRepositorySlot',
-          message: `${by} is waiting for repository capacity, so replacing it would not help`,
-        }
-      : {
-          type: 'ReplacementHeld',
-          status: 'False',
-          reason: 'ReplacementNotHeld',
-          message: 'no replacement waits',
-        },
-    ...otherRun(held, targetsKnown),
-  ];
+function runnable(held: Held | undefined): Draft {
+  if (held?.reason !== 'UnknownPhase')
+    return draft('ScheduleRunnable', 'True', 'Runnable', 'no run at an unknown phase is in the way');
+  const unreadable = names(held.by.filter(({ phase }) => phase === 'unknown'));
+  const message = `cannot determine whether ${unreadable} is still running; finish upgrading the operator, or delete the Snapshot if it has finished`;
+  return { ...HOLDS.UnknownPhase, message };
+}
+
+function replacement(held: Held | undefined): Draft {
+  if (held?.reason !== 'Parked')
+    return draft('ReplacementHeld', 'False', 'ReplacementNotHeld', 'no replacement waits');
+  const message = `${names(held.by)} is waiting for repository capacity, so replacing it would not help`;
+  return { ...HOLDS.Parked, message };
 }
 
 /** The condition is unchanged while the target policies are unknown. */
-function otherRun(
-  held: (Decision & { readonly state: 'held' }) | undefined,
-  targetsKnown: boolean,
-): readonly Draft[] {
-  if (held?.reason !== 'OtherRun' && !targetsKnown) return [];
-  return [
-    held?.reason === 'OtherRun'
-      ? {
-          type: 'HeldByOtherRun',
-          status: 'True',
-          reason: 'OtherRunActive',
-          message: `${names(held.by)} backs up the same policy and was not started by this schedule`,
-        }
-      : {
-          type: 'HeldByOtherRun',
-          status: 'False',
-          reason: 'NoOtherRunActive',
-          message: 'no run that this schedule did not start is in the way',
-        },
-  ];
+function otherRun(held: Held | undefined, targetsKnown: boolean): readonly Draft[] {
+  if (held?.reason === 'OtherRun') {
+    const message = `${names(held.by)} backs up the same policy and was not started by this schedule`;
+    return [{ ...HOLDS.OtherRun, message }];
+  }
+  const message = 'no run that this schedule did not start is in the way';
+  return targetsKnown ? [draft('HeldByOtherRun', 'False', 'NoOtherRunActive', message)] : [];
 }
 
 /** Returns the plan of the slot handled in this tick, if any. */
 function firedPlan(decision: Decision): RunPlan | undefined {
-  switch (decision.state) {
-    case 'fire':
-      // A partly started slot is evaluated once it is complete.
-      return decision.unmet.length === 0 ? decision.plan : undefined;
-    case 'done':
-    case 'empty':
-      return decision.plan;
-    case 'deleting':
-    case 'badTiming':
-    case 'never':
-    case 'suspended':
-    case 'resumed':
-    case 'waiting':
-    case 'expired':
-    case 'held':
-    case 'blocked':
-    case 'leaving':
-    case 'taken':
-    case 'deferred':
-      return undefined;
-  }
+  // A partly started slot is evaluated once it is complete.
+  if (decision.state === 'fire') return decision.unmet.length === 0 ? decision.plan : undefined;
+  return decision.state === 'done' || decision.state === 'empty' ? decision.plan : undefined;
 }
 
 /** The condition changes only when a slot fires. */
 function fanout(plan: RunPlan | undefined): readonly Draft[] {
   if (plan === undefined) return [];
   const capped = plan.omitted.filter(({ reason }) => reason === 'FanoutTooLarge');
-  if (capped.length === 0) {
-    const message = 'every policy is within the cap';
-    return [{ type: 'FanoutCapped', status: 'False', reason: 'FanoutWithinCap', message }];
-  }
-  const message = capped.map(({ what }) => what).join('; ');
-  return [{ type: 'FanoutCapped', status: 'True', reason: 'FanoutTooLarge', message }];
-}
-
-export interface ConditionInput {
-  readonly decision: Decision;
-  readonly suspended: boolean;
-  /** The schedule is suspended, or has been invalid since it was suspended. */
-  readonly paused: boolean;
-  readonly effective: EffectiveTiming;
-  /** A referent that blocked an earlier slot and is still missing. */
-  readonly stillMissing: string | undefined;
-  readonly targetsKnown: boolean;
-  readonly now: Instant;
+  return capped.length === 0
+    ? [draft('FanoutCapped', 'False', 'FanoutWithinCap', 'every policy is within the cap')]
+    : [draft('FanoutCapped', 'True', 'FanoutTooLarge', capped.map(({ what }) => what).join('; '))];
 }
 
 /** Returns all conditions, preserving those of other types. */
-export function conditionsOf(schedule: KubeObject, input: ConditionInput): readonly Json[] {
+export function conditionsOf({ decision, now }: SettleInput, reading: ResolvedSchedule): readonly Json[] {
+  const held = decision.state === 'held' ? decision : undefined;
   const drafts = [
-    ...readiness(input),
-    ...ambiguity(input.effective),
-    ...holds(input.decision, input.targetsKnown),
-    ...fanout(firedPlan(input.decision)),
+    ...readiness(decision, reading),
+    ...ambiguity(reading.effective),
+    // These are written as True or False, so that they clear when the hold ends.
+    runnable(held),
+    replacement(held),
+    ...otherRun(held, reading.targetsKnown),
+    ...fanout(firedPlan(decision)),
   ];
-  return withDrafts(schedule, drafts, input.now);
+  return withDrafts(reading.schedule, drafts, now);
 }
 
 /** Reapplies the conditions that are computed only when a slot fires, after a status write conflict. */
@@ -219,23 +146,20 @@ export function firedConditions(fresh: KubeObject, plan: RunPlan, now: Instant):
   return withDrafts(fresh, fanout(plan), now);
 }
 
-function withDrafts(schedule: KubeObject, drafts: readonly Draft[], now: Instant): readonly Json[] {
-  const { generation } = schedule.metadata;
-  const observed = generation === undefined ? {} : { observedGeneration: generation };
-  const before = isObject(schedule.status) ? schedule.status.conditions : undefined;
+function withDrafts(
+  { metadata, status }: KubeObject,
+  drafts: readonly Draft[],
+  now: Instant,
+): readonly Json[] {
+  const observed = omitUndefined({ observedGeneration: metadata.generation });
   return drafts.reduce<readonly Json[]>(
-    (conditions, draft) => withCondition({ conditions }, { ...draft, ...observed }, now),
-    Array.isArray(before) ? before : [],
+    (conditions, one) => withCondition({ conditions }, { ...one, ...observed }, now),
+    itemsAt(status, 'conditions'),
   );
 }
 
 /** Whether the condition already had this value before the tick. */
-export function hadCondition(
-  { status }: KubeObject,
-  type: string,
-  value: 'True' | 'False',
-  reason: string,
-): boolean {
+export function hadCondition({ status }: KubeObject, type: string, value: string, reason: string): boolean {
   const before = conditionOf(status, type);
   return before?.status === value && before.reason === reason;
 }

@@ -1,22 +1,15 @@
-import type { Decision, EventDraft, SettleInput } from '#core/kind/kind.ts';
+import type { Decision, EventDraft, Outcomes, SettleInput } from '#core/kind/kind.ts';
+import { slotEvent, specEvent } from '#core/kind/slot-outcome.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { blockersOf } from './blockers.ts';
-import { hadCondition } from './conditions.ts';
+import { blockersOf, HOLDS, hadCondition, runText } from './conditions.ts';
 import { SNAPSHOT } from './resources.ts';
 
 /** Bytes available for names in an event note, which is limited to 1024. */
 const MAX_NAMES_BYTES = 850;
 
-function onSlot(
-  type: EventDraft['type'],
-  { reason, action }: { readonly reason: string; readonly action: string },
-  slot: Instant,
-  note: string,
-): EventDraft {
-  return { type, reason, action, note, slot, identity: String(slot) };
-}
+type Fire = Extract<Decision, { readonly state: 'fire' }>;
 
 /** Lists as many names as fit in a note. */
 function listed(names: readonly string[]): string {
@@ -42,48 +35,27 @@ function expiredEvents(decision: Decision, deadline: number | undefined): EventD
   const older = count > 1 ? ` and ${count - 1} before it` : '';
   const then = next === undefined ? 'there are no more slots' : `the next slot is ${formatInstant(next)}`;
   const note = `Slot ${formatInstant(latest)}${older} exceeded startingDeadlineSeconds (${deadline ?? 0}) and will not run; ${then}`;
-  const words = { reason: 'SkipExpiredSlot', action: 'SkipExpiredSlot' };
-  return [onSlot('Normal', words, latest, note)];
+  return [{ ...slotEvent('Normal', 'SkipExpiredSlot', latest, note), action: 'SkipExpiredSlot' }];
 }
 
+const HOLD_EVENTS = {
+  UnknownPhase: { type: 'Warning', action: 'FinishOperatorUpgrade', awaited: 'a run with an unknown phase' },
+  OtherRun: { type: 'Normal', action: 'AwaitOtherRun', awaited: 'a run that this schedule did not start' },
+  Parked: { type: 'Normal', action: 'AwaitRepositorySlot', awaited: 'repository capacity' },
+} as const;
+
 function holdEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
-  if (decision.state !== 'held') return [];
-  const { slot } = decision.owed;
-  const by = decision.by.map(
-    ({ object, phaseText }) => `${object.metadata.name} (${phaseText || 'no phase'})`,
-  );
-  const late = `slot ${formatInstant(slot)}, ${formatDuration(decision.owed.lateSeconds)} late`;
-  switch (decision.reason) {
-    case 'UnknownPhase': {
-      if (hadCondition(schedule, 'ScheduleRunnable', 'False', 'BlockedOnUnreadableRun')) return [];
-      const unknown = decision.by.filter(({ phase }) => phase === 'unknown');
-      const shown = unknown.map(({ object, phaseText }) => `${object.metadata.name} (${phaseText})`);
-      const words = { reason: 'BlockedOnUnreadableRun', action: 'FinishOperatorUpgrade' };
-      return [
-        onSlot('Warning', words, slot, `Waiting for a run with an unknown phase: ${listed(shown)}; ${late}`),
-      ];
-    }
-    case 'OtherRun': {
-      if (hadCondition(schedule, 'HeldByOtherRun', 'True', 'OtherRunActive')) return [];
-      const words = { reason: 'OtherRunActive', action: 'AwaitOtherRun' };
-      return [
-        onSlot(
-          'Normal',
-          words,
-          slot,
-          `Waiting for a run that this schedule did not start: ${listed(by)}; ${late}`,
-        ),
-      ];
-    }
-    case 'Parked': {
-      if (hadCondition(schedule, 'ReplacementHeld', 'True', 'WaitingForRepositorySlot')) return [];
-      const words = { reason: 'WaitingForRepositorySlot', action: 'AwaitRepositorySlot' };
-      return [onSlot('Normal', words, slot, `Waiting for repository capacity: ${listed(by)}; ${late}`)];
-    }
-    case 'RunActive':
-      // An ordinary hold appears only in the verdict.
-      return [];
-  }
+  if (decision.state !== 'held' || decision.reason === 'RunActive') return [];
+  const { type: condition, status, reason } = HOLDS[decision.reason];
+  if (hadCondition(schedule, condition, status, reason)) return [];
+  const { type, action, awaited } = HOLD_EVENTS[decision.reason];
+  const { slot, lateSeconds } = decision.owed;
+  const unknown = decision.by
+    .filter(({ phase }) => phase === 'unknown')
+    .map(({ object, phaseText }) => `${object.metadata.name} (${phaseText})`);
+  const runs = listed(decision.reason === 'UnknownPhase' ? unknown : decision.by.map(runText));
+  const note = `Waiting for ${awaited}: ${runs}; slot ${formatInstant(slot)}, ${formatDuration(lateSeconds)} late`;
+  return [{ ...slotEvent(type, reason, slot, note), action }];
 }
 
 function blockedEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
@@ -91,8 +63,8 @@ function blockedEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
   if (blockers.length === 0 || !('owed' in decision) || decision.owed === undefined) return [];
   if (hadCondition(schedule, 'Ready', 'False', 'MissingDependency')) return [];
   const note = blockers.map(({ what }) => what).join('; ');
-  const words = { reason: 'MissingDependency', action: 'RestoreDependency' };
-  return [onSlot('Warning', words, decision.owed.slot, note)];
+  const event = slotEvent('Warning', 'MissingDependency', decision.owed.slot, note);
+  return [{ ...event, action: 'RestoreDependency' }];
 }
 
 /** The event is emitted once each time the schedule becomes invalid. */
@@ -103,34 +75,13 @@ function invalidEvents(schedule: KubeObject, decision: Decision): EventDraft[] {
     decision.state === 'badTiming'
       ? decision.problem.what
       : `The schedule ${JSON.stringify(decision.timing.expression)} never fires`;
-  return [
-    {
-      type: 'Warning',
-      reason: 'InvalidSchedule',
-      action: 'CorrectSchedule',
-      note,
-      identity: `generation ${schedule.metadata.generation ?? 0}`,
-    },
-  ];
+  return [{ ...specEvent(schedule, 'InvalidSchedule', note), action: 'CorrectSchedule' }];
 }
 
 function takenEvent(slot: Instant, name: string): EventDraft {
   const note = `The name ${name} is taken by a Snapshot that this schedule did not start for slot ${formatInstant(slot)}`;
-  return {
-    type: 'Warning',
-    reason: 'NameTaken',
-    action: 'RenameSnapshot',
-    note,
-    slot,
-    identity: `${slot}/${name}`,
-  };
-}
-
-function takenEvents(decision: Decision): EventDraft[] {
-  if (decision.state === 'taken') return [takenEvent(decision.owed.slot, decision.name)];
-  if (decision.state !== 'fire') return [];
-  const { slot } = decision.owed;
-  return decision.unmet.flatMap((unmet) => (unmet.state === 'taken' ? [takenEvent(slot, unmet.name)] : []));
+  const identity = `${slot}/${name}`;
+  return { type: 'Warning', reason: 'NameTaken', action: 'RenameSnapshot', note, slot, identity };
 }
 
 /** Returns the names of the runs that Replace actually deleted. */
@@ -142,39 +93,26 @@ export function cancelledRuns({ decision, outcomes }: SettleInput): readonly str
 }
 
 function refused(action: string, slot: Instant, name: string, note: string): EventDraft {
-  return {
-    type: 'Warning',
-    reason: 'KubeApiError',
-    action,
-    note,
-    slot,
-    identity: `${slot}/${action}/${name}`,
-  };
+  const identity = `${slot}/${action}/${name}`;
+  return { type: 'Warning', reason: 'KubeApiError', action, note, slot, identity };
 }
 
 /** Reports permanently rejected deletes. Transient failures are retried without an event. */
-function rejectedDeleteEvents(
-  decision: Decision & { readonly state: 'fire' },
-  { outcomes }: SettleInput,
-): EventDraft[] {
-  return decision.victims.flatMap(({ key }, index): EventDraft[] => {
+function rejectedDeleteEvents({ victims, owed }: Fire, outcomes: Outcomes): EventDraft[] {
+  return victims.flatMap(({ key }, index) => {
     const outcome = outcomes.victims[index];
     if (outcome?.state !== 'failed' || outcome.refused !== true) return [];
     const note = `Deleting ${key.kind} ${key.name} was rejected: ${outcome.message}`;
-    return [refused('ReplaceInFlightRun', decision.owed.slot, `${key.kind} ${key.name}`, note)];
+    return refused('ReplaceInFlightRun', owed.slot, `${key.kind} ${key.name}`, note);
   });
 }
 
 /** Emits one event for all rejected creates, because a quota can reject dozens. */
-function createEvents(
-  decision: Decision & { readonly state: 'fire' },
-  { outcomes }: SettleInput,
-): EventDraft[] {
-  const { slot } = decision.owed;
+function createEvents({ creates, owed: { slot } }: Fire, outcomes: Outcomes): EventDraft[] {
   const events: EventDraft[] = [];
   const names: string[] = [];
   let why = '';
-  for (const [index, { key }] of decision.creates.entries()) {
+  for (const [index, { key }] of creates.entries()) {
     const outcome = outcomes.creates[index];
     if (outcome?.state === 'taken') events.push(takenEvent(slot, key.name));
     if (outcome?.state !== 'refused') continue;
@@ -187,20 +125,25 @@ function createEvents(
 }
 
 function fireEvents(input: SettleInput): EventDraft[] {
-  const { decision } = input;
+  const { decision, outcomes } = input;
   if (decision.state !== 'fire') return [];
   const { slot } = decision.owed;
+  const events = decision.unmet.flatMap((one) => (one.state === 'taken' ? takenEvent(slot, one.name) : []));
   const cancelled = cancelledRuns(input);
-  const words = { reason: 'ReplacedActiveRun', action: 'ReplaceInFlightRun' };
-  const note = `Cancelled for slot ${formatInstant(slot)}: ${listed(cancelled)}`;
-  return [
+  if (cancelled.length > 0) {
+    const note = `Cancelled for slot ${formatInstant(slot)}: ${listed(cancelled)}`;
     // Runs cancelled during a retry of the slot get their own event.
-    ...(cancelled.length > 0
-      ? [{ ...onSlot('Normal', words, slot, note), identity: `${slot}/${cancelled.join('/')}` }]
-      : []),
-    ...rejectedDeleteEvents(decision, input),
-    ...createEvents(decision, input),
-  ];
+    const identity = `${slot}/${cancelled.join('/')}`;
+    events.push({
+      type: 'Normal',
+      reason: 'ReplacedActiveRun',
+      action: 'ReplaceInFlightRun',
+      note,
+      slot,
+      identity,
+    });
+  }
+  return [...events, ...rejectedDeleteEvents(decision, outcomes), ...createEvents(decision, outcomes)];
 }
 
 /** Emits events only on state changes. Event names derive from the schedule, reason and slot. */
@@ -215,7 +158,7 @@ export function snapshotEvents(
     ...expiredEvents(decision, deadline),
     ...holdEvents(schedule, decision),
     ...blockedEvents(schedule, decision),
-    ...takenEvents(decision),
+    ...(decision.state === 'taken' ? [takenEvent(decision.owed.slot, decision.name)] : []),
     ...fireEvents(input),
   ];
 }

@@ -1,46 +1,128 @@
 import { readLabelSelector } from '#api/label-selector.ts';
 import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
 import type { Referents } from '#core/model/referents.ts';
+import { FULL_NAME_ANNOTATION } from '#core/object/annotations.ts';
 import { compareText } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import { labelValue } from '#core/object/label-value.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { BlockedTarget, OmittedTarget, PlannedRun, RunPlan } from '#core/run/plan.ts';
-import type { Instant } from '#core/time/instant.ts';
 import { ADVICE } from './advice.ts';
-import { buildSnapshot, type SelectedClaim, type SnapshotTarget } from './build.ts';
-import { groupName, snapshotName } from './names.ts';
-import { foreignNamespace, type Policy, whyPolicyUnusable } from './policy.ts';
+import { groupName, type RunNameParts, snapshotName } from './names.ts';
+import {
+  foreignNamespace,
+  type Policy,
+  type PolicyRepository,
+  type PolicyState,
+  whyPolicyUnusable,
+} from './policy.ts';
+import {
+  GROUP_LABEL,
+  MANAGED_BY_LABEL,
+  ORIGIN_LABEL,
+  POLICY_LABEL,
+  SCHEDULE_LABEL,
+  SNAPSHOT,
+} from './resources.ts';
 import type { Source } from './schema.ts';
-import { isSuspended, type TargetPolicy, type Targets, unmatchedSelector } from './targets.ts';
+import { type Targets, unmatchedSelector } from './targets.ts';
+
+function repositorySpec({ kind, name, namespace }: PolicyRepository): JsonObject {
+  return { kind, name, ...(namespace === '' ? {} : { namespace }) };
+}
+
+function specOf(
+  policy: Policy,
+  { claim, repository }: SnapshotTarget,
+  group: string | undefined,
+): JsonObject {
+  const source = claim && {
+    sourceIndex: claim.sourceIndex,
+    target: { pvc: { namespace: policy.namespace, name: claim.name } },
+    ...(group && { group: { namespace: policy.namespace, volumeGroupSnapshotName: group } }),
+  };
+  return omitUndefined({
+    policyRef: { name: policy.name },
+    repository: repository && repositorySpec(repository),
+    source,
+    deletionPolicy: policy.spec.defaultDeletionPolicy,
+  });
+}
+
+/** Records the full form of names that were truncated in labels. */
+function fullNames(names: readonly string[]): Readonly<Record<string, string>> {
+  const cut = names.filter((name) => labelValue(name) !== name);
+  return cut.length === 0 ? {} : { [FULL_NAME_ANNOTATION]: cut.join(',') };
+}
+
+/**
+ * The Snapshot has no owner reference, so it survives the deletion of its schedule. A manual Snapshot has
+ * neither a slot nor the schedule's label.
+ */
+function buildSnapshot(
+  schedule: KubeObject,
+  policy: Policy,
+  target: SnapshotTarget,
+  run: NamedRun & { readonly group: string | undefined },
+): KubeObject {
+  const { name, namespace } = schedule.metadata;
+  return {
+    apiVersion: apiVersionOf(SNAPSHOT),
+    kind: SNAPSHOT.kind,
+    metadata: {
+      name: run.name,
+      ...(namespace === undefined ? {} : { namespace }),
+      labels: {
+        [MANAGED_BY_LABEL]: 'kopiur',
+        [ORIGIN_LABEL]: run.slot === undefined ? 'manual' : 'scheduled',
+        [POLICY_LABEL]: labelValue(policy.name),
+        ...(run.slot === undefined ? {} : { [SCHEDULE_LABEL]: labelValue(name) }),
+        ...(run.group === undefined ? {} : { [GROUP_LABEL]: run.group }),
+      },
+      annotations: {
+        ...runAnnotations(schedule, run.slot),
+        ...fullNames(run.slot === undefined ? [policy.name] : [name, policy.name]),
+      },
+    },
+    spec: specOf(policy, target, run.group),
+  };
+}
+
+/** One Snapshot of a policy. */
+interface SnapshotTarget {
+  readonly claim: SelectedClaim | undefined;
+  /** Set if the policy uses `repositories`, even with one entry. */
+  readonly repository: PolicyRepository | undefined;
+}
+
+interface SelectedClaim {
+  readonly sourceIndex: number;
+  readonly namespace: string;
+  readonly name: string;
+  /** Snapshotted as a group with the other PVCs of its source and namespace. */
+  readonly grouped: boolean;
+}
 
 /** A policy that needs more Snapshots than this per slot gets none. */
 const FANOUT_CAP = 400;
 
 type Claims = { readonly claims: readonly SelectedClaim[] } | { readonly unreadable: string };
 
-type Selector = NonNullable<Source['pvcSelector']>;
-
-function matchedClaims(
-  referents: Referents,
-  policy: Policy,
-  { labelSelector }: Selector,
-  sourceIndex: number,
-): Claims {
-  const { matches } = readLabelSelector(labelSelector ?? {}, ['spec', 'sources', sourceIndex]);
+/** Only `pvc` and `pvcSelector` sources have PVCs. */
+function claimsOfSource(referents: Referents, policy: Policy, source: Source, sourceIndex: number): Claims {
+  const { pvc, pvcSelector } = source;
   const { namespace } = policy;
+  if (pvcSelector === undefined)
+    return { claims: pvc ? [{ sourceIndex, namespace, name: pvc.name, grouped: false }] : [] };
+  const { matches } = readLabelSelector(pvcSelector.labelSelector ?? {}, []);
   const found = referents.inNamespace(PERSISTENT_VOLUME_CLAIM, namespace);
   if (found.state === 'unreadable') return { unreadable: found.reason };
   const matched = found.objects.filter(({ metadata }) => matches(metadata.labels ?? {}));
   // Kopiur does not create a group for a single PVC.
   const grouped = policy.spec.groupBy === 'VolumeGroupSnapshot' && matched.length > 1;
   return { claims: matched.map(({ metadata: { name } }) => ({ sourceIndex, namespace, name, grouped })) };
-}
-
-/** Only `pvc` and `pvcSelector` sources have PVCs. */
-function claimsOfSource(referents: Referents, policy: Policy, source: Source, sourceIndex: number): Claims {
-  const { pvc, pvcSelector } = source;
-  if (pvcSelector !== undefined) return matchedClaims(referents, policy, pvcSelector, sourceIndex);
-  if (pvc === undefined) return { claims: [] };
-  return { claims: [{ sourceIndex, namespace: policy.namespace, name: pvc.name, grouped: false }] };
 }
 
 /** Returns the policy's distinct PVCs, or undefined if it has no pvcSelector. */
@@ -51,21 +133,13 @@ function claimsOf(referents: Referents, policy: Policy): Claims | undefined {
   for (const [sourceIndex, source] of sources.entries()) {
     const found = claimsOfSource(referents, policy, source, sourceIndex);
     if ('unreadable' in found) return found;
-    for (const claim of found.claims) {
-      const id = `${claim.namespace}/${claim.name}`;
-      if (!claims.has(id)) claims.set(id, claim);
-    }
+    for (const claim of found.claims) if (!claims.has(claim.name)) claims.set(claim.name, claim);
   }
-  const sorted = [...claims.values()].sort(
-    (a, b) => compareText(a.namespace, b.namespace) || compareText(a.name, b.name),
-  );
-  return { claims: sorted };
+  return { claims: [...claims.values()].sort((a, b) => compareText(a.name, b.name)) };
 }
 
-type Pair = Pick<SnapshotTarget, 'claim' | 'repository'>;
-
 interface Fanout {
-  readonly members: readonly Pair[];
+  readonly members: readonly SnapshotTarget[];
   readonly blocked?: BlockedTarget;
   readonly omitted?: OmittedTarget;
 }
@@ -125,31 +199,29 @@ export function snapshotTargetsOf(referents: Referents, policy: Policy): Fanout 
   return { members: claims.flatMap((claim) => repositories.map((repository) => ({ claim, repository }))) };
 }
 
-/** Returns the reason why a policy cannot run in this tick. */
-function blockerOf({ name, found }: TargetPolicy): BlockedTarget | undefined {
-  const what = whyPolicyUnusable(name, found);
-  if (what === undefined) return undefined;
-  return { code: found.state === 'unreadable' ? 'unreadable' : 'held', target: name, what };
+/** Like `snapshotTargetsOf`, for a policy that may be unusable or suspended. */
+function fanoutOf(referents: Referents, target: string, found: PolicyState): Fanout {
+  if (found.state !== 'found') {
+    const code = found.state === 'unreadable' ? 'unreadable' : 'held';
+    return { members: [], blocked: { code, target, what: whyPolicyUnusable(target, found) } };
+  }
+  if (!found.policy.spec.suspend) return snapshotTargetsOf(referents, found.policy);
+  const what = `SnapshotPolicy ${target} is suspended and is skipped`;
+  return { members: [], omitted: { reason: 'PolicySuspended', severity: 'note', target, what } };
 }
 
-function nameOf(target: string, { claim, repository }: Pair): string {
+function nameOf(target: string, { claim, repository }: SnapshotTarget): string {
   const parts = [target];
   if (claim !== undefined) parts.push(`pvc ${claim.namespace}/${claim.name}`);
   if (repository !== undefined) parts.push(repository.key);
   return parts.join(' ');
 }
 
-/** The time of a scheduled or manual run. */
-interface Start {
-  readonly at: Instant;
-  readonly byHand?: true;
-}
-
 export function planSnapshots(
   schedule: KubeObject,
   targets: Targets,
   referents: Referents,
-  start: Start,
+  start: Pick<RunNameParts, 'slot' | 'byHand'>,
 ): RunPlan {
   if (targets.form === 'unknown') {
     const what = `snapshotpolicies cannot be read: ${targets.reason}`;
@@ -158,54 +230,28 @@ export function planSnapshots(
   const runs: PlannedRun[] = [];
   const blocked: BlockedTarget[] = [];
   const omitted: OmittedTarget[] = [];
-  for (const target of targets.targets) {
-    const blocker = blockerOf(target);
-    if (blocker !== undefined) blocked.push(blocker);
-    if (target.found.state !== 'found') continue;
-    if (isSuspended(target)) {
-      omitted.push({
-        reason: 'PolicySuspended',
-        severity: 'note',
-        target: target.name,
-        what: `SnapshotPolicy ${target.name} is suspended and is skipped`,
-      });
-      continue;
-    }
-    const { policy } = target.found;
-    const fanout = snapshotTargetsOf(referents, policy);
+  for (const { name: target, found } of targets.targets) {
+    const fanout = fanoutOf(referents, target, found);
     if (fanout.blocked !== undefined) blocked.push(fanout.blocked);
     if (fanout.omitted !== undefined) omitted.push(fanout.omitted);
-    runs.push(...fanout.members.map((member) => planned(schedule, targets.form, policy, { member, start })));
+    if (found.state !== 'found') continue;
+    const parts = {
+      ...start,
+      schedule: schedule.metadata.name,
+      policy: targets.form === 'selector' ? found.policy.name : undefined,
+      policyNamespace: found.policy.namespace,
+    };
+    runs.push(...fanout.members.map((member) => planned(schedule, found.policy, { ...parts, ...member })));
   }
-  const unmatched = unmatchedSelector(targets);
-  if (unmatched !== undefined) {
-    omitted.push({ reason: 'NoPolicyMatches', severity: 'warning', target: '', what: unmatched });
-  }
+  const what = unmatchedSelector(targets);
+  if (what !== undefined) omitted.push({ reason: 'NoPolicyMatches', severity: 'warning', target: '', what });
   return { runs, blocked, omitted };
 }
 
-function planned(
-  schedule: KubeObject,
-  form: 'ref' | 'selector',
-  policy: Policy,
-  { member, start }: { readonly member: Pair; readonly start: Start },
-): PlannedRun {
-  const { claim, repository } = member;
-  const slot = start.byHand === true ? undefined : start.at;
-  const parts = {
-    schedule: schedule.metadata.name,
-    slot: start.at,
-    byHand: start.byHand === true,
-    policyNamespace: policy.namespace,
-    ...(form === 'selector' ? { policy: policy.name } : {}),
-    ...(claim === undefined ? {} : { claim }),
-    ...(repository === undefined ? {} : { repository }),
-  };
+function planned(schedule: KubeObject, policy: Policy, parts: RunNameParts & SnapshotTarget): PlannedRun {
   const name = snapshotName(parts);
-  const group = claim?.grouped === true ? groupName(parts, claim) : undefined;
-  return {
-    target: nameOf(policy.name, member),
-    name,
-    build: () => buildSnapshot(schedule, policy, { name, slot, member: { ...member, group } }),
-  };
+  const slot = parts.byHand ? undefined : parts.slot;
+  const group = parts.claim?.grouped ? groupName(parts, parts.claim) : undefined;
+  const build = () => buildSnapshot(schedule, policy, parts, { name, slot, group });
+  return { target: nameOf(policy.name, parts), name, build };
 }

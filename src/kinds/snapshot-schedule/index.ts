@@ -1,16 +1,18 @@
+import { invalidField } from '#api/issue.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { JOB } from '#api/resources.ts';
+import { parseSpec } from '#api/zod-findings.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import { SNAPSHOT_RULES } from './backups.ts';
 import { wasSuspended } from './conditions.ts';
-import { effectiveTiming } from './defaults.ts';
 import { planSnapshots } from './fan-out.ts';
 import { isResultCounted } from './judge.ts';
 import { lanesOf } from './lanes.ts';
@@ -27,20 +29,21 @@ import {
   readRun,
   runKeys,
 } from './observe.ts';
-import { changedPinSetting, hasNeverScheduled, instantOf, type SlotField, slotField } from './pin.ts';
+import {
+  changedPinSetting,
+  hasNeverScheduled,
+  instantOf,
+  type ResolvedSchedule,
+  type SlotField,
+  slotField,
+} from './pin.ts';
 import { REFERENTS } from './referents.ts';
 import { KIND_ID, PRUNED_BY, SCHEDULE, SCHEDULE_LABEL, SNAPSHOT } from './resources.ts';
 import { isRetentionCandidate, retainedBy, retention } from './retention.ts';
-import { admissionFindings, parseSpec, specFindings } from './rules.ts';
+import { admissionFindings, readableOf, specFindings } from './rules.ts';
 import { DEFAULTS, Deletion, PolicyRef, ScheduleSpec, ScheduleTimingSpec } from './schema.ts';
 import { computeSnapshotScheduleStatus } from './settle.ts';
-import {
-  moveAnchor,
-  type ResolvedSchedule,
-  recordedFailures,
-  STATUS_FIELDS,
-  updatedSlotResults,
-} from './status.ts';
+import { moveAnchor, recordedFailures, STATUS_FIELDS, updatedSlotResults } from './status.ts';
 import {
   absentPolicies,
   isSuspended,
@@ -49,75 +52,46 @@ import {
   targetPoliciesOf,
   unmatchedSelector,
 } from './targets.ts';
-import { readableTiming, timingOf } from './timing.ts';
+import { effectiveTiming, readableTiming, timingOf } from './timing.ts';
+
+function invalidTime(path: readonly string[], field: TimeField | undefined, why: string): Finding[] {
+  if (field?.state !== 'garbage') return [];
+  const what = `${path.join('.')} is ${field.shown}, which is not an RFC 3339 time`;
+  const fix = 'use a time such as 2026-11-29T03:00:00Z, or remove the field';
+  return [{ code: 'InvalidTimestamp', severity: 'error', path, what, why, fix }];
+}
 
 /** Reports an invalid pin or creation time. Neither starts a run. */
-function timeFindings(object: KubeObject, pin: SlotField | undefined): Finding[] {
-  const created = readTimeValue(object.metadata.creationTimestamp);
-  const garbage = (path: readonly string[], shown: string, why: string): Finding => ({
-    code: 'InvalidTimestamp',
-    severity: 'error',
-    path,
-    what: `${path.join('.')} is ${shown}, which is not an RFC 3339 time`,
-    why,
-    fix: 'use a time such as 2026-11-29T03:00:00Z, or remove the field',
-  });
-  const at = ['status', 'nextSchedule', 'at'];
+function timeFindings({ metadata }: KubeObject, pin: SlotField | undefined): Finding[] {
+  const created = readTimeValue(metadata.creationTimestamp);
+  const why = 'the next slot is recomputed, and past slots do not run';
   return [
-    ...(pin?.at.state === 'garbage'
-      ? [garbage(at, pin.at.shown, 'the next slot is recomputed, and past slots do not run')]
-      : []),
-    ...(created.state === 'garbage'
-      ? [garbage(['metadata', 'creationTimestamp'], created.shown, 'the creation time is unknown')]
-      : []),
+    ...invalidTime(['status', 'nextSchedule', 'at'], pin?.at, why),
+    ...invalidTime(['metadata', 'creationTimestamp'], created, 'the creation time is unknown'),
   ];
 }
 
 /** Rejects a non-object status. Treating it as empty would lose the record of handled slots. */
 function invalidStatus({ status }: KubeObject): Finding[] {
-  if (status === undefined || status === null || isObject(status)) return [];
-  return [
-    {
-      code: 'InvalidField',
-      severity: 'error',
-      path: ['status'],
-      what: `status is ${JSON.stringify(status).slice(0, 60)}, which is not an object`,
-      why: 'the last handled slot is unknown, so a slot could run twice',
-      fix: 'restore the status, or remove it if the schedule never ran',
-    },
-  ];
+  if (isObject(status ?? {})) return [];
+  const what = `status is ${JSON.stringify(status).slice(0, 60)}, which is not an object`;
+  const fix = 'restore the status, or remove it if the schedule never ran';
+  const why = 'the last handled slot is unknown, so a slot could run twice';
+  return [{ ...invalidField(['status'], what, fix), why }];
 }
 
 function openSchedule(object: KubeObject, context: OpenContext): Opened {
-  const value = withoutNulls(object.spec ?? {});
-  const parsed = parseSpec(value);
+  const { spec, findings: problems } = parseSpec(ScheduleSpec, object);
   const pin = slotField(object.status, 'nextSchedule');
-  const times = [...invalidStatus(object), ...timeFindings(object, pin)];
-  if (!parsed.ok) {
-    const { readable } = parsed;
-    const rest =
-      readable === undefined
-        ? []
-        : [
-            ...specFindings(readable, object.metadata.namespace),
-            ...admissionFindings(readable, context.settings),
-          ];
-    return { state: 'invalid', findings: [...parsed.findings, ...rest, ...times], ...readableTiming(value) };
-  }
-  const { spec } = parsed;
-  const shared = specFindings(spec, object.metadata.namespace);
-  const admission = admissionFindings(spec, context.settings);
-  const blocking = [...shared, ...invalidStatus(object)];
-  if (blocking.length > 0) {
-    return { state: 'invalid', findings: [...shared, ...admission, ...times], ...readableTiming(value) };
-  }
-  const findings = [...admission, ...times, ...nameWarnings(object.metadata.name)];
+  const fields = spec ?? readableOf(withoutNulls(object.spec ?? {}));
+  const errors = [...problems, ...(fields ? specFindings(fields, object.metadata.namespace) : [])];
+  const admission = fields ? admissionFindings(fields, context.settings) : [];
+  const status = invalidStatus(object);
+  const findings = [...errors, ...admission, ...status, ...timeFindings(object, pin)];
+  if (spec === undefined || errors.length + status.length > 0)
+    return { state: 'invalid', findings, ...readableTiming(object.spec) };
+  findings.push(...nameWarnings(object.metadata.name));
   return { state: 'open', schedule: scheduleOf(object, spec, pin, { context, findings }) };
-}
-
-function policySelectionOf(spec: ScheduleSpec): Parameters<typeof targetPoliciesOf>[2] {
-  if (spec.policyRef !== undefined) return { policy: spec.policyRef.name };
-  return { matches: readLabelSelector(spec.policySelector, ['spec', 'policySelector']).matches };
 }
 
 /** The point from which slots are due: the creation time, the pin or now. */
@@ -152,21 +126,17 @@ function policyNames(targets: Targets): readonly string[] {
   return targets.targets.filter((target) => !isSuspended(target)).map(({ name }) => name);
 }
 
-interface Opening {
-  readonly context: OpenContext;
-  readonly findings: readonly Finding[];
-}
-
 function scheduleOf(
   object: KubeObject,
   spec: ScheduleSpec,
   pin: SlotField | undefined,
-  { context, findings }: Opening,
+  { context, findings }: { readonly context: OpenContext; readonly findings: readonly Finding[] },
 ): Schedule {
   const { now, referents } = context;
   const { name, namespace, uid } = object.metadata;
   const { cron, timezone, jitter, suspend = false, startingDeadlineSeconds } = spec.schedule;
-  const targets = targetPoliciesOf(referents, namespace ?? '', policySelectionOf(spec));
+  const aim = spec.policyRef ? { policy: spec.policyRef.name } : readLabelSelector(spec.policySelector, []);
+  const targets = targetPoliciesOf(referents, namespace ?? '', aim);
   const recorded = { timezone: pin?.timezone, jitter: pin?.jitter };
   const effective = effectiveTiming({ timezone, jitter, recorded }, referents, targets);
   const voidedBy = pin === undefined ? undefined : changedPinSetting(pin, cron, effective);
@@ -218,12 +188,12 @@ function scheduleOf(
     },
     readManualRun: (run) => readManualRun(run, object),
     judged: (runs) => {
-      const judgement = updatedSlotResults(object, runs, undefined);
+      const judgement = updatedSlotResults(object, runs);
       return (run) => isResultCounted(run, judgement);
     },
     isRunName: (run, slot) => run.includes(slotTimestamp(slot)),
-    planRuns: (slot) => planSnapshots(object, targets, referents, { at: slot }),
-    manualRuns: (at) => planSnapshots(object, targets, referents, { at, byHand: true }),
+    planRuns: (slot) => planSnapshots(object, targets, referents, { slot }),
+    manualRuns: (at) => planSnapshots(object, targets, referents, { slot: at, byHand: true }),
     settle: (input) => computeSnapshotScheduleStatus(input, reading),
     foretell: () => [],
     moveAnchor: (fresh, settled) => moveAnchor(fresh, settled, reading, now),
@@ -292,10 +262,7 @@ export const snapshotSchedule: ScheduleKind = {
   isSameTarget: (existing, wanted) =>
     policyOf(existing) === policyOf(wanted) &&
     ['source', 'repository'].every((field) =>
-      sameValue(
-        (isObject(existing.spec) ? existing.spec[field] : undefined) ?? null,
-        (isObject(wanted.spec) ? wanted.spec[field] : undefined) ?? null,
-      ),
+      sameValue(memberAt(existing.spec, field) ?? null, memberAt(wanted.spec, field) ?? null),
     ),
   mayPrune: (run, reason) => (reason === 'Retention' ? isRetentionCandidate(run) : isPrunableFailure(run)),
   runKeys,

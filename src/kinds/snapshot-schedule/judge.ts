@@ -30,14 +30,8 @@ function outcomeOf(
 }
 
 function outcomes(runs: readonly Run[], unsettled: Instant | undefined): readonly SlotOutcome[] {
-  const bySlot = new Map<Instant, Run[]>();
-  for (const run of runs) {
-    if (run.slot === undefined) continue;
-    const members = bySlot.get(run.slot);
-    if (members === undefined) bySlot.set(run.slot, [run]);
-    else members.push(run);
-  }
-  return [...bySlot]
+  return [...Map.groupBy(runs, ({ slot }) => slot)]
+    .filter((entry): entry is [Instant, Run[]] => entry[0] !== undefined)
     .sort(([a], [b]) => a - b)
     .flatMap(([slot, members]) => {
       const outcome = outcomeOf(slot, members, unsettled);

@@ -5,15 +5,15 @@ import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts
 export interface RunNameParts {
   readonly schedule: string;
   /** Set only if the schedule uses policySelector. */
-  readonly policy?: string;
+  readonly policy?: string | undefined;
   /** The slot, including its jitter. */
   readonly slot: Instant;
   /** A manual run requested at `slot`. Its name never collides with a scheduled run. */
   readonly byHand?: boolean;
   /** The PVC, for a policy whose source is a pvcSelector. */
-  readonly claim?: { readonly namespace: string; readonly name: string };
+  readonly claim?: { readonly namespace: string; readonly name: string } | undefined;
   /** For a policy with several repositories; the key is `Repository/billing/nas` or `ClusterRepository/offsite`. */
-  readonly repository?: { readonly key: string; readonly name: string };
+  readonly repository?: { readonly key: string; readonly name: string } | undefined;
   readonly policyNamespace: string;
 }
 

@@ -1,8 +1,9 @@
-import { MANUAL_ANNOTATION, OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
+import { phaseIn, phaseText, phaseValue, slotMark } from '#core/kind/run-fields.ts';
+import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { labelValue } from '#core/object/label-value.ts';
-import type { Json, KubeObject } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { controllerKeys, isControlledBy } from '#core/object/owner.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -12,43 +13,23 @@ import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { slotFromSnapshotName } from './names.ts';
 import { SCHEDULE_LABEL } from './resources.ts';
 
-const MOST_SHOWN = 40;
 /** Runs without a timestamp are pruned first. */
 const OLDEST = instant(-62_135_596_800);
 
-/** Returns `status.phase`, or the status itself if it is not an object. */
-function phaseValue({ status }: KubeObject): Json | undefined {
-  return isObject(status) ? status.phase : (status ?? undefined);
-}
-
-function phaseText(run: KubeObject): string {
-  const phase = phaseValue(run);
-  if (phase === undefined || phase === null) return '';
-  return (typeof phase === 'string' ? phase : JSON.stringify(phase)).slice(0, MOST_SHOWN);
-}
+const PHASES: Readonly<Record<string, RunPhase>> = {
+  '': 'pending',
+  Pending: 'pending',
+  Running: 'running',
+  Succeeded: 'succeeded',
+  Unchanged: 'succeeded',
+  Failed: 'failed',
+  Discovered: 'inert',
+  Deleting: 'inert',
+};
 
 /** A new run has no phase and counts as active. */
 export function phaseOf(run: KubeObject): RunPhase {
-  if (run.status !== undefined && run.status !== null && !isObject(run.status)) return 'unknown';
-  switch (phaseValue(run)) {
-    case undefined:
-    case null:
-    case '':
-    case 'Pending':
-      return 'pending';
-    case 'Running':
-      return 'running';
-    case 'Succeeded':
-    case 'Unchanged':
-      return 'succeeded';
-    case 'Failed':
-      return 'failed';
-    case 'Discovered':
-    case 'Deleting':
-      return 'inert';
-    default:
-      return 'unknown';
-  }
+  return phaseIn(run, PHASES);
 }
 
 /** Returns the run's policy, if it is in the same namespace. */
@@ -97,15 +78,8 @@ function isOwn(run: KubeObject, schedule: KubeObject): boolean {
 
 /** Reads the slot from the annotation, or from the name for runs created by Kopiur. */
 function slotOf(run: KubeObject, schedule: KubeObject): Instant | undefined {
-  const { annotations, name } = run.metadata;
-  const marked =
-    annotations?.[OWNER_UID_ANNOTATION] === schedule.metadata.uid
-      ? annotations?.[SLOT_ANNOTATION]
-      : undefined;
-  return (
-    (marked === undefined ? undefined : parseInstant(marked)) ??
-    slotFromSnapshotName(name, schedule.metadata.name)
-  );
+  const marked = parseInstant(slotMark(run, schedule) ?? '');
+  return marked ?? slotFromSnapshotName(run.metadata.name, schedule.metadata.name);
 }
 
 function isParked(run: KubeObject, phase: RunPhase): boolean {

@@ -2,9 +2,10 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
+import type { SlotProgress } from '#core/slot/due-window.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';
-import type { EffectiveTiming } from './defaults.ts';
+import type { EffectiveTiming } from './timing.ts';
 
 /** A slot recorded in the status. Only the pin has `cron`, `timezone` and `jitter`. */
 export interface SlotField {
@@ -34,8 +35,31 @@ export function slotField(status: Json | undefined, name: SlotName): SlotField |
   };
 }
 
+/** A parsed schedule with its references resolved. */
+export interface ResolvedSchedule {
+  readonly schedule: KubeObject;
+  readonly cron: string;
+  readonly suspended: boolean;
+  readonly handedOver: boolean;
+  readonly deadlineSeconds: number | undefined;
+  readonly effective: EffectiveTiming;
+  readonly debt: SlotProgress;
+  /** The pin is missing or invalidated, so it must be recomputed. */
+  readonly repins: boolean;
+  /** Why a target policy is unusable, if one is. */
+  readonly missing: string | undefined;
+  /** The setting whose change invalidated the pin. */
+  readonly voidedBy: 'cron' | 'timezone' | 'jitter' | undefined;
+  /** The message to report if no policy matches the selector. */
+  readonly unmatched: string | undefined;
+  /** The target policies could be determined. */
+  readonly targetsKnown: boolean;
+  /** The schedule uses policyRef. */
+  readonly single: boolean;
+}
+
 export function instantOf(field: SlotField | undefined): Instant | undefined {
-  return field?.at.state === 'read' ? field.at.at : undefined;
+  return field && timeOf(field.at);
 }
 
 /** Normalizes whitespace and leaves H unresolved. */

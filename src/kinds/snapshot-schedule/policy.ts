@@ -1,5 +1,5 @@
 import { readLabelSelector } from '#api/label-selector.ts';
-import type { Referents } from '#core/model/referents.ts';
+import type { Referent, Referents } from '#core/model/referents.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
@@ -37,10 +37,7 @@ export function repositoryOf(ref: RepositoryRef, namespace: string): PolicyRepos
   return { kind, name, namespace: own, key: `Repository/${own}/${name}` };
 }
 
-function repositoriesOf(
-  { repository, repositories }: PolicySpec,
-  namespace: string,
-): readonly PolicyRepository[] {
+function repositoriesOf({ repository, repositories }: PolicySpec, namespace: string): PolicyRepository[] {
   const refs = repositories ?? (repository === undefined ? [] : [repository]);
   return [...new Map(refs.map((ref) => repositoryOf(ref, namespace)).map((one) => [one.key, one])).values()];
 }
@@ -54,9 +51,7 @@ const read = new WeakMap<KubeObject, PolicyState>();
 
 /** Parses a SnapshotPolicy. The result is cached, because many schedules can share a policy. */
 export function readPolicy(object: KubeObject): PolicyState {
-  const known = read.get(object);
-  if (known !== undefined) return known;
-  const state = parsePolicy(object);
+  const state = read.get(object) ?? parsePolicy(object);
   read.set(object, state);
   return state;
 }
@@ -82,18 +77,13 @@ export function findPolicy(referents: Referents, namespace: string, name: string
   return found.state === 'found' ? readPolicy(found.object) : found;
 }
 
-export function findRepository(
-  referents: Referents,
-  repository: PolicyRepository,
-): ReturnType<Referents['find']> {
+export function findRepository(referents: Referents, repository: PolicyRepository): Referent {
   const type = repository.kind === 'ClusterRepository' ? CLUSTER_REPOSITORY : REPOSITORY;
   return referents.find(type, repository.namespace, repository.name);
 }
 
-export function whyPolicyUnusable(name: string, found: PolicyState): string | undefined {
+export function whyPolicyUnusable(name: string, found: Exclude<PolicyState, { state: 'found' }>): string {
   switch (found.state) {
-    case 'found':
-      return undefined;
     case 'missing':
       return `SnapshotPolicy ${name} does not exist`;
     case 'terminating':

@@ -1,9 +1,8 @@
-import { pathText } from '#api/issue.ts';
+import { invalidField, pathText } from '#api/issue.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
 import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
-import { zodFindings } from '#api/zod-findings.ts';
+import { parseSpec } from '#api/zod-findings.ts';
 import type { Finding, ReferentKind } from '#core/kind/kind.ts';
-import { withoutNulls } from '#core/object/nulls.ts';
 import type { FieldPath, KubeObject } from '#core/object/object.ts';
 import { keepsNothing } from '#core/run/gfs.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
@@ -21,54 +20,39 @@ import {
 } from './schema.ts';
 
 function invalid(path: FieldPath, what: string, fix: string): Finding {
-  return { code: 'InvalidField', severity: 'error', path, what: `${pathText(path)}${what}`, fix };
+  return invalidField(path, `${pathText(path)}${what}`, fix);
 }
 
 function sourceFindings(source: Source, index: number): Finding[] {
   const path = ['spec', 'sources', index];
   const shapes = ['pvc', 'pvcSelector', 'nfs', 'stream'].filter((key) => source[key] !== undefined);
-  const findings =
-    shapes.length === 1
-      ? []
-      : [
-          invalid(
-            path,
-            shapes.length === 0
-              ? ' has no pvc, pvcSelector, nfs or stream'
-              : ` combines ${shapes.join(' and ')}`,
-            ADVICE.source,
-          ),
-        ];
-  const selector = source.pvcSelector?.labelSelector;
-  if (selector === undefined) return findings;
-  const { issues } = readLabelSelector(selector, [...path, 'pvcSelector', 'labelSelector']);
+  const what =
+    shapes.length === 0 ? ' has no pvc, pvcSelector, nfs or stream' : ` combines ${shapes.join(' and ')}`;
+  const { issues } = readLabelSelector(source.pvcSelector?.labelSelector, [
+    ...path,
+    'pvcSelector',
+    'labelSelector',
+  ]);
   return [
-    ...findings,
-    ...issues.map(({ path: at, message }) => invalid(at, `: ${message}`, ADVICE.selector)),
+    ...(shapes.length === 1 ? [] : [invalid(path, what, ADVICE.source)]),
+    ...issues.map((issue) => invalid(issue.path, `: ${issue.message}`, ADVICE.selector)),
   ];
 }
 
 function checkPolicy(object: KubeObject): readonly Finding[] {
-  const spec = withoutNulls(object.spec ?? {});
-  const parsed = PolicySpec.safeParse(spec);
-  if (!parsed.success) return zodFindings(parsed.error.issues, spec, ['spec']);
-  const { repository, repositories, sources = [], retention } = parsed.data;
-  const findings = [
-    ...sources.flatMap(sourceFindings),
-    ...coverageFindings(sources, object.metadata.namespace),
-  ];
-  if ((repository === undefined) === (repositories === undefined)) {
-    const path = ['spec', repository === undefined ? 'repository' : 'repositories'];
-    const what =
-      repository === undefined
-        ? ' and spec.repositories are both missing'
-        : ' cannot be combined with spec.repository';
-    findings.push(invalid(path, what, ADVICE.repositories));
-  }
-  findings.push(...doubles(repositories ?? [], object.metadata.namespace ?? ''));
-  if (retention !== undefined && keepsNothing(gfsRule(retention))) {
-    findings.push(invalid(['spec', 'retention'], ' keeps nothing', ADVICE.retention));
-  }
+  const { spec, findings: problems } = parseSpec(PolicySpec, object);
+  if (spec === undefined) return problems;
+  const { repository, repositories, sources = [], retention } = spec;
+  const { namespace } = object.metadata;
+  const findings = [...sources.flatMap(sourceFindings), ...coverageFindings(sources, namespace)];
+  const report = (field: string, what: string, fix: string) =>
+    findings.push(invalid(['spec', field], what, fix));
+  if (!repository && !repositories)
+    report('repository', ' and spec.repositories are both missing', ADVICE.repositories);
+  if (repository && repositories)
+    report('repositories', ' cannot be combined with spec.repository', ADVICE.repositories);
+  findings.push(...doubles(repositories ?? [], namespace ?? ''));
+  if (retention && keepsNothing(gfsRule(retention))) report('retention', ' keeps nothing', ADVICE.retention);
   return findings;
 }
 
@@ -103,10 +87,9 @@ function doubles(refs: readonly RepositoryRef[], namespace: string): Finding[] {
 }
 
 function checkRepository(object: KubeObject): readonly Finding[] {
-  const spec = withoutNulls(object.spec ?? {});
-  const parsed = RepositorySpec.safeParse(spec);
-  if (!parsed.success) return zodFindings(parsed.error.issues, spec, ['spec']);
-  const { timezone, jitter } = parsed.data.scheduleDefaults ?? {};
+  const { spec, findings } = parseSpec(RepositorySpec, object);
+  if (spec === undefined) return findings;
+  const { timezone, jitter } = spec.scheduleDefaults ?? {};
   const path = ['spec', 'scheduleDefaults'];
   const zone = timezone === undefined ? undefined : zoneNameProblem(timezone);
   return [

@@ -4,6 +4,7 @@ import { compareText } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { itemsAt, memberAt, valueAt } from '#core/object/value-at.ts';
 import { type GfsItem, type GfsRule, keepsNothing, keptByGfs } from '#core/run/gfs.ts';
 import type { Retention, RetentionRule } from '#core/run/history.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
@@ -45,17 +46,10 @@ function claimText(pvc: Json | undefined, namespace: string): string | undefined
 
 /** Identifies the data that a Snapshot backs up: the PVC in its spec, or else the sources in its status. */
 function sourceOf({ metadata: { namespace = '' }, spec, status }: KubeObject): string {
-  const source = isObject(spec) ? spec.source : undefined;
-  const target = isObject(source) ? source.target : undefined;
-  const own = claimText(isObject(target) ? target.pvc : undefined, namespace);
+  const own = claimText(valueAt(spec, ['source', 'target', 'pvc']), namespace);
   if (own !== undefined) return own;
-  const resolved = isObject(status) && isObject(status.resolved) ? status.resolved.sources : undefined;
-  if (!Array.isArray(resolved)) return '';
-  return resolved
-    .map((one: Json) => {
-      const claim = claimText(isObject(one) ? one.pvc : undefined, namespace);
-      return claim ?? `path ${textMember(one, 'sourcePath') ?? ''}`;
-    })
+  return itemsAt(status, 'resolved', 'sources')
+    .map((one) => claimText(memberAt(one, 'pvc'), namespace) ?? `path ${textMember(one, 'sourcePath') ?? ''}`)
     .sort(compareText)
     .join(' ');
 }
@@ -115,11 +109,6 @@ function outdated(rule: GfsRule, members: readonly KubeObject[]): readonly Dated
   return dated.filter(({ id }) => !kept.has(id));
 }
 
-function slotOf(run: KubeObject): Instant | undefined {
-  const marked = run.metadata.annotations?.[SLOT_ANNOTATION];
-  return marked === undefined ? undefined : parseInstant(marked);
-}
-
 /** Grandfather-father-son retention of a SnapshotPolicy's successful Snapshots. */
 export const retention: Retention = {
   id: 'snapshot-policy',
@@ -137,7 +126,7 @@ export const retention: Retention = {
       takenAt: endOf(run),
     };
   },
-  slotOf,
+  slotOf: ({ metadata }) => parseInstant(metadata.annotations?.[SLOT_ANNOTATION] ?? ''),
   per: 'repository and each PVC or path',
 };
 

@@ -1,18 +1,19 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { allRunsExist, slotStillDue } from '#core/decide/still-due.ts';
 import type { SettledSlot, SettleInput } from '#core/kind/kind.ts';
+import { storedFields } from '#core/kind/slot-outcome.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { isFinished } from '#core/run/phase.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { isFinished, type Run } from '#core/run/phase.ts';
 import type { RunPlan } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
-import { baseCutoff, type SlotProgress } from '#core/slot/due-window.ts';
+import { baseCutoff } from '#core/slot/due-window.ts';
 import { formatInstant, type Instant, later } from '#core/time/instant.ts';
-import { conditionsOf, firedConditions, hadCondition, wasSuspended } from './conditions.ts';
-import type { EffectiveTiming } from './defaults.ts';
+import { conditionsOf, firedConditions } from './conditions.ts';
 import { countSlotResults, type RecordedSlotResults } from './judge.ts';
 import { snapshotName } from './names.ts';
-import { instantOf, pinRecord, slotField } from './pin.ts';
+import { instantOf, pinRecord, type ResolvedSchedule, slotField } from './pin.ts';
 
 export const STATUS_FIELDS = [
   'observedGeneration',
@@ -23,29 +24,6 @@ export const STATUS_FIELDS = [
   'consecutiveFailures',
   'conditions',
 ];
-
-/** A parsed schedule with its references resolved. */
-export interface ResolvedSchedule {
-  readonly schedule: KubeObject;
-  readonly cron: string;
-  readonly suspended: boolean;
-  readonly handedOver: boolean;
-  readonly deadlineSeconds: number | undefined;
-  readonly effective: EffectiveTiming;
-  readonly debt: SlotProgress;
-  /** The pin is missing or invalidated, so it must be recomputed. */
-  readonly repins: boolean;
-  /** Why a target policy is unusable, if one is. */
-  readonly missing: string | undefined;
-  /** The setting whose change invalidated the pin. */
-  readonly voidedBy: 'cron' | 'timezone' | 'jitter' | undefined;
-  /** The message to report if no policy matches the selector. */
-  readonly unmatched: string | undefined;
-  /** The target policies could be determined. */
-  readonly targetsKnown: boolean;
-  /** The schedule uses policyRef. */
-  readonly single: boolean;
-}
 
 /** How the pin changes in this tick. An undefined `at` removes it. */
 type PinMove = 'stays' | { readonly at: Instant | undefined };
@@ -154,26 +132,19 @@ export function recordedFailures({ status }: KubeObject): number {
   return typeof failures === 'number' && Number.isInteger(failures) && failures > 0 ? failures : 0;
 }
 
-function recordOf(schedule: KubeObject): RecordedSlotResults {
-  const { status } = schedule;
-  return {
-    success: instantOf(slotField(status, 'lastSuccessfulSchedule')),
-    failure: instantOf(slotField(status, 'lastFailedSchedule')),
-    failures: recordedFailures(schedule),
-  };
-}
-
 /** Counts the results of finished runs before they are pruned. */
 export function updatedSlotResults(
   schedule: KubeObject,
-  runs: SettleInput['runs'],
-  unsettled: Instant | undefined,
+  runs: readonly Run[],
+  unsettled?: Instant,
 ): RecordedSlotResults {
-  return countSlotResults(runs, recordOf(schedule), unsettled);
+  const success = instantOf(slotField(schedule.status, 'lastSuccessfulSchedule'));
+  const failure = instantOf(slotField(schedule.status, 'lastFailedSchedule'));
+  return countSlotResults(runs, { success, failure, failures: recordedFailures(schedule) }, unsettled);
 }
 
 /** Marks the runs cancelled in this tick as terminating. */
-function withCancelled({ decision, outcomes, runs }: SettleInput): SettleInput['runs'] {
+function withCancelled({ decision, outcomes, runs }: SettleInput): readonly Run[] {
   if (decision.state !== 'fire' || decision.victims.length === 0) return runs;
   const gone = new Set(
     decision.victims.flatMap(({ precondition }, index) => {
@@ -184,13 +155,13 @@ function withCancelled({ decision, outcomes, runs }: SettleInput): SettleInput['
   return runs.map((run) => (gone.has(run.object.metadata.uid ?? '') ? { ...run, terminating: true } : run));
 }
 
-function namesOf(slot: Instant, runs: SettleInput['runs']): readonly string[] {
+function namesOf(slot: Instant, runs: readonly Run[]): readonly string[] {
   return runs.filter((run) => run.slot === slot).map(({ object }) => object.metadata.name);
 }
 
 function judgedFields(
   judged: RecordedSlotResults,
-  runs: SettleInput['runs'],
+  runs: readonly Run[],
   reading: ResolvedSchedule,
 ): JsonObject {
   const { status } = reading.schedule;
@@ -205,54 +176,28 @@ function judgedFields(
       ? failure?.value
       : slotRecord(judged.failure, undefined);
   return {
-    ...(lastSuccess === undefined ? {} : { lastSuccessfulSchedule: lastSuccess }),
-    ...(lastFailure === undefined ? {} : { lastFailedSchedule: lastFailure }),
+    ...omitUndefined({ lastSuccessfulSchedule: lastSuccess, lastFailedSchedule: lastFailure }),
     consecutiveFailures: judged.failures,
   };
 }
 
-function ownedFields(status: Json | undefined): JsonObject {
-  if (!isObject(status)) return {};
-  return Object.fromEntries(
-    STATUS_FIELDS.flatMap((field) => (status[field] === undefined ? [] : [[field, status[field]]])),
-  );
-}
-
-function stillMissing({ schedule, suspended, missing }: ResolvedSchedule): string | undefined {
-  return !suspended && hadCondition(schedule, 'Ready', 'False', 'MissingDependency') ? missing : undefined;
-}
-
 export function statusOf(input: SettleInput, reading: ResolvedSchedule): JsonObject {
-  const { schedule, suspended, effective } = reading;
-  const { generation } = schedule.metadata;
-  const last = lastSchedule(input, reading);
-  const next = nextSchedule(input, reading);
+  const { schedule, handedOver } = reading;
+  const { state } = input.decision;
   const judged = updatedSlotResults(schedule, withCancelled(input), unsettledSlot(input));
-  const { decision, now } = input;
   const fields = {
-    ...(last === undefined ? {} : { lastSchedule: last }),
-    ...(next === undefined ? {} : { nextSchedule: next }),
+    ...omitUndefined({
+      lastSchedule: lastSchedule(input, reading),
+      nextSchedule: nextSchedule(input, reading),
+    }),
     ...judgedFields(judged, input.runs, reading),
   };
-  // A terminating schedule only updates its run results.
-  if (decision.state === 'deleting') return { ...ownedFields(schedule.status), ...fields };
-  // Kopiur owns the conditions and still reports Ready, so leave observedGeneration stale to show that the spec is
-  // invalid.
-  if (reading.handedOver && (decision.state === 'badTiming' || decision.state === 'never'))
-    return { ...ownedFields(schedule.status), ...fields };
-  return {
-    ...(generation === undefined ? {} : { observedGeneration: generation }),
-    ...fields,
-    conditions: conditionsOf(schedule, {
-      decision,
-      suspended,
-      paused: suspended || wasSuspended(schedule),
-      effective,
-      stillMissing: stillMissing(reading),
-      targetsKnown: reading.targetsKnown,
-      now,
-    }),
-  };
+  // A terminating schedule only updates its run results. For one that is handed over, Kopiur owns the conditions and
+  // still reports Ready, so observedGeneration is left stale to show that the spec is invalid.
+  if (state === 'deleting' || (handedOver && (state === 'badTiming' || state === 'never')))
+    return { ...storedFields(schedule.status, STATUS_FIELDS), ...fields };
+  const observed = omitUndefined({ observedGeneration: schedule.metadata.generation });
+  return { ...observed, ...fields, conditions: conditionsOf(input, reading) };
 }
 
 /** Returns the owned status fields of a freshly read object with the anchor advanced. It never moves back. */
@@ -263,7 +208,7 @@ export function moveAnchor(
   now: Instant,
 ): JsonObject {
   const { cron, effective } = reading;
-  const owned = ownedFields(fresh.status);
+  const owned = storedFields(fresh.status, STATUS_FIELDS);
   const last = instantOf(slotField(fresh.status, 'lastSchedule'));
   const pin = slotField(fresh.status, 'nextSchedule');
   const at = instantOf(pin);

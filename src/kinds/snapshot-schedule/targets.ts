@@ -18,7 +18,7 @@ export type Targets =
   /** The policies could not be listed. */
   | { readonly form: 'unknown'; readonly reason: string };
 
-export type PolicySelection = { readonly policy: string } | { readonly matches: LabelMatcher };
+type PolicySelection = { readonly policy: string } | { readonly matches: LabelMatcher };
 
 function selected(referents: Referents, namespace: string, matches: LabelMatcher): Targets {
   const policies = referents.inNamespace(POLICY, namespace);
@@ -50,7 +50,9 @@ export function unmatchedSelector(targets: Targets): string | undefined {
 /** Describes the targets that are missing, terminating or unreadable. */
 export function missingTargets(targets: Targets): string | undefined {
   if (targets.form === 'unknown') return `snapshotpolicies cannot be read: ${targets.reason}`;
-  const reasons = targets.targets.flatMap(({ name, found }) => whyPolicyUnusable(name, found) ?? []);
+  const reasons = targets.targets.flatMap(({ name, found }) =>
+    found.state === 'found' ? [] : whyPolicyUnusable(name, found),
+  );
   return reasons.length === 0 ? undefined : reasons.join('; ');
 }
 

@@ -3,10 +3,10 @@ import { describe, expect, test } from 'vitest';
 import { orderTable } from '#analysis/telemetry/tick-totals.ts';
 import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
+import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
-import { runName } from '#kinds/backup-plan/build.ts';
 import type { ListOptions, Store } from '#store/port.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { checkBothReadings } from '#test/system/properties/support/both-readings.ts';
@@ -93,7 +93,7 @@ function watched(
 const FIRST = 'backupjobs of all that are not Succeeded, with status';
 const YESTERDAY = '2026-06-09T03:00:00Z';
 const TODAY = '2026-06-10T03:00:00Z';
-const ended = backupJob('gold', runName('nightly', instant(SLOT - DAY)), {
+const ended = backupJob('gold', minuteRunName('nightly', instant(SLOT - DAY)), {
   phase: 'Succeeded',
   owner: 'plan',
 });
@@ -136,12 +136,12 @@ describe('BackupJobs in a staged read', () => {
   test.each<[what: string, run: KubeObject, made: number]>([
     [
       "is the Plan's run for the due slot prevents a second run",
-      backupJob('gold', runName('nightly', SLOT), { phase: 'Succeeded', owner: 'plan' }),
+      backupJob('gold', minuteRunName('nightly', SLOT), { phase: 'Succeeded', owner: 'plan' }),
       0,
     ],
     [
       "has the due slot's name but no owner prevents the create",
-      backupJob('gold', runName('nightly', SLOT), { phase: 'Succeeded' }),
+      backupJob('gold', minuteRunName('nightly', SLOT), { phase: 'Succeeded' }),
       0,
     ],
     ['belongs to another slot does not prevent the create', ended, 1],
@@ -197,8 +197,8 @@ test('BackupJob counts are the same in a staged read and a full read', async () 
 const someOrder = fc.record({
   namespace: fc.constantFrom('gold', 'silver'),
   name: fc.constantFrom(
-    runName('nightly', SLOT),
-    runName('nightly', instant(SLOT - DAY)),
+    minuteRunName('nightly', SLOT),
+    minuteRunName('nightly', instant(SLOT - DAY)),
     'by-hand',
     'by-hand-2',
   ),

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { ADVICE } from '#kinds/etcd-defrag-policy/advice.ts';
+import { ADVICE } from '#kinds/etcd-defrag-policy/findings.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { type ClusterRef, type DefragRule, PolicySpec } from '#kinds/etcd-defrag-policy/schema.ts';
 import {

@@ -1,49 +1,60 @@
+import { phaseIn, phaseText, phaseValue } from '#core/kind/run-fields.ts';
+import { FULL_NAME_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { labelValue } from '#core/object/label-value.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { isControlledBy } from '#core/object/owner.ts';
+import { controllerReference, isControlledBy } from '#core/object/owner.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { POLICY_LABEL } from './resources.ts';
+import { CLUSTER_LABEL, DEFRAG, POLICY_LABEL } from './resources.ts';
 
-const MOST_SHOWN = 40;
-
-function isOdd(status: Json | undefined): boolean {
-  return status !== undefined && status !== null && !isObject(status);
+/** Uses the slot in Unix seconds, so that a second create conflicts instead of duplicating the run. */
+export function runName(policy: string, slot: Instant): string {
+  return `${policy}-${slot}`;
 }
 
-/** Returns `status.phase`, or the status itself if it is not an object. */
-function phaseValue({ status }: KubeObject): Json | undefined {
-  return isObject(status) ? status.phase : (status ?? undefined);
-}
+const COPIED = ['clusterRef', 'rule', 'ttlSecondsAfterFinished'] as const;
 
-function phaseText(run: KubeObject): string {
-  const phase = phaseValue(run);
-  return typeof phase === 'string'
-    ? phase
-    : phase === undefined || phase === null
-      ? ''
-      : JSON.stringify(phase).slice(0, MOST_SHOWN);
+export function buildRun(policy: KubeObject, cluster: string, run: NamedRun): KubeObject {
+  const { name, namespace } = policy.metadata;
+  const source = isObject(policy.spec) ? policy.spec : {};
+  const label = labelValue(cluster);
+  const spec: Record<string, Json> = {};
+  for (const field of COPIED) {
+    const value = source[field];
+    if (value !== undefined && value !== null) spec[field] = value;
+  }
+  return {
+    apiVersion: apiVersionOf(DEFRAG),
+    kind: DEFRAG.kind,
+    metadata: {
+      name: run.name,
+      ...(namespace === undefined ? {} : { namespace }),
+      labels: { [POLICY_LABEL]: name, [CLUSTER_LABEL]: label },
+      annotations: {
+        ...runAnnotations(policy, run.slot),
+        ...(label === cluster ? {} : { [FULL_NAME_ANNOTATION]: cluster }),
+      },
+      ownerReferences: [controllerReference(policy)],
+    },
+    spec,
+  };
 }
 
 /** A new run has no phase and counts as active. */
+const PHASES: Readonly<Record<string, RunPhase>> = {
+  '': 'pending',
+  Pending: 'pending',
+  Running: 'running',
+  Complete: 'succeeded',
+  Failed: 'failed',
+};
+
 export function phaseOf(run: KubeObject): RunPhase {
-  if (isOdd(run.status)) return 'unknown';
-  switch (phaseValue(run)) {
-    case undefined:
-    case null:
-    case '':
-    case 'Pending':
-      return 'pending';
-    case 'Running':
-      return 'running';
-    case 'Complete':
-      return 'succeeded';
-    case 'Failed':
-      return 'failed';
-    default:
-      return 'unknown';
-  }
+  return phaseIn(run, PHASES);
 }
 
 function slotOf(run: KubeObject, policy: string): Instant | undefined {
@@ -64,10 +75,11 @@ export function readRun(run: KubeObject, policy: KubeObject): Run | undefined {
   const ttl = isObject(run.spec) ? run.spec.ttlSecondsAfterFinished : undefined;
   const ended = phase === 'succeeded' || phase === 'failed';
   const slot = slotOf(run, name);
+  const value = phaseValue(run);
   return {
     object: run,
     phase,
-    phaseText: phaseText(run),
+    phaseText: typeof value === 'string' ? value : phaseText(run),
     terminating: run.metadata.deletionTimestamp !== undefined,
     manual: false,
     ...(run.metadata.labels?.[POLICY_LABEL] === name ? {} : { stray: true }),

@@ -1,28 +1,41 @@
-import { orderPhase, orderPhaseText } from '#backups/order-phase.ts';
-import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { applicationOf } from '#backups/reference.ts';
+import { BACKUP_JOB } from '#backups/resources.ts';
+import { phaseText, slotFromMinuteName, slotMark } from '#core/kind/run-fields.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { isControlledBy } from '#core/object/owner.ts';
+import { controllerReference, isControlledBy } from '#core/object/owner.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { type NamedRun, runAnnotations } from '#core/run/marks.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
-import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import { parseInstant } from '#core/time/instant.ts';
+import type { PlanSpec } from './schema.ts';
+
+export function buildRun(plan: KubeObject, spec: PlanSpec, run: NamedRun): KubeObject {
+  const { name, namespace } = plan.metadata;
+  return {
+    apiVersion: apiVersionOf(BACKUP_JOB),
+    kind: BACKUP_JOB.kind,
+    metadata: {
+      name: run.name,
+      ...(namespace === undefined ? {} : { namespace }),
+      annotations: runAnnotations(plan, run.slot),
+      ownerReferences: [controllerReference(plan)],
+    },
+    spec: {
+      planRef: { name },
+      // Fills in the default apiGroup if it is missing or empty.
+      applicationRef: { ...applicationOf(spec.applicationRef) },
+      backupClassName: spec.backupClassName,
+    },
+  };
+}
 
 /** A new BackupJob has no phase. */
 export function phaseOf(run: KubeObject): RunPhase {
   const phase = orderPhase(run);
   return phase === 'new' ? 'pending' : phase;
-}
-
-/** Reads the slot from the annotation, or from the name with minute precision. */
-function slotOf({ metadata }: KubeObject, plan: KubeObject): Instant | undefined {
-  const { annotations, name } = metadata;
-  const isMarked = annotations?.[OWNER_UID_ANNOTATION] === plan.metadata.uid;
-  const marked = isMarked ? annotations?.[SLOT_ANNOTATION] : undefined;
-  const at = marked === undefined ? undefined : parseInstant(marked);
-  if (at !== undefined) return at;
-  const prefix = `${plan.metadata.name}-`;
-  const suffix = name.startsWith(prefix) ? name.slice(prefix.length) : '';
-  return /^\d{1,10}$/.test(suffix) ? instant(Number(suffix) * 60) : undefined;
 }
 
 /**
@@ -38,12 +51,13 @@ function isObstructed({ status }: KubeObject): boolean {
 /** A BackupJob belongs to the Plan whose uid is its controller. A BackupJob without a slot is a manual run. */
 export function readRun(run: KubeObject, plan: KubeObject): Run | undefined {
   if (!isControlledBy(run, plan.metadata.uid)) return undefined;
-  const slot = slotOf(run, plan);
+  const slot =
+    parseInstant(slotMark(run, plan) ?? '') ?? slotFromMinuteName(run.metadata.name, plan.metadata.name);
   const finishedAt = timeOf(readTime(run.status, 'completedAt'));
   return {
     object: run,
     phase: phaseOf(run),
-    phaseText: orderPhaseText(run),
+    phaseText: phaseText(run),
     terminating: run.metadata.deletionTimestamp !== undefined,
     manual: slot === undefined,
     ...(phaseOf(run) === 'running' && isObstructed(run) && { obstructed: true }),

@@ -1,3 +1,0 @@
-import { phaseLifecycle } from '#core/run/lifecycle.ts';
-
-export const lifecycle = phaseLifecycle('Complete');
