@@ -32,6 +32,11 @@ export function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 
+/** Treats anything but an object as an empty one. */
+export function asObject(value: Json | undefined): JsonObject {
+  return isObject(value) ? value : NOTHING;
+}
+
 export function pathOf(field: FieldCursor, keys: FieldPath): FieldPath {
   const path: (string | number)[] = [];
   let at = field;

@@ -69,11 +69,10 @@ export function zodFindings(issues: readonly z.core.$ZodIssue[], root: Json, pre
   });
 }
 
+export type ParsedSpec<Spec> = { readonly spec: Spec | undefined; readonly findings: readonly Finding[] };
+
 /** Parses an object's spec without its null members, which the API server drops. An invalid spec is undefined. */
-export function parseSpec<Spec>(
-  schema: z.ZodMiniType<Spec>,
-  object: KubeObject,
-): { readonly spec: Spec | undefined; readonly findings: readonly Finding[] } {
+export function parseSpec<Spec>(schema: z.ZodMiniType<Spec>, object: KubeObject): ParsedSpec<Spec> {
   const value = withoutNulls(object.spec ?? {});
   const { data: spec, error } = schema.safeParse(value);
   return { spec, findings: error ? zodFindings(error.issues, value, ['spec']) : [] };

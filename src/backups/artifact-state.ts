@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import type { Instant } from '#core/time/instant.ts';
 import { ARTIFACT_STATE_ANNOTATION, STORAGE_CHECK_ANNOTATION } from './annotations.ts';
 import { StoredTime } from './verification.ts';
 
@@ -9,12 +8,8 @@ export const ARTIFACT_STATES = ['Present', 'Missing', 'Changed', 'Undecryptable'
 export type ArtifactState = (typeof ARTIFACT_STATES)[number];
 
 /** The state in which a Job found a Backup's artifact. */
-export interface Observation {
-  readonly state: ArtifactState;
-  readonly at: Instant;
-}
-
-const StoredObservation = z.object({ state: z.enum(ARTIFACT_STATES), at: StoredTime });
+const Observation = z.object({ state: z.enum(ARTIFACT_STATES), at: StoredTime });
+export type Observation = Readonly<z.infer<typeof Observation>>;
 
 /**
  * A storage check of the Backups taken between `from` and `to`. It has succeeded if it is complete without a
@@ -38,7 +33,7 @@ export interface StorageState {
 export function storageStateOf({ metadata: { annotations = {} } }: KubeObject): StorageState {
   const { [ARTIFACT_STATE_ANNOTATION]: state, [STORAGE_CHECK_ANNOTATION]: check } = annotations;
   return {
-    observation: state === undefined ? undefined : StoredObservation.safeParse(parseJson(state)).data,
+    observation: state === undefined ? undefined : Observation.safeParse(parseJson(state)).data,
     storageCheck: check === undefined ? undefined : StorageCheck.safeParse(parseJson(check)).data,
   };
 }

@@ -1,22 +1,36 @@
 import * as z from 'zod/mini';
 import { zodFindings } from '#api/zod-findings.ts';
+import { absentReferent } from '#core/checks/absent-referent.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent, Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
-import type { Json, KubeObject } from '#core/object/object.ts';
+import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
-import { applicationGroup, applicationOf, looseReference, TypedReference } from './reference.ts';
+import {
+  applicationGroup,
+  applicationOf,
+  LocalReference,
+  looseReference,
+  TypedReference,
+} from './reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from './resources.ts';
 
+export const BackupJobSpec = z.object({
+  planRef: z.optional(LocalReference),
+  applicationRef: TypedReference,
+  backupClassName: z.string().check(z.minLength(1)),
+});
+export type BackupJobSpec = z.infer<typeof BackupJobSpec>;
+
 /** Matches applications by group and kind. */
-export const ApplicationSelector = z.object({
+const ApplicationSelector = z.object({
   apiGroup: z.optional(z.string()),
   kind: z.string().check(z.minLength(1)),
 });
-export type ApplicationSelector = z.infer<typeof ApplicationSelector>;
+type ApplicationSelector = z.infer<typeof ApplicationSelector>;
 
 const BackupClassStrategy = z.object({
   strategyRef: TypedReference,
@@ -55,11 +69,8 @@ const NO_FIT = 'invalid spec';
 
 /** Matches the group and kind exactly. An entry without a kind matches nothing. */
 function isFor(entry: Json, { apiGroup, kind }: ApplicationSelector): boolean {
-  const selector = ApplicationSelector.safeParse(isObject(entry) ? entry.application : undefined);
-  if (!selector.success) return false;
-  return (
-    applicationGroup(selector.data.apiGroup) === applicationGroup(apiGroup) && selector.data.kind === kind
-  );
+  const selector = ApplicationSelector.safeParse(memberAt(entry, 'application')).data;
+  return selector?.kind === kind && applicationGroup(selector.apiGroup) === applicationGroup(apiGroup);
 }
 
 /** Validates only this entry, so that errors in other entries do not affect it. */
@@ -93,7 +104,7 @@ export function resolveBackupClass(found: Referent, application: ApplicationSele
 
 /** Reports a BackupClass that has no entry for the application. */
 export function unmatchedApplication(
-  { applicationRef, backupClassName: name }: { applicationRef: TypedReference; backupClassName: string },
+  { applicationRef, backupClassName: name }: BackupJobSpec,
   referents: Referents,
 ): Finding | undefined {
   const found = referents.find(BACKUP_CLASS, '', name);
@@ -145,4 +156,27 @@ export function mistypedParameters(
       ? [[key, `${strategyRef.name} does not use the parameter ${key}; did you mean ${meant}?`] as const]
       : [];
   });
+}
+
+export function absentApplication(
+  reference: TypedReference,
+  { namespace, path, referents }: { namespace: string; path: FieldPath; referents: Referents },
+): readonly Finding[] {
+  const { apiGroup: group, kind, name } = applicationOf(reference);
+  const why = 'backups and restores cannot start until the application exists';
+  return absentReferent({ type: { group, kind }, namespace, name, path: [...path, 'name'], why }, referents);
+}
+
+/** Reports the class and the application of a Plan or BackupJob, if the manifests lack them. */
+export function absentBackupReferents(
+  { applicationRef, backupClassName: name }: BackupJobSpec,
+  namespace: string,
+  referents: Referents,
+): readonly Finding[] {
+  const why = 'a backup cannot start without its BackupClass';
+  const path = ['spec', 'backupClassName'];
+  return [
+    ...absentReferent({ type: BACKUP_CLASS, namespace: '', name, path, why }, referents),
+    ...absentApplication(applicationRef, { namespace, path: ['spec', 'applicationRef'], referents }),
+  ];
 }

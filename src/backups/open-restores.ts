@@ -9,6 +9,7 @@ import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { BlockedTarget } from '#core/run/plan.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { CONFIRM_ANNOTATION, IMPORTED_ANNOTATION } from './annotations.ts';
@@ -16,7 +17,7 @@ import { isJobBackup } from './backup-status.ts';
 import { orderPhase } from './order-phase.ts';
 import { type Application, looseReference } from './reference.ts';
 import { BACKUP, RESTORE_JOB } from './resources.ts';
-import { targetOf } from './restore-job.ts';
+import { restoreTargetOf } from './restore-job.ts';
 
 /** The condition reasons of a RestoreJob that waits for confirmation. */
 export const ALREADY_REQUESTED = 'RestoreAlreadyRequested';
@@ -71,18 +72,12 @@ export function isHeldRepeat(restore: KubeObject, backup: KubeObject | undefined
 function mayWriteTo(restore: KubeObject, application: Application, referents: Referents): boolean {
   const backup = referents.find(BACKUP, restore.metadata.namespace ?? '', backupNameOf(restore));
   if (isHeldRepeat(restore, backup.state === 'found' ? backup.object : undefined)) return false;
-  const asked = isObject(restore.spec) ? restore.spec.targetApplicationRef : undefined;
-  const target = isObject(asked) ? looseReference(asked) : undefined;
-  if (backup.state === 'found') {
-    const { spec } = backup.object;
-    return sameValue(
-      targetOf(looseReference(isObject(spec) ? spec.applicationRef : undefined), target),
-      application,
-    );
-  }
+  if (backup.state === 'found') return sameValue(restoreTargetOf(restore, backup.object), application);
   // The restore may be waiting for this backup, so holding the backup would deadlock.
   if (backup.state === 'missing' && orderPhase(restore) !== 'running') return false;
-  return target === undefined || (target.kind === application.kind && target.name === application.name);
+  const target = memberAt(restore.spec, 'targetApplicationRef');
+  const { kind, name } = looseReference(target);
+  return !isObject(target) || (kind === application.kind && name === application.name);
 }
 
 /** Blocks a backup during a restore, which would make half-restored data the newest restore point. */
@@ -99,9 +94,6 @@ export function restoreBlocker(
     .map(({ metadata }) => metadata.name)
     .sort();
   if (name === undefined) return undefined;
-  return {
-    code: 'held',
-    target: '',
-    what: `RestoreJob ${name} into ${application.kind} ${application.name} is not finished`,
-  };
+  const what = `RestoreJob ${name} into ${application.kind} ${application.name} is not finished`;
+  return { code: 'held', target: '', what };
 }

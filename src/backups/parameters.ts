@@ -1,3 +1,4 @@
+import type { Referents } from '#core/model/referents.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
@@ -9,14 +10,14 @@ import { listed } from '#core/text/plural.ts';
 import { resolveBackupClass } from './backup-class.ts';
 import { strategyRefOf } from './backup-status.ts';
 import { formatOf, readersOf } from './formats.ts';
-import { isOfSameApplication } from './plan-backups.ts';
+import { isOfSameApplication, planNameOf } from './plan-backups.ts';
 import { looseReference } from './reference.ts';
-import { JOB_DRIVER_GROUP, PARAMETER_PREFIX } from './resources.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP, PARAMETER_PREFIX, PLAN } from './resources.ts';
 
 export type Parameters = Readonly<Record<string, string>>;
 
 /** The objects that decide the parameters of a Job for an existing Backup. */
-export interface ParameterSources {
+interface ParameterSources {
   readonly backup: KubeObject;
   readonly strategy: KubeObject;
   readonly classes: readonly KubeObject[];
@@ -164,4 +165,20 @@ export function overrideProblem(sources: ParameterSources, overrides: Parameters
       ? `only ${listed(free, 20)} can have any value`
       : 'the strategy lets no parameter have any value';
   return `the parameter ${name} cannot be ${JSON.stringify(value)}, because ${rule}: ${values.length > 0 ? `use one of ${listed(values, 8)}, or ` : ''}first set this value in a BackupClass that uses JobBackupStrategy ${sources.strategy.metadata.name}`;
+}
+
+/**
+ * Looks up the Plan and the classes of a Backup. Returns the reason if the classes could not be read.
+ * @param classes from a separate read, if the tick has not listed them
+ */
+export function parameterSources(
+  backup: KubeObject,
+  strategy: KubeObject,
+  referents: Referents,
+  classes = referents.inNamespace(BACKUP_CLASS, ''),
+): ParameterSources | string {
+  if (classes.state !== 'read') return `backupclasses: ${classes.reason}`;
+  const found = referents.find(PLAN, backup.metadata.namespace ?? '', planNameOf(backup) ?? '');
+  const plan = found.state === 'found' ? found.object : undefined;
+  return { backup, strategy, classes: classes.objects, plan };
 }

@@ -5,7 +5,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { backupStatus, isJobBackup } from './backup-status.ts';
 import { withObservations } from './observed-losses.ts';
-import { applicationOf, looseReference } from './reference.ts';
+import { applicationIn } from './reference.ts';
 import { BACKUP } from './resources.ts';
 import { type RestorePoint, restorePointOf } from './restore-point.ts';
 
@@ -61,10 +61,7 @@ export function readyBackups(
 }
 
 export function isOfSameApplication(a: KubeObject, b: KubeObject): boolean {
-  const [first, second] = [a, b].map(({ spec }) =>
-    applicationOf(looseReference(isObject(spec) ? spec.applicationRef : undefined)),
-  );
-  return sameValue(first, second);
+  return sameValue(applicationIn(a), applicationIn(b));
 }
 
 /** The `readyBackups` of the Plan's current application. Undefined if they were not all read. */
@@ -74,15 +71,8 @@ export function backupsOfPlan(
   now: Instant,
 ): readonly ReadyBackup[] | undefined {
   const index = backupsIn(referents, plan.metadata.namespace);
-  const own = index?.byPlan.get(plan.metadata.name) ?? [];
-  return (
-    index &&
-    readyBackups(
-      own.filter((one) => isOfSameApplication(one, plan)),
-      referents,
-      now,
-    )
-  );
+  const own = index?.byPlan.get(plan.metadata.name)?.filter((one) => isOfSameApplication(one, plan));
+  return index && readyBackups(own ?? [], referents, now);
 }
 
 /** The Plan that the name of a BackupJob or Backup suggests, for when the object is not at hand. */

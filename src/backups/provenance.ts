@@ -8,21 +8,11 @@ export const PLAN_LABEL = `${BACKUPS_GROUP}/plan`;
 export const APPLICATION_KIND_LABEL = `${BACKUPS_GROUP}/application-kind`;
 export const APPLICATION_NAME_LABEL = `${BACKUPS_GROUP}/application-name`;
 
-export interface BackupOrigin {
-  readonly plan: string | undefined;
-  readonly application: Application;
-}
-
-export interface Provenance {
-  readonly labels: Readonly<Record<string, string>>;
-  readonly annotations: Readonly<Record<string, string>>;
-}
-
 /**
  * Truncates long names in labels and keeps the full names in annotations. Omits invalid label values, which
  * would make the API server reject the Backup.
  */
-export function provenanceOf({ plan, application }: BackupOrigin): Provenance {
+export function provenanceOf({ plan, application }: { plan: string | undefined; application: Application }) {
   const wanted: readonly (readonly [label: string, name: string | undefined])[] = [
     [PLAN_LABEL, plan],
     [APPLICATION_KIND_LABEL, application.kind],

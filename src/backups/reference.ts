@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
-import { isObject, textMember } from '#core/object/canonical.ts';
-import type { Json } from '#core/object/object.ts';
+import { textMember } from '#core/object/canonical.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
 
 /** The default apiGroup of an application reference. */
 export const APPLICATION_GROUP = 'apps.cozystack.io';
@@ -40,10 +41,13 @@ export function referenceText({ apiGroup = '', kind, name }: TypedReference): st
 
 /** Reads a reference without validating the rest of the object. */
 export function looseReference(value: Json | undefined): TypedReference {
-  const apiGroup = isObject(value) ? textMember(value, 'apiGroup') : undefined;
-  return {
-    ...(apiGroup === undefined ? {} : { apiGroup }),
-    kind: textMember(value, 'kind') ?? '',
-    name: textMember(value, 'name') ?? '',
-  };
+  const apiGroup = textMember(value, 'apiGroup');
+  const kind = textMember(value, 'kind') ?? '';
+  const name = textMember(value, 'name') ?? '';
+  return apiGroup === undefined ? { kind, name } : { apiGroup, kind, name };
+}
+
+/** The application of a Plan, BackupJob or Backup, read leniently. */
+export function applicationIn({ spec }: KubeObject): Application {
+  return applicationOf(looseReference(memberAt(spec, 'applicationRef')));
 }

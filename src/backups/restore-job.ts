@@ -1,5 +1,14 @@
 import * as z from 'zod/mini';
-import { type Application, applicationOf, LocalReference, TypedReference } from './reference.ts';
+import { isObject } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import {
+  type Application,
+  applicationOf,
+  LocalReference,
+  looseReference,
+  TypedReference,
+} from './reference.ts';
 
 /** `options` is driver-specific. */
 export const RestoreJobSpec = z.object({
@@ -13,6 +22,13 @@ export type RestoreJobSpec = z.infer<typeof RestoreJobSpec>;
 export function targetOf(application: TypedReference, target: TypedReference | undefined): Application {
   const { kind, name } = target ?? application;
   return applicationOf({ apiGroup: target?.apiGroup || (application.apiGroup ?? ''), kind, name });
+}
+
+/** Reads the target of a RestoreJob leniently. Without the Backup, what the RestoreJob does not state is empty. */
+export function restoreTargetOf({ spec }: KubeObject, backup: KubeObject | undefined): Application {
+  const target = memberAt(spec, 'targetApplicationRef');
+  const source = looseReference(memberAt(backup?.spec, 'applicationRef'));
+  return targetOf(source, isObject(target) ? looseReference(target) : undefined);
 }
 
 /** The options that the Job driver reads. */

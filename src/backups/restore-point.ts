@@ -1,3 +1,4 @@
+import { asObject } from '#api/field.ts';
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
@@ -45,7 +46,7 @@ function named({ apiGroup = '', kind, name }: TypedReference): Named {
 
 /** Parses leniently, because any driver may have created the Backup. */
 export function restorePointOf(object: KubeObject): RestorePoint {
-  const spec = isObject(object.spec) ? object.spec : {};
+  const spec = asObject(object.spec);
   const status = backupStatus(object);
   const { artifact } = status;
   const size = isObject(artifact) ? artifact.sizeBytes : undefined;

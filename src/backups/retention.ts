@@ -1,10 +1,12 @@
 import type { DriverInput } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
+import type { Referents } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { plural } from '#core/text/plural.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { intendedName, PINNED_ANNOTATION } from './annotations.ts';
 import { isBeingChecked, isLost } from './artifact-state.ts';
 import { isJobBackup, isMarkedDeleting } from './backup-status.ts';
@@ -15,7 +17,39 @@ import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from './plan-ba
 import { type PlanSettings, planSettings } from './plan-settings.ts';
 import { BACKUP_JOB, RESTORE_JOB } from './resources.ts';
 import { compareRestorePoints, type RestorePoint } from './restore-point.ts';
-import { sizeCollapses } from './size-collapse.ts';
+
+/** Smaller artifacts are not compared by size, because they consist mostly of headers. */
+const MIN_COMPARED_BYTES = 1024;
+
+/**
+ * Returns the Backups that are over twice as large as every later one, with a warning for each.
+ * @param backups of one application, newest first
+ * @param accepted a collapse after a Backup up to this time is intended
+ */
+export function sizeCollapses(
+  backups: readonly ReadyBackup[],
+  accepted: Instant | undefined,
+): ReadonlyMap<ReadyBackup, Finding> {
+  const found = new Map<ReadyBackup, Finding>();
+  let largest = 0;
+  let hasLater = false;
+  for (const backup of backups) {
+    const { sizeBytes, takenAt, key, plan } = backup;
+    if (sizeBytes === undefined || takenAt <= (accepted ?? 0)) continue;
+    if (hasLater && sizeBytes > 2 * largest && sizeBytes >= MIN_COMPARED_BYTES)
+      found.set(backup, {
+        code: 'BackupShrank',
+        severity: 'warning',
+        path: ['metadata', 'name'],
+        what: `Backup ${key.name} has ${sizeBytes} bytes, and no later one has more than ${largest}`,
+        why: 'the application may have lost data, so retention keeps this Backup',
+        fix: `restore it, or accept the new size: kubectl annotate plans.backups.cozystack.io ${plan} -n ${key.namespace} --field-manager=flux-client-side-apply --overwrite minutehand.dev/accept-size=${formatInstant(takenAt)}`,
+      });
+    largest = Math.max(largest, sizeBytes);
+    hasLater = true;
+  }
+  return found;
+}
 
 function isPin(key: string): boolean {
   if (key === PINNED_ANNOTATION) return true;
@@ -34,10 +68,7 @@ export function isPinnedBackup({ metadata: { annotations, labels } }: KubeObject
 }
 
 /** The names of the Backups that unfinished orders use. Undefined if those could not be read. */
-export function backupsInUse(
-  referents: DriverInput['referents'],
-  namespace: string,
-): ReadonlySet<string> | undefined {
+export function backupsInUse(referents: Referents, namespace: string): ReadonlySet<string> | undefined {
   const restores = openOrdersIn(referents, RESTORE_JOB, namespace);
   const backups = openOrdersIn(referents, BACKUP_JOB, namespace);
   if (restores.state !== 'read' || backups.state !== 'read') return undefined;
@@ -90,7 +121,7 @@ function notKept(
   backups: readonly ReadyBackup[],
   rule: GfsRule,
   { verify, acceptSize }: PlanSettings,
-  referents: DriverInput['referents'],
+  referents: Referents,
 ): readonly ReadyBackup[] {
   // A Backup that is lost, has failed its test or may hold half-restored data displaces no other.
   const usable = backups.filter(isUsableBackup);

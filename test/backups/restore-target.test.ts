@@ -4,9 +4,9 @@ import { type Application, looseReference } from '#backups/reference.ts';
 import { targetOf } from '#backups/restore-job.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { checkReferences } from '#drivers/job/follow.ts';
+import { checkReferences } from '#drivers/job/check.ts';
 import { syntaxProblem } from '#drivers/job/templates/template.ts';
-import { sampleOrders } from '#drivers/job/templates/trial-orders.ts';
+import { sampleOrders } from '#drivers/job/templates/trial.ts';
 import { backup, inputOf, restoreJob, strategy } from '#test/drivers/job/support/given.ts';
 
 const LEDGER = { apiGroup: 'other.example', kind: 'Ledger', name: 'main' };

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Document, isCollection, visit } from 'yaml';
 import { CONNECTION_PARAMETERS } from '#backups/target/target.ts';
-import { scriptsNamedIn } from '#drivers/job/scripts.ts';
+import { scriptsNamedIn } from '#drivers/job/pod-settings.ts';
 import type { Generated } from './generated.ts';
 import {
   CONNECTION,

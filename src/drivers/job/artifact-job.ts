@@ -1,18 +1,22 @@
 import { JOB } from '#api/resources.ts';
 import { strategyRefOf } from '#backups/backup-status.ts';
-import { effectiveParameters, overrideProblem, type Parameters } from '#backups/parameters.ts';
+import {
+  effectiveParameters,
+  overrideProblem,
+  type Parameters,
+  parameterSources,
+} from '#backups/parameters.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { LabelledReference, Live, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
+import { orderCreate } from '#core/kind/order-parts.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { keyOf } from '#core/object/key.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { type ArtifactMode, artifactContext, sourceOf } from './context.ts';
 import { type JobBuildResult, renderJobSpec } from './job.ts';
-import { parameterSources } from './parameter-sources.ts';
 import { MODE_LABEL } from './resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
 
@@ -75,7 +79,7 @@ export function createJobStep(
   return {
     verb: 'add',
     batch: 0,
-    change: { verb: 'create', type: JOB, key: keyOf(job), reason: 'WorkStarted', object: job },
+    change: orderCreate(JOB, job, 'WorkStarted'),
     isWanted: (existing) => isControlledBy(existing, backup.metadata.uid),
     failed,
   };

@@ -1,8 +1,11 @@
 import { laterObservation, type Observation } from '#backups/artifact-state.ts';
 import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#backups/backup-status.ts';
+import { backupsOfPlan } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
+import { orphanWarning, sizeCollapses } from '#backups/retention.ts';
 import { verificationOf } from '#backups/verification.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
+import type { Finding } from '#core/kind/kind.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
 import { isPartialListing } from '#core/model/partial-listing.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -15,7 +18,6 @@ import {
 } from './artifact-job.ts';
 import { type BackupGroup, groupBackups } from './backup-groups.ts';
 import { backupsToDelete, decideDeletions, lossesSeenByDeleteJobs } from './cleanup/deletion.ts';
-import { retentionWarnings } from './cleanup/warnings.ts';
 import { planBackupRelease } from './finalizers.ts';
 import { isTerminating } from './job-state.ts';
 import { decideRestoreTest, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
@@ -130,4 +132,17 @@ export function planBackups(input: OrderInput): readonly OrderPlan[] {
       const warning = warnings.get(source.object);
       return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
     });
+}
+
+/**
+ * Warns about Backups that retention keeps until a user acts: those of a deleted Plan, and those before a size
+ * collapse.
+ */
+function retentionWarnings(
+  { backups, plan, isPlanGone, settings }: BackupGroup,
+  { referents, now }: DriverInput,
+): readonly (readonly [KubeObject, Finding])[] {
+  if (plan === undefined) return isPlanGone ? orphanWarning(backups) : [];
+  const collapses = sizeCollapses(backupsOfPlan(plan, referents, now) ?? [], settings.acceptSize);
+  return [...collapses].map(([{ object }, finding]) => [object, finding]);
 }

@@ -1,32 +1,27 @@
+import { asObject } from '#api/field.ts';
 import { type BackupReport, newBackup } from '#backups/backup.ts';
-import type { BackupJobSpec } from '#backups/backup-job.ts';
+import type { BackupJobSpec } from '#backups/backup-class.ts';
 import { BACKUP } from '#backups/resources.ts';
-import type { OrderStep } from '#core/kind/driver.ts';
-import type { Finding } from '#core/kind/kind.ts';
+import type { OrderFact, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import { orderCreate } from '#core/kind/order-parts.ts';
+import { nameTakenFinding } from '#core/kind/slot-outcome.ts';
+import type { Referent } from '#core/model/referents.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { isTerminating } from './job-state.ts';
+import { memberAt } from '#core/object/value-at.ts';
+import { isTerminating, type PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
-import { createRejection, failedRejection } from './order-plan.ts';
-import type { PinnedStrategy } from './pinned.ts';
+import { createRejection, failedRejection, planFailure } from './order-plan.ts';
 import { BACKUP_REJECTED, startedAt } from './status.ts';
 
-export interface NewBackupInput {
+interface NewBackupInput {
   readonly order: Order;
   readonly spec: BackupJobSpec;
   readonly pinned: PinnedStrategy;
   readonly job: KubeObject;
   readonly report: BackupReport;
-}
-
-function buildBackup({ order, spec, pinned, job, report }: NewBackupInput): KubeObject {
-  const { name, namespace, uid = '' } = order;
-  const takenAt = timeOf(readTime(job.status, 'completionTime')) ?? order.now;
-  const annotations = { [OWNER_UID_ANNOTATION]: uid };
-  return newBackup({ ...spec, ...pinned, ...report, name, namespace, takenAt, annotations });
 }
 
 function isOwnBackup(backup: KubeObject, { uid }: Order): boolean {
@@ -35,66 +30,56 @@ function isOwnBackup(backup: KubeObject, { uid }: Order): boolean {
 }
 
 /** The state of the Backup that has the BackupJob's name. */
-export type BackupState = 'missing' | 'whole' | 'withoutStatus' | 'leaving' | 'taken';
+type BackupState = 'missing' | 'whole' | 'withoutStatus' | 'leaving' | 'taken';
 
-export function takenFinding(order: Order): Finding {
-  return {
-    code: 'NameTaken',
-    severity: 'error',
-    path: ['metadata', 'name'],
-    what: takenText(order),
-    why: 'a Backup is named after its BackupJob',
-    fix: 'recreate the BackupJob with a name that no Backup uses',
-  };
-}
-
-export function stateOfBackup(existing: KubeObject | undefined, order: Order): BackupState {
-  if (existing === undefined) return 'missing';
-  if (isTerminating(existing)) return 'leaving';
-  if (!isOwnBackup(existing, order)) return 'taken';
-  const phase = isObject(existing.status) ? existing.status.phase : undefined;
-  return phase === undefined || phase === null || phase === '' ? 'withoutStatus' : 'whole';
+export function stateOfBackup(found: Exclude<Referent, { state: 'unreadable' }>, order: Order): BackupState {
+  if (found.state === 'missing') return 'missing';
+  if (isTerminating(found.object)) return 'leaving';
+  if (!isOwnBackup(found.object, order)) return 'taken';
+  return (memberAt(found.object.status, 'phase') ?? '') === '' ? 'withoutStatus' : 'whole';
 }
 
 function takenText({ name }: Order): string {
   return `Backup ${name} already exists and does not belong to this BackupJob`;
 }
 
-export function takenMessage(order: Order): string {
-  return `NameConflict: ${takenText(order)}`;
+export function planTakenBackup(order: Order, facts: readonly OrderFact[]): OrderPlan {
+  const fix = 'recreate the BackupJob with a name that no Backup uses';
+  const finding = nameTakenFinding(takenText(order), 'a Backup is named after its BackupJob', fix);
+  return planFailure(order, `NameConflict: ${finding.what}`, { facts, findings: [finding] });
 }
 
 /** Creates the Backup with its status, then writes the status again in case it is a subresource. */
-export function createBackupSteps(source: NewBackupInput): readonly OrderStep[] {
-  const { order } = source;
-  const backup = buildBackup(source);
+export function createBackupSteps({
+  order,
+  spec,
+  pinned,
+  job,
+  report,
+}: NewBackupInput): readonly OrderStep[] {
+  const { name, namespace, uid = '', now } = order;
+  const completedAt = timeOf(readTime(job.status, 'completionTime'));
+  const takenAt = completedAt ?? now;
+  const annotations = { [OWNER_UID_ANNOTATION]: uid };
+  const backup = newBackup({ ...spec, ...pinned, ...report, name, namespace, takenAt, annotations });
   const key = keyOf(backup);
-  const since = timeOf(readTime(source.job.status, 'completionTime')) ?? startedAt(order) ?? order.now;
+  const fields = asObject(backup.status);
+  const since = completedAt ?? startedAt(order) ?? now;
   return [
     {
       verb: 'create',
-      change: { verb: 'create', type: BACKUP, key, reason: 'WorkDone', object: backup },
+      change: orderCreate(BACKUP, backup, 'WorkDone'),
       isWanted: (existing) => isOwnBackup(existing, order),
-      refused: (cause, kind) =>
-        createRejection(
-          order,
-          { reason: BACKUP_REJECTED, message: `creating Backup ${order.name} was rejected: ${cause}` },
-          kind,
-          since,
-        ),
+      refused: (cause, kind) => {
+        const message = `creating Backup ${name} was rejected: ${cause}`;
+        return createRejection(order, { reason: BACKUP_REJECTED, message }, kind, since);
+      },
       taken: (existing) =>
-        isTerminating(existing) ? undefined : failedRejection(order, takenMessage(order)),
+        isTerminating(existing) ? undefined : failedRejection(order, `NameConflict: ${takenText(order)}`),
     },
     {
       verb: 'apply',
-      change: {
-        verb: 'apply',
-        type: BACKUP,
-        key,
-        reason: 'StatusChanged',
-        fields: backup.status as JsonObject,
-        before: {},
-      },
+      change: { verb: 'apply', type: BACKUP, key, reason: 'StatusChanged', fields, before: {} },
     },
   ];
 }

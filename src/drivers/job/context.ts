@@ -1,7 +1,7 @@
 import { DATA_BYTES_ANNOTATION } from '#backups/annotations.ts';
 import { shippedFormat } from '#backups/formats.ts';
 import { type Parameters, recordedParameters, withoutJobSettings } from '#backups/parameters.ts';
-import type { Application } from '#backups/reference.ts';
+import { type Application, applicationIn } from '#backups/reference.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { resolveTarget, type TargetSource } from '#backups/target/target.ts';
 import { canonicalJson, isObject } from '#core/object/canonical.ts';
@@ -21,14 +21,8 @@ export interface SourceBackup {
 }
 
 export function sourceOf(backup: KubeObject): SourceBackup {
-  const {
-    key,
-    application: { group: apiGroup, kind, name },
-    uri,
-    checksum,
-    sizeBytes,
-  } = restorePointOf(backup);
-  const source = { name: key.name, namespace: key.namespace, application: { apiGroup, kind, name } };
+  const { key, uri, checksum, sizeBytes } = restorePointOf(backup);
+  const source = { name: key.name, namespace: key.namespace, application: applicationIn(backup) };
   const DataBytes = Number(backup.metadata.annotations?.[DATA_BYTES_ANNOTATION]);
   const artifact = {
     Checksum: checksum ?? '',

@@ -1,20 +1,21 @@
 import { lossText } from '#backups/artifact-state.ts';
-import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#backups/backup-status.ts';
+import { isJobBackup, isMarkedDeleting, recoveredStatus, strategyRefOf } from '#backups/backup-status.ts';
 import { BACKUP_FINALIZERS, matchingFinalizers, RESTORE_FINALIZERS } from '#backups/finalizers.ts';
 import { isOpenOrder } from '#backups/open-restores.ts';
-import { applicationOf, looseReference, referenceText } from '#backups/reference.ts';
+import { applicationIn, referenceText } from '#backups/reference.ts';
 import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
 import type { DriverInput, OrderFact, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import { fact, orderApply, planOf } from '#core/kind/order-parts.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
-import { preconditionOf } from '#core/model/change.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { findJob, isTerminating } from './job-state.ts';
 import type { Order } from './order.ts';
 import { orderPlan } from './order-plan.ts';
+import { sourceBackup } from './recovery/record.ts';
 import { DRIVER_ID } from './resources.ts';
 
 export function isManaged({ settings }: DriverInput): boolean {
@@ -28,11 +29,7 @@ function releaseSteps(finalizers: readonly string[]): readonly OrderStep[] {
 /** Determines ownership from the Job or the Backup. */
 function isOurRestore(order: Order, input: DriverInput): boolean {
   const job = findJob(order, input);
-  if (job.state === 'own' && job.pinned.state === 'read') return true;
-  const spec = isObject(order.object.spec) ? order.object.spec : {};
-  const name = textMember(spec.backupRef, 'name') ?? '';
-  const backup = input.referents.find(BACKUP, order.namespace, name);
-  return backup.state === 'found' && isJobBackup(backup.object);
+  return (job.state === 'own' && job.pinned !== undefined) || sourceBackup(order, input) !== undefined;
 }
 
 /** Removes the finalizer from a terminating RestoreJob. This driver needs no cleanup. */
@@ -45,29 +42,23 @@ export function planRestoreRelease(order: Order, input: DriverInput): OrderPlan 
 }
 
 function backupFacts(backup: KubeObject, { now }: DriverInput): readonly OrderFact[] {
-  const { spec } = backup;
-  const fields = isObject(spec) ? spec : {};
-  const taken = textMember(fields, 'takenAt');
+  const taken = textMember(backup.spec, 'takenAt');
   const point = restorePointOf(backup);
   const { uri, verification, warnings, notes, imported, contents } = point;
-  const loss = lossText(point);
   return [
-    {
-      label: 'application',
-      text: referenceText(applicationOf(looseReference(fields.applicationRef))),
-    },
-    { label: 'strategy', text: referenceText(looseReference(fields.strategyRef)) },
+    { label: 'application', text: referenceText(applicationIn(backup)) },
+    { label: 'strategy', text: referenceText(strategyRefOf(backup)) },
     ...(taken === undefined ? [] : [{ label: 'taken', text: taken }]),
     ...(uri === undefined ? [] : [{ label: 'artifact', text: uri }]),
-    ...(loss ? [{ label: 'lost', text: loss }] : []),
+    ...fact('lost', lossText(point)),
     ...(imported ? [{ label: 'imported', text: 'retention ignores it until import backups --own' }] : []),
     ...(['databases', 'excluded', 'unchecked'] as const).flatMap((label) =>
       contents?.[label] ? { label, text: contents[label].join(', ') } : [],
     ),
-    ...(warnings ? [{ label: 'warning', text: warnings }] : []),
-    ...(notes ? [{ label: 'note', text: notes }] : []),
-    ...(verification ? [{ label: 'restore test', text: verificationText(verification, now) }] : []),
-    ...(verification?.message ? [{ label: 'cause', text: verification.message }] : []),
+    ...fact('warning', warnings),
+    ...fact('note', notes),
+    ...fact('restore test', verification && verificationText(verification, now)),
+    ...fact('cause', verification?.message),
   ];
 }
 
@@ -76,13 +67,16 @@ export function planBackupRelease(source: SourcedObject, input: DriverInput): Or
   const { object } = source;
   const carried = isTerminating(object) ? matchingFinalizers(object, BACKUP_FINALIZERS) : [];
   const ours = isJobBackup(object);
-  const base = { type: BACKUP, source, events: [], findings: [], facts: backupFacts(object, input) };
+  const facts = backupFacts(object, input);
   if (carried.length > 0 && ours && isManaged(input)) {
     const detail = `removing finalizers ${carried.join(', ')}; the stored data is kept`;
-    return { ...base, state: 'releasing', detail, steps: releaseSteps(carried) };
+    return planOf(BACKUP, source, 'releasing', { facts, detail, steps: releaseSteps(carried) });
   }
   const state = isTerminating(object) ? 'deleting' : ours ? 'finished' : 'foreign';
-  return { ...base, state, steps: state === 'finished' ? statusRepair(object, input) : [] };
+  return planOf(BACKUP, source, state, {
+    facts,
+    steps: state === 'finished' ? statusRepair(object, input) : [],
+  });
 }
 
 /** Writes the status of an imported Backup again. An unfinished BackupJob does that itself. */
@@ -94,12 +88,5 @@ function statusRepair(backup: KubeObject, input: DriverInput): readonly OrderSte
   const creator = backup.metadata.annotations?.[OWNER_UID_ANNOTATION];
   if (order.state === 'found' && order.object.metadata.uid === creator && isOpenOrder(order.object))
     return [];
-  const precondition = preconditionOf(backup);
-  return [
-    {
-      verb: 'apply',
-      optional: true,
-      change: { verb: 'apply', type: BACKUP, key, reason: 'StatusChanged', precondition, fields, before: {} },
-    },
-  ];
+  return [{ verb: 'apply', optional: true, change: orderApply(BACKUP, backup, fields, {}) }];
 }

@@ -1,5 +1,4 @@
-import { pathText } from '#api/issue.ts';
-import { metadataFindings } from '#api/metadata-findings.ts';
+import { longNameFindings, metadataFindings } from '#api/metadata-findings.ts';
 import { orderPhase } from '#backups/order-phase.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -18,11 +17,11 @@ export function planFinished(order: Order, input: DriverInput): OrderPlan | unde
   switch (phase) {
     case 'succeeded':
     case 'failed': {
-      const text = textMember(status, 'message');
+      const reason = phase === 'failed' ? sort.failed : sort.completed;
       const work = orderPlan(order, 'finished', {
         outcome: phase,
-        reason: phase === 'failed' ? sort.failed : sort.completed,
-        ...(text === undefined ? {} : { detail: text }),
+        reason,
+        detail: textMember(status, 'message'),
       });
       // Computed lazily: finished orders accumulate, and ticks do not need their details.
       return {
@@ -48,28 +47,13 @@ export function planFinished(order: Order, input: DriverInput): OrderPlan | unde
 }
 
 export function planInvalid(order: Order, findings: readonly Finding[]): OrderPlan {
-  const [first] = findings;
-  return orderPlan(order, 'invalid', {
-    reason: first?.code ?? 'InvalidField',
-    detail: first?.what ?? `${pathText(['spec'])} is invalid`,
-    findings,
-  });
+  return orderPlan(order, 'invalid', { reason: findings[0]?.code, detail: findings[0]?.what, findings });
 }
 
 /** The Job's name derives from the order's name and must be a valid label value. */
 export function nameFindings(name: string, { maxName, jobSuffix }: OrderKindInfo): readonly Finding[] {
-  const surplus = name.length - maxName;
-  if (surplus <= 0) return [];
-  return [
-    {
-      code: 'NameTooLong',
-      severity: 'error',
-      path: ['metadata', 'name'],
-      what: `metadata.name has ${name.length} characters, at most ${maxName} are allowed`,
-      why: `the Job name adds the suffix ${jobSuffix} and must not exceed 63 characters`,
-      fix: `shorten the name by ${surplus}`,
-    },
-  ];
+  const why = `the Job name adds the suffix ${jobSuffix} and must not exceed 63 characters`;
+  return longNameFindings(name, maxName, why);
 }
 
 /** Returns a result if the order belongs to this driver but must not be executed. */

@@ -1,34 +1,40 @@
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
 import { isJobBackup, isMarkedDeleting } from '#backups/backup-status.ts';
-import { KNOWN_FIELDS } from '#backups/known-fields.ts';
 import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { applicationIn } from '#backups/reference.ts';
+import {
+  BACKUP,
+  BACKUP_CLASS,
+  BACKUP_JOB,
+  JOB_BACKUP_STRATEGY,
+  PLAN,
+  RESTORE_JOB,
+} from '#backups/resources.ts';
+import { restoreTargetOf } from '#backups/restore-job.ts';
 import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
-import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import { type Observed, objectsOf } from '#core/model/observed.ts';
+import type { Referents } from '#core/model/referents.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { backupReads, needsWork, planBackups } from './backup-decisions.ts';
 import { evaluateBackupJob } from './backup-order.ts';
-import { checkObject } from './check.ts';
+import { checkObject, checkReferences, KNOWN_FIELDS } from './check.ts';
 import { finishedJobReads, isFinishedOrderJob, planFinishedJobs } from './cleanup/finished-jobs.ts';
 import { planFinishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
-import { checkReferences } from './follow.ts';
 import { causeReads } from './job-cause.ts';
 import { isTerminating } from './job-state.ts';
 import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
-import type { OrderEvaluation } from './order-evaluation.ts';
-import { plansOf } from './plans.ts';
 import { podsOf } from './pod-reports.ts';
-import { PodSettings } from './pod-settings.ts';
 import { withRecordSteps } from './recovery/record.ts';
 import { rehearseBackup } from './rehearsal/rehearse.ts';
-import { DRIVER_ID, JOB_BACKUP_STRATEGY } from './resources.ts';
+import { DRIVER_ID } from './resources.ts';
 import { evaluateRestoreJob } from './restore-order.ts';
 import { hintedBackup } from './restore-test.ts';
 import { needsJobPods, planRunning } from './running.ts';
-import { applicationReference, claimReads, planStart } from './start.ts';
-import { JobBackupStrategySpec, StrategyArtifact } from './strategy.ts';
+import { applicationReference, claimReads, type OrderEvaluation, planStart } from './start.ts';
 
 function evaluateOrders(input: DriverInput): readonly OrderEvaluation[] {
   const { observed } = input;
@@ -52,54 +58,38 @@ function lookups(observed: Observed): readonly Lookup[] {
   );
 }
 
-function openIn(observed: Observed): readonly string[] {
-  return lookups(observed).flatMap(({ type, namespace }) => (type === JOB ? [namespace] : []));
-}
-
 /** Old Jobs are deleted where a new one starts, because the tick reads the Jobs of that namespace anyway. */
 function startingIn(evaluations: readonly OrderEvaluation[]): readonly string[] {
-  return [
-    ...new Set(evaluations.flatMap((one) => (one.at === 'start' ? one.start.order.namespace : []))),
-  ].sort();
+  const starts = evaluations.filter((one) => one.state === 'startable');
+  return [...new Set(starts.map(({ order }) => order.namespace))].sort();
 }
 
 function wants(input: DriverInput): Wants {
   const evaluations = evaluateOrders(input);
+  const starts = evaluations.filter((one) => one.state === 'startable');
+  const running = evaluations.filter((one) => one.state === 'hasJob');
   const backups = backupReads(input);
   return {
-    templates: (live) => backups.needsTemplates(live) || evaluations.some(({ at }) => at === 'start'),
-    objects: evaluations.flatMap((evaluation) =>
-      evaluation.at === 'start' ? [applicationReference(evaluation.start)] : [],
-    ),
+    templates: (live) => backups.needsTemplates(live) || starts.length > 0,
+    objects: starts.map(applicationReference),
     labelled: [
       ...backups.first,
-      ...startingIn(evaluations).flatMap((namespace) => finishedJobReads(namespace, input)),
-      ...evaluations.flatMap((evaluation) => (evaluation.at === 'start' ? claimReads(evaluation.start) : [])),
-      ...evaluations.flatMap((evaluation) =>
-        evaluation.at === 'job' && needsJobPods(evaluation.running, input)
-          ? [podsOf(evaluation.running.order)]
-          : [],
-      ),
+      ...startingIn(starts).flatMap((namespace) => finishedJobReads(namespace, input)),
+      ...starts.flatMap(claimReads),
+      ...running.filter((one) => needsJobPods(one, input)).map(({ order }) => podsOf(order)),
     ],
     followUp: (live) => [
       ...backups.next(live),
-      ...[
-        ...evaluations.flatMap((evaluation) => (evaluation.at === 'job' ? evaluation.running.job : [])),
-        ...backups.jobs(live),
-      ].flatMap((job) => causeReads(job, input.now, live)),
+      ...[...running.map(({ job }) => job), ...backups.jobs(live)].flatMap((job) =>
+        causeReads(job, input.now, live),
+      ),
     ],
   };
 }
 
 function finish(evaluation: OrderEvaluation, input: OrderInput): OrderPlan {
-  switch (evaluation.at) {
-    case 'rest':
-      return evaluation.work;
-    case 'start':
-      return planStart(evaluation.start, input);
-    case 'job':
-      return planRunning(evaluation.running, input);
-  }
+  if (evaluation.state === 'startable') return planStart(evaluation, input);
+  return evaluation.state === 'hasJob' ? planRunning(evaluation, input) : evaluation;
 }
 
 function works(input: OrderInput): readonly OrderPlan[] {
@@ -148,19 +138,12 @@ export const JOB_DRIVER: Driver = {
     ...lookups(observed),
     ...objectsOf(observed, PLAN).flatMap(({ object }) => hintedBackup(object)),
   ],
-  openIn,
+  openIn: (observed) => lookups(observed).flatMap(({ type, namespace }) => (type === JOB ? [namespace] : [])),
   schedulesOf: plansOf,
   creates: [JOB, BACKUP],
   mayEnd: (object, order, verb) => (verb === 'release' ? isTerminating(object) : mayDelete(object, order)),
   checkExpiry,
-  knownFields: {
-    ...KNOWN_FIELDS,
-    [typeId(JOB_BACKUP_STRATEGY)]: {
-      spec: Object.keys(JobBackupStrategySpec.shape),
-      'spec.defaults': Object.keys(PodSettings.shape),
-      'spec.artifact': Object.keys(StrategyArtifact.shape),
-    },
-  },
+  knownFields: KNOWN_FIELDS,
   check: checkObject,
   checkChange: () => [],
   follow: checkReferences,
@@ -172,3 +155,24 @@ export const JOB_DRIVER: Driver = {
     return { render, syntaxProblem };
   },
 };
+
+/**
+ * A BackupJob or Backup belongs to the Plan that it names. A RestoreJob belongs to the Plan of its Backup and to the
+ * Plans of its target application.
+ */
+function plansOf(order: KubeObject, referents: Referents): readonly KubeObject[] | undefined {
+  const { namespace = '' } = order.metadata;
+  const plans = referents.inNamespace(PLAN, namespace);
+  if (plans.state === 'unreadable') return undefined;
+  if (order.kind !== RESTORE_JOB.kind) {
+    const name = planNameOf(order);
+    return name === undefined ? undefined : plans.objects.filter(({ metadata }) => metadata.name === name);
+  }
+  const found = referents.find(BACKUP, namespace, backupNameOf(order));
+  const backup = found.state === 'found' ? found.object : undefined;
+  const application = restoreTargetOf(order, backup);
+  const name = backup && planNameOf(backup);
+  return plans.objects.filter(
+    (plan) => plan.metadata.name === name || sameValue(applicationIn(plan), application),
+  );
+}

@@ -4,21 +4,20 @@ import type { TypedReference } from '#backups/reference.ts';
 import type { StrategyMode, TEMPLATE_FIELDS } from '#backups/resources.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
-import { textMember } from '#core/object/canonical.ts';
+import { canonicalJson, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
+import type { PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
-import { type PinnedStrategy, pinnedStrategyJson } from './pinned.ts';
-import { containersOf, jobSettingsOf, withSettings } from './pod-settings.ts';
+import { containersOf, jobSettingsOf, withScripts, withSettings } from './pod-settings.ts';
 import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
-import { withScripts } from './scripts.ts';
 import { DEFAULT_BACKOFF_LIMIT, type JobBackupStrategySpec } from './strategy.ts';
 import { type RenderedValue, renderValue } from './templates/render-template.ts';
 
-export interface JobBuildInput {
+interface JobBuildInput {
   readonly order: Order;
   readonly strategyRef: TypedReference & { readonly apiGroup: string };
   readonly strategy: JobBackupStrategySpec;
@@ -92,31 +91,6 @@ export function renderJobSpec(
   return { ok: true, value };
 }
 
-function annotationsOf({ object, uid = '' }: Order, pinned: PinnedStrategy): Record<string, string> {
-  const slot = object.metadata.annotations?.[SLOT_ANNOTATION];
-  return {
-    [PINNED_STRATEGY_ANNOTATION]: pinnedStrategyJson(pinned),
-    [OWNER_UID_ANNOTATION]: uid,
-    ...(slot === undefined ? {} : { [SLOT_ANNOTATION]: slot }),
-  };
-}
-
-type Uri =
-  | { readonly ok: true; readonly uri: string | undefined }
-  | { readonly ok: false; readonly problem: string };
-
-/** Only backups have an artifact. */
-function artifactUri({ order, strategy, render }: JobBuildInput): Uri {
-  if (strategy.artifact === undefined || order.kindInfo.mode === 'restore')
-    return { ok: true, uri: undefined };
-  const rendered = renderValue(strategy.artifact.uri, ['spec', 'artifact', 'uri'], render);
-  if (!rendered.ok) return rendered;
-  const uri = typeof rendered.value === 'string' ? rendered.value.trim() : '';
-  return uri === ''
-    ? { ok: false, problem: 'spec.artifact.uri: renders to an empty string' }
-    : { ok: true, uri };
-}
-
 export function buildJob(source: JobBuildInput): JobBuildResult {
   const { order, strategyRef, strategy, parameters } = source;
   const { mode, label } = order.kindInfo;
@@ -124,13 +98,14 @@ export function buildJob(source: JobBuildInput): JobBuildResult {
   const field = mode === 'restore' && strategy.restoreTemplate ? 'restoreTemplate' : 'template';
   const rendered = renderJobSpec(source, field, labels);
   if (!rendered.ok) return rendered;
-  const artifact = artifactUri(source);
-  if (!artifact.ok) return artifact;
-  const pinned: PinnedStrategy = {
-    strategyRef,
-    parameters: withoutJobSettings(parameters),
-    ...(artifact.uri === undefined ? {} : { artifact: { uri: artifact.uri } }),
-  };
+  const pinned: PinnedStrategy = { strategyRef, parameters: withoutJobSettings(parameters) };
+  if (strategy.artifact !== undefined && mode === 'backup') {
+    const made = renderValue(strategy.artifact.uri, ['spec', 'artifact', 'uri'], source.render);
+    if (!made.ok) return made;
+    const uri = String(made.value).trim();
+    if (uri === '') return { ok: false, problem: 'spec.artifact.uri: renders to an empty string' };
+    pinned.artifact = { uri };
+  }
   const job: KubeObject = {
     apiVersion: apiVersionOf(JOB),
     kind: JOB.kind,
@@ -138,7 +113,11 @@ export function buildJob(source: JobBuildInput): JobBuildResult {
       name: order.jobName,
       ...(order.namespace === '' ? {} : { namespace: order.namespace }),
       labels,
-      annotations: annotationsOf(order, pinned),
+      annotations: omitUndefined({
+        [PINNED_STRATEGY_ANNOTATION]: canonicalJson(pinned),
+        [OWNER_UID_ANNOTATION]: order.uid ?? '',
+        [SLOT_ANNOTATION]: order.object.metadata.annotations?.[SLOT_ANNOTATION],
+      }),
       ownerReferences: [controllerReference(order.object)],
     },
     spec: rendered.value,

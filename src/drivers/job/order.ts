@@ -1,11 +1,11 @@
+import { asObject } from '#api/field.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_RESTORE_JOB_NAME } from '#backups/name-limits.ts';
-import { BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB, BACKUP_JOB_LABEL, RESTORE_JOB } from '#backups/resources.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
-import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { BACKUP_JOB_LABEL, RESTORE_JOB_LABEL } from './resources.ts';
+import { RESTORE_JOB_LABEL } from './resources.ts';
 
 /** The differences between BackupJobs and RestoreJobs. */
 export interface OrderKindInfo {
@@ -65,19 +65,9 @@ export interface Order {
   readonly now: Instant;
 }
 
-export function orderOf(sort: OrderKindInfo, source: SourcedObject, { now }: DriverInput): Order {
+export function orderOf(kindInfo: OrderKindInfo, source: SourcedObject, { now }: DriverInput): Order {
   const { object } = source;
   const { name, namespace = '', uid } = object.metadata;
-  const status = isObject(object.status) ? object.status : {};
-  return {
-    kindInfo: sort,
-    source,
-    object,
-    name,
-    namespace,
-    uid,
-    jobName: `${name}${sort.jobSuffix}`,
-    status,
-    now,
-  };
+  const jobName = name + kindInfo.jobSuffix;
+  return { kindInfo, source, object, name, namespace, uid, jobName, status: asObject(object.status), now };
 }

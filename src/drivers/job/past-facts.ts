@@ -1,35 +1,20 @@
 import { resolveBackupClass } from '#backups/backup-class.ts';
+import { strategyRefOf } from '#backups/backup-status.ts';
 import { orderPhase } from '#backups/order-phase.ts';
-import { applicationOf, looseReference, referenceText, type TypedReference } from '#backups/reference.ts';
-import { BACKUP, BACKUP_CLASS } from '#backups/resources.ts';
-import { targetOf } from '#backups/restore-job.ts';
+import { applicationIn, referenceText, type TypedReference } from '#backups/reference.ts';
+import { BACKUP, BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { restoreTargetOf } from '#backups/restore-job.ts';
 import type { DriverInput, OrderFact } from '#core/kind/driver.ts';
+import { fact } from '#core/kind/order-parts.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
-import type { JsonObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt, textAt, valueAt } from '#core/object/value-at.ts';
 import { findJob } from './job-state.ts';
 import type { Order } from './order.ts';
-import { JOB_DRIVER_GROUP } from './resources.ts';
-
-function fact(label: string, text: string | undefined): readonly OrderFact[] {
-  return text === undefined || text === '' ? [] : [{ label, text }];
-}
-
-function specOf({ object }: Order): JsonObject {
-  return isObject(object.spec) ? object.spec : {};
-}
 
 /** The Backup that a BackupJob created or that a RestoreJob references. */
-function backupName(order: Order): string | undefined {
-  return textMember(order.status.backupRef, 'name') ?? textMember(specOf(order).backupRef, 'name');
-}
-
-/** Returns undefined if the Backup is missing or unreadable. */
-function backupSpec(order: Order, { referents }: DriverInput): JsonObject | undefined {
-  const name = backupName(order);
-  const found = name === undefined ? undefined : referents.find(BACKUP, order.namespace, name);
-  if (found?.state !== 'found') return undefined;
-  return isObject(found.object.spec) ? found.object.spec : undefined;
+function backupName({ object, status }: Order): string | undefined {
+  return textAt(status, 'backupRef', 'name') ?? textAt(object.spec, 'backupRef', 'name');
 }
 
 /** Kubernetes Job failure reasons. If the Job failed, the order's message starts with one of them. */
@@ -43,7 +28,7 @@ const JOB_FAILURES = [
 
 interface UsedStrategy {
   readonly ref: TypedReference;
-  readonly byClass: boolean;
+  readonly note: string;
 }
 
 /** An order can fail before its Job is created. */
@@ -57,55 +42,61 @@ function hadJob(order: Order, ran: UsedStrategy | undefined, input: DriverInput)
   return isOfJob || message.startsWith(`Job ${order.jobName} `);
 }
 
+/** Returns undefined if the Backup is missing or unreadable. */
+function backupOf(order: Order, { referents }: DriverInput): KubeObject | undefined {
+  const name = backupName(order);
+  const found = name === undefined ? undefined : referents.find(BACKUP, order.namespace, name);
+  return found?.state === 'found' ? found.object : undefined;
+}
+
 /** Takes the strategy from the Job's annotation, then from the Backup, then from the current BackupClass. */
 function strategyOf(order: Order, input: DriverInput): UsedStrategy | undefined {
   const job = findJob(order, input);
-  if (job.state === 'own' && job.pinned.state === 'read')
-    return { ref: job.pinned.strategy.strategyRef, byClass: false };
-  const recorded = looseReference(backupSpec(order, input)?.strategyRef);
-  if (recorded.name !== '') return { ref: recorded, byClass: false };
-  const spec = specOf(order);
-  const className = textMember(spec, 'backupClassName');
+  if (job.state === 'own' && job.pinned) return { ref: job.pinned.strategyRef, note: '' };
+  const backup = backupOf(order, input);
+  const recorded = backup && strategyRefOf(backup);
+  if (recorded?.name) return { ref: recorded, note: '' };
+  const className = textMember(order.object.spec, 'backupClassName');
   if (className === undefined) return undefined;
-  const application = applicationOf(looseReference(spec.applicationRef));
-  const resolution = resolveBackupClass(input.referents.find(BACKUP_CLASS, '', className), application);
-  return resolution.state === 'matched' ? { ref: resolution.strategyRef, byClass: true } : undefined;
+  const entry = resolveBackupClass(
+    input.referents.find(BACKUP_CLASS, '', className),
+    applicationIn(order.object),
+  );
+  const note = ' (from the current BackupClass)';
+  return entry.state === 'matched' ? { ref: entry.strategyRef, note } : undefined;
 }
 
-function strategyText({ ref, byClass }: UsedStrategy): string {
-  return byClass ? `${referenceText(ref)} (from the current BackupClass)` : referenceText(ref);
-}
-
-/** Describes the restore target. Returns undefined if it depends on a Backup that no longer exists. */
-export function targetText(order: Order, input: DriverInput): string | undefined {
-  if (order.kindInfo.mode === 'backup') return undefined;
-  const taken = backupSpec(order, input)?.applicationRef;
-  const target = specOf(order).targetApplicationRef;
-  if (!isObject(taken) && !isObject(target)) return undefined;
-  const asked = isObject(target) ? looseReference(target) : undefined;
-  return referenceText(targetOf(looseReference(taken), asked));
-}
-
-function applicationText(order: Order): string | undefined {
-  const { applicationRef } = specOf(order);
-  return isObject(applicationRef) ? referenceText(applicationOf(looseReference(applicationRef))) : undefined;
+/** Describes the restore target, unless it depends on a Backup that no longer exists. */
+export function targetFacts(order: Order, input: DriverInput): readonly OrderFact[] {
+  if (order.kindInfo.mode === 'backup') return [];
+  const backup = backupOf(order, input);
+  const sources = [
+    memberAt(backup?.spec, 'applicationRef'),
+    memberAt(order.object.spec, 'targetApplicationRef'),
+  ];
+  return sources.some(isObject) ? fact('target', referenceText(restoreTargetOf(order.object, backup))) : [];
 }
 
 /** The parameters of a RestoreJob, which can limit it to one database. */
-export function parameterFacts(order: Order): readonly OrderFact[] {
-  const parameters = Object.entries(textMembers(memberAt(specOf(order).options, 'parameters')));
+export function parameterFacts({ object }: Order): readonly OrderFact[] {
+  const parameters = Object.entries(textMembers(valueAt(object.spec, ['options', 'parameters'])));
   return fact('parameters', parameters.map(([name, value]) => `${name}=${value}`).join(', '));
+}
+
+export function strategyFact({ strategyRef }: { readonly strategyRef: TypedReference }): OrderFact {
+  return { label: 'strategy', text: referenceText(strategyRef) };
 }
 
 /** Describes a finished order, whose Job may already be deleted. */
 export function finishedOrderFacts(order: Order, input: DriverInput): readonly OrderFact[] {
-  const { status, jobName } = order;
+  const { object, status, jobName } = order;
+  const hasApplication = isObject(memberAt(object.spec, 'applicationRef'));
   const ran = strategyOf(order, input);
   return [
-    ...fact('application', applicationText(order)),
-    ...fact('class', textMember(specOf(order), 'backupClassName')),
-    ...fact('strategy', ran === undefined ? undefined : strategyText(ran)),
-    ...fact('target', targetText(order, input)),
+    ...fact('application', hasApplication ? referenceText(applicationIn(object)) : undefined),
+    ...fact('class', textMember(object.spec, 'backupClassName')),
+    ...fact('strategy', ran && referenceText(ran.ref) + ran.note),
+    ...targetFacts(order, input),
     ...parameterFacts(order),
     ...fact('started', textMember(status, 'startedAt')),
     ...fact('job', hadJob(order, ran, input) ? jobName : undefined),

@@ -8,11 +8,12 @@ import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { memberAt, valueAt } from '#core/object/value-at.ts';
+import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import type { Order } from './order.ts';
-import { POD_JOB_LABEL } from './resources.ts';
-import { hasScript } from './scripts.ts';
+import { hasScript } from './pod-settings.ts';
 
 /** The kubelet truncates termination messages to this length. */
 const MAX_MESSAGE = 4096;
@@ -26,25 +27,16 @@ const DataReport = z.object({ dataBytes: SizeBytes });
 const ContentsReport = z.object({ contents: Contents });
 const Checksum = z.string().check(z.minLength(1), z.maxLength(MAX_CHECKSUM));
 
-/** The exit code and termination message of a container. */
-interface Termination {
-  readonly exitCode: Json | undefined;
-  readonly message: string;
-}
-
 export function podsOf({ namespace, jobName }: Pick<Order, 'namespace' | 'jobName'>): LabelledReference {
-  return { type: POD, namespace, labels: { [POD_JOB_LABEL]: jobName } };
+  return { type: POD, namespace, labels: { [JOB_NAME_LABEL]: jobName } };
 }
 
-function terminationsOf({ status }: KubeObject): readonly Termination[] {
+/** The exit code and termination message of each container that has ended. */
+function terminationsOf({ status }: KubeObject) {
   const containers = isObject(status) ? [status.containerStatuses, status.initContainerStatuses].flat() : [];
   return containers.flatMap((container) => {
     const end = valueAt(container, ['state', 'terminated']);
-    if (!isObject(end)) return [];
-    return {
-      exitCode: end.exitCode,
-      message: textMember(end, 'message') ?? '',
-    };
+    return isObject(end) ? { exitCode: end.exitCode, message: textMember(end, 'message') ?? '' } : [];
   });
 }
 
@@ -65,67 +57,53 @@ function successMessages(pods: readonly KubeObject[], job: KubeObject): readonly
 }
 
 /** Parses the JSON in a termination message, ignoring its warning and note lines. */
-function reportIn(message: string): unknown {
+function reportIn(message: string): Json | undefined {
   return parseJson(message.replace(/^(warning|note): .*/gm, ''));
 }
 
 /** Parses the size and checksum from a termination message. */
 function measures(message: string): Omit<BackupArtifact, 'uri'> | undefined {
   const report = reportIn(message);
-  if (!isObject(report)) return undefined;
-  const size = SizeBytes.safeParse(report.sizeBytes);
-  const checksum = Checksum.safeParse(report.checksum);
-  if (!size.success && !checksum.success) return undefined;
-  return {
-    ...(size.success ? { sizeBytes: size.data } : {}),
-    ...(checksum.success ? { checksum: checksum.data } : {}),
-  };
+  const sizeBytes = SizeBytes.safeParse(memberAt(report, 'sizeBytes')).data;
+  const checksum = Checksum.safeParse(memberAt(report, 'checksum')).data;
+  return (sizeBytes ?? checksum) === undefined ? undefined : omitUndefined({ sizeBytes, checksum });
 }
 
-/** Takes the size and checksum from the first succeeded pod that reports them. */
-function artifactOf(uri: string, pods: readonly KubeObject[], job: KubeObject): BackupArtifact {
-  return { uri, ...successMessages(pods, job).map(measures).find(Boolean) };
+function firstReport<T>(schema: z.ZodMiniType<T>, messages: readonly string[]): T | undefined {
+  return messages.map((message) => schema.safeParse(reportIn(message)).data).find(Boolean);
 }
 
-function firstReport<T>(
-  schema: z.ZodMiniType<T>,
-  pods: readonly KubeObject[],
-  job: KubeObject,
-): T | undefined {
-  return successMessages(pods, job)
-    .map((message) => schema.safeParse(reportIn(message)).data)
-    .find(Boolean);
-}
-
-/** A shipped strategy reports what it left out. Without that report, the Backup is not known to be complete. */
-function lostContents(pods: readonly KubeObject[], job: KubeObject): Contents | undefined {
-  if (successMessages(pods, job).length > 0 || !hasScript(job, 'contents.sh')) return undefined;
-  return { uncertain: ["The backup's pod was deleted before its report was read. Take a new backup."] };
-}
+const LOST_CONTENTS = {
+  uncertain: ["The backup's pod was deleted before its report was read. Take a new backup."],
+};
 
 export function backupReportOf(
   uri: string | undefined,
   pods: readonly KubeObject[],
   job: KubeObject,
 ): BackupReport {
-  const contents = firstReport(ContentsReport, pods, job)?.contents ?? lostContents(pods, job);
+  const messages = successMessages(pods, job);
+  // A shipped strategy reports what it left out. Without that report, the Backup is not known to be complete.
+  const isLost = messages.length === 0 && hasScript(job, 'contents.sh');
+  const contents = isLost ? LOST_CONTENTS : firstReport(ContentsReport, messages)?.contents;
   return {
-    artifact: uri === undefined ? undefined : artifactOf(uri, pods, job),
+    // The first succeeded pod that reports them supplies the size and checksum.
+    artifact: uri === undefined ? undefined : { uri, ...messages.map(measures).find(Boolean) },
     warnings: [...shortcomingsOf(contents), reportedLines('warning', pods, job)].join(' ').trim(),
     notes: reportedLines('note', pods, job),
-    dataBytes: firstReport(DataReport, pods, job)?.dataBytes,
+    dataBytes: firstReport(DataReport, messages)?.dataBytes,
     contents,
   };
 }
 
 export function restoreSecondsOf(pods: readonly KubeObject[], job: KubeObject): number | undefined {
-  const seconds = firstReport(RestoreReport, pods, job)?.restoreSeconds;
+  const seconds = firstReport(RestoreReport, successMessages(pods, job))?.restoreSeconds;
   return seconds && Math.round(seconds);
 }
 
 /** Returns a storage check's report: one letter per artifact, the initial of its state. */
 export function storageCheckReportOf(pods: readonly KubeObject[], job: KubeObject): string | undefined {
-  return firstReport(CheckReport, pods, job)?.artifacts;
+  return firstReport(CheckReport, successMessages(pods, job))?.artifacts;
 }
 
 /** Joins the lines that start with this word and a colon. Empty if there are none. */

@@ -1,10 +1,11 @@
 import * as z from 'zod/mini';
 import { zodFindings } from '#api/zod-findings.ts';
 import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
+import { JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
-import type { Json, JsonObject } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textAt } from '#core/object/value-at.ts';
 
 const Fields = z.optional(z.looseObject({}));
 
@@ -15,7 +16,7 @@ const JobSettings = z.strictObject({
   ...PodSettings.shape,
   activeDeadlineSeconds: z.optional(z.int().check(z.minimum(1))),
 });
-export type JobSettings = z.infer<typeof JobSettings>;
+type JobSettings = z.infer<typeof JobSettings>;
 
 /** Reads the BackupClass parameter `minutehand.dev/job`. Returns a problem as text. */
 export function jobSettingsOf(parameters: Parameters): JobSettings | string {
@@ -68,4 +69,41 @@ export function withSettings(template: Json, defaults: Json = {}, overrides: Jso
     ...(metadata !== undefined && { metadata }),
     spec: { ...(isObject(spec) && spec), ...Object.fromEntries(containers) },
   };
+}
+
+const DIRECTORY = '/scripts';
+const VOLUME = 'strategy-scripts';
+
+type Scripts = Readonly<Record<string, string>>;
+
+const annotationOf = (name: string): string => `scripts.${JOB_DRIVER_GROUP}/${name}`;
+
+export function hasScript({ spec }: KubeObject, name: string): boolean {
+  return textAt(spec, 'template', 'metadata', 'annotations', annotationOf(name)) !== undefined;
+}
+
+/** Selects the scripts that a text names by their path, and those that these scripts name as `/NAME`. */
+export function scriptsNamedIn(text: string, scripts: Scripts): Scripts {
+  const all = Object.keys(scripts).sort();
+  const used = new Set(all.filter((name) => text.includes(`${DIRECTORY}/${name}`)));
+  for (const user of used) for (const name of all) if (scripts[user]?.includes(`/${name}`)) used.add(name);
+  return Object.fromEntries(Object.entries(scripts).filter(([name]) => used.has(name)));
+}
+
+/**
+ * Mounts the scripts that a pod's containers need. They travel as annotations of the pod, so a Job needs no other
+ * object, and an edit of the strategy cannot change it.
+ */
+export function withScripts(template: JsonObject, scripts: Scripts = {}): Json {
+  const used = Object.entries(scriptsNamedIn(JSON.stringify(containersOf(template)), scripts));
+  if (used.length === 0) return template;
+  const items = used.map(([path]) => ({
+    path,
+    fieldRef: { fieldPath: `metadata.annotations['${annotationOf(path)}']` },
+  }));
+  return withSettings(template, {
+    metadata: { annotations: Object.fromEntries(used.map(([name, text]) => [annotationOf(name), text])) },
+    pod: { volumes: [{ name: VOLUME, downwardAPI: { items } }] },
+    container: { volumeMounts: [{ name: VOLUME, mountPath: DIRECTORY, readOnly: true }] },
+  });
 }

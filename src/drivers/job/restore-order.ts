@@ -1,29 +1,26 @@
 import { jobPhase } from '#api/job-phase.ts';
-import { zodFindings } from '#api/zod-findings.ts';
-import { backupStatus, recoveryAdvice } from '#backups/backup-status.ts';
+import { parseSpec } from '#api/zod-findings.ts';
+import { backupStatus, recoveryAdvice, strategyRefOf } from '#backups/backup-status.ts';
 import { openOrdersIn } from '#backups/open-restores.ts';
 import { recordedParameters } from '#backups/parameters.ts';
-import { type Application, applicationOf, looseReference, referenceText } from '#backups/reference.ts';
-import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
+import { type Application, applicationIn, referenceText } from '#backups/reference.ts';
+import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { RestoreJobSpec, RestoreOptions, targetOf } from '#backups/restore-job.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
-import { withoutNulls } from '#core/object/nulls.ts';
-import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { sourceOf } from './context.ts';
 import { planRestoreRelease } from './finalizers.ts';
 import { planBlocked, planFinished, planInvalid } from './inactive-orders.ts';
 import { findJob, isTerminating, type JobState } from './job-state.ts';
 import { BACKUP_ORDER, type Order, orderOf, RESTORE_ORDER } from './order.ts';
-import type { OrderEvaluation } from './order-evaluation.ts';
 import { orderPlan, planFailure, planPending, planUnreadable } from './order-plan.ts';
-import { parameterFacts, targetText } from './past-facts.ts';
+import { parameterFacts, strategyFact, targetFacts } from './past-facts.ts';
 import { planHeldRestore, planRecordedResult } from './recovery/imported.ts';
-import { JOB_DRIVER_GROUP } from './resources.ts';
 import { planDeletedJob, startedFacts } from './running.ts';
-import { evaluateStart } from './start.ts';
+import { evaluateStart, type OrderEvaluation } from './start.ts';
 import { wasJobCreated } from './status.ts';
 
 interface RestoreOrder {
@@ -34,112 +31,81 @@ interface RestoreOrder {
 
 export function evaluateRestoreJob(source: SourcedObject, input: DriverInput): OrderEvaluation {
   const order = orderOf(RESTORE_ORDER, source, input);
-  if (isTerminating(order.object)) return { at: 'rest', work: planRestoreRelease(order, input) };
+  if (isTerminating(order.object)) return planRestoreRelease(order, input);
   const settled = planFinished(order, input);
-  if (settled !== undefined) return { at: 'rest', work: settled };
-  const raw = withoutNulls(order.object.spec ?? {});
-  const parsed = RestoreJobSpec.safeParse(raw);
-  if (!parsed.success)
-    return { at: 'rest', work: planInvalid(order, zodFindings(parsed.error.issues, raw, ['spec'])) };
-  const spec = parsed.data;
+  if (settled !== undefined) return settled;
+  const { spec, findings } = parseSpec(RestoreJobSpec, order.object);
+  if (spec === undefined) return planInvalid(order, findings);
   const facts = [{ label: 'backup', text: spec.backupRef.name }, ...parameterFacts(order)];
-  return evaluateParsed({ order, spec, facts }, input);
+  // An existing or recorded Job proves that this driver owns the order, regardless of the Backup.
+  const job = findJob(order, input);
+  if (job.state !== 'own' || job.pinned === undefined)
+    return evaluateUnstarted({ order, spec, facts }, job, input);
+  const { pinned } = job;
+  const all = [...facts, strategyFact(pinned), ...targetFacts(order, input), ...startedFacts(order)];
+  return planBlocked(order, input, all) ?? { state: 'hasJob', order, job: job.job, pinned, facts: all };
 }
 
-/** An existing or recorded Job proves that this driver owns the order, regardless of the Backup. */
-function evaluateParsed(read: RestoreOrder, input: DriverInput): OrderEvaluation {
-  const { order, facts } = read;
-  const job = findJob(order, input);
-  if (job.state === 'own' && job.pinned.state === 'read') {
-    const { strategy: pinned } = job.pinned;
-    const strategy = { label: 'strategy', text: referenceText(pinned.strategyRef) };
-    const target = targetText(order, input);
-    const allFacts = [
-      ...facts,
-      strategy,
-      ...(target === undefined ? [] : [{ label: 'target', text: target }]),
-      ...startedFacts(order),
-    ];
-    const blocked = planBlocked(order, input, allFacts);
-    if (blocked !== undefined) return { at: 'rest', work: blocked };
-    return { at: 'job', running: { order, job: job.job, pinned, backup: undefined, facts: allFacts } };
-  }
+function evaluateUnstarted(read: RestoreOrder, job: JobState, input: DriverInput): OrderEvaluation {
+  const { order, spec, facts } = read;
   const stopped =
-    job.state === 'unreadable'
-      ? undefined
-      : (planRecordedResult(order) ?? planHeldRestore(order, input, facts));
-  if (stopped !== undefined) return { at: 'rest', work: planBlocked(order, input, facts) ?? stopped };
+    job.state !== 'unreadable' && (planRecordedResult(order) ?? planHeldRestore(order, input, facts));
+  if (stopped) return planBlocked(order, input, facts) ?? stopped;
   if (job.state === 'missing' && wasJobCreated(order))
-    return { at: 'rest', work: planBlocked(order, input, facts) ?? planDeletedJob(order, facts) };
-  const found = input.referents.find(BACKUP, order.namespace, read.spec.backupRef.name);
-  if (found.state === 'unreadable')
-    return { at: 'rest', work: planUnreadable(order, `backups: ${found.reason}`, facts) };
-  if (found.state === 'found') return evaluateBackup(read, job, { backup: found.object, input });
-  return notReady(read, job, { input, what: 'does not exist' });
+    return planBlocked(order, input, facts) ?? planDeletedJob(order, facts);
+  const found = input.referents.find(BACKUP, order.namespace, spec.backupRef.name);
+  if (found.state === 'unreadable') return planUnreadable(order, `backups: ${found.reason}`, facts);
+  if (found.state === 'found') return evaluateBackup(read, job, found.object, input);
+  return cannotProceed(read, job, input) ?? notReady(read, 'does not exist');
+}
+
+function cannotProceed(
+  { order, facts }: RestoreOrder,
+  job: JobState,
+  input: DriverInput,
+): OrderPlan | undefined {
+  const blocked = planBlocked(order, input, facts);
+  return (
+    blocked ?? (job.state === 'unreadable' ? planUnreadable(order, `jobs: ${job.reason}`, facts) : undefined)
+  );
 }
 
 /** Waits for the Backup until 30 minutes after the RestoreJob was created. */
-function notReady(
-  { order, spec, facts }: RestoreOrder,
-  job: JobState,
-  { input, what }: { readonly input: DriverInput; readonly what: string },
-): OrderEvaluation {
-  const blocked = planBlocked(order, input, facts);
-  if (blocked !== undefined) return { at: 'rest', work: blocked };
-  if (job.state === 'unreadable')
-    return { at: 'rest', work: planUnreadable(order, `jobs: ${job.reason}`, facts) };
+function notReady({ order, spec, facts }: RestoreOrder, what: string): OrderPlan {
   const since = timeOf(readTimeValue(order.object.metadata.creationTimestamp));
   const message = `Backup ${spec.backupRef.name} ${what}`;
-  return { at: 'rest', work: planPending(order, { reason: 'BackupNotReady', message, facts }, since) };
-}
-
-function member(object: KubeObject, key: string): Json | undefined {
-  return isObject(object.spec) ? object.spec[key] : undefined;
+  return planPending(order, { reason: 'BackupNotReady', message, facts }, since);
 }
 
 function evaluateBackup(
-  read: RestoreOrder,
+  given: RestoreOrder,
   job: JobState,
-  { backup, input }: { readonly backup: KubeObject; readonly input: DriverInput },
+  backup: KubeObject,
+  input: DriverInput,
 ): OrderEvaluation {
-  const { order, spec } = read;
-  const { apiGroup = '', kind, name } = looseReference(member(backup, 'strategyRef'));
+  const { order, spec } = given;
+  const { apiGroup = '', kind, name } = strategyRefOf(backup);
   const strategyRef = { apiGroup, kind, name };
-  const facts = [...read.facts, { label: 'strategy', text: referenceText(strategyRef) }];
-  if (apiGroup !== '' && apiGroup !== JOB_DRIVER_GROUP) {
-    const detail = `handled by the driver for ${apiGroup}`;
-    return { at: 'rest', work: orderPlan(order, 'foreign', { detail, facts }) };
-  }
-  const blocked = planBlocked(order, input, facts);
-  if (blocked !== undefined) return { at: 'rest', work: blocked };
-  if (job.state === 'unreadable')
-    return { at: 'rest', work: planUnreadable(order, `jobs: ${job.reason}`, facts) };
+  const facts = [...given.facts, strategyFact({ strategyRef })];
+  const read = { order, spec, facts };
+  if (apiGroup !== '' && apiGroup !== JOB_DRIVER_GROUP)
+    return orderPlan(order, 'foreign', { detail: `handled by the driver for ${apiGroup}`, facts });
+  const stopped = cannotProceed(read, job, input);
+  if (stopped !== undefined) return stopped;
+  const fail = (message: string): OrderPlan => planFailure(order, message, { facts });
   const backupName = spec.backupRef.name;
-  if (apiGroup === '') {
-    const message = `Backup ${backupName} has no strategyRef.apiGroup, so no driver can restore it`;
-    return { at: 'rest', work: planFailure(order, message, { facts }) };
-  }
+  if (apiGroup === '')
+    return fail(`Backup ${backupName} has no strategyRef.apiGroup, so no driver can restore it`);
   const phase = backupStatus(backup).phase ?? '';
-  if (phase === 'Failed') {
-    return { at: 'rest', work: planFailure(order, `Backup ${backupName} has failed`, { facts }) };
-  }
-  if (isTerminating(backup)) return notReady({ ...read, facts }, job, { input, what: 'is being deleted' });
-  if (phase !== 'Ready') {
-    const what =
-      phase === ''
-        ? `has no phase yet (${recoveryAdvice(order.namespace, backupName)})`
-        : `is ${String(phase)}`;
-    return notReady({ ...read, facts }, job, { input, what });
-  }
+  if (phase === 'Failed') return fail(`Backup ${backupName} has failed`);
+  if (isTerminating(backup)) return notReady(read, 'is being deleted');
+  if (phase === '')
+    return notReady(read, `has no phase yet (${recoveryAdvice(order.namespace, backupName)})`);
+  if (phase !== 'Ready') return notReady(read, `is ${String(phase)}`);
   const options = RestoreOptions.safeParse(spec.options ?? {});
-  if (!options.success) {
-    const message = 'spec.options.parameters must map names to strings; quote numbers and booleans';
-    return { at: 'rest', work: planFailure(order, message, { facts }) };
-  }
-  const taken = looseReference(member(backup, 'applicationRef'));
-  const application = targetOf(taken, spec.targetApplicationRef);
-  const waiting = heldByBackup({ ...read, facts }, application, input);
-  if (waiting !== undefined) return { at: 'rest', work: waiting };
+  if (!options.success)
+    return fail('spec.options.parameters must map names to strings; quote numbers and booleans');
+  const application = targetOf(applicationIn(backup), spec.targetApplicationRef);
   const start = {
     order,
     strategyRef,
@@ -149,7 +115,7 @@ function evaluateBackup(
     backup: sourceOf(backup),
     facts: [...facts, { label: 'target', text: referenceText(application) }, ...startedFacts(order)],
   };
-  return evaluateStart(start, job, input);
+  return heldByBackup(read, application, input) ?? evaluateStart(start, job, input);
 }
 
 /**
@@ -167,7 +133,7 @@ function heldByBackup(
   const running = open.objects.find((object) => {
     const job = findJob(orderOf(BACKUP_ORDER, { object }, input), input);
     const isActive = job.state === 'own' && !['succeeded', 'failed'].includes(jobPhase(job.job));
-    return isActive && sameValue(applicationOf(looseReference(member(object, 'applicationRef'))), target);
+    return isActive && sameValue(applicationIn(object), target);
   });
   if (running === undefined) return undefined;
   const message = `BackupJob ${running.metadata.name} is running; wait for it or delete it`;

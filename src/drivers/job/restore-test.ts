@@ -50,7 +50,7 @@ const DAY = 86_400;
 const JOB_DEFAULTS = { activeDeadlineSeconds: DAY, ttlSecondsAfterFinished: DAY };
 
 /** A test that is due or has no result yet. */
-export interface RestoreTest {
+interface RestoreTest {
   readonly backup: KubeObject;
   readonly requestedAt: Instant;
   readonly namespace: string;
@@ -95,24 +95,15 @@ export function jobOfTest({ backup, jobName }: RestoreTest, live: Live): KubeObj
   return ownArtifactJobs(backup, 'verify', live).find(({ metadata }) => metadata.name === jobName);
 }
 
-function testEvent(
-  { jobName }: RestoreTest,
-  type: EventDraft['type'],
-  reason: string,
-  note: string,
-): EventDraft {
-  return { type, reason, action: 'Verify', note, identity: jobName };
+function testEvent(test: RestoreTest, type: EventDraft['type'], reason: string, note: string): EventDraft {
+  return { type, reason, action: 'Verify', note, identity: test.jobName };
 }
 
 /** The request is stored before the Job exists, so that retention keeps the Backup and a later tick finds the Job. */
 function requestSteps({ backup, requestedAt }: RestoreTest): readonly OrderStep[] {
   if (verificationOf(backup).verifyingSince === requestedAt) return [];
-  return [
-    {
-      verb: 'annotate',
-      change: annotation(BACKUP, backup, VERIFY_REQUEST_ANNOTATION, formatInstant(requestedAt)),
-    },
-  ];
+  const change = annotation(BACKUP, backup, VERIFY_REQUEST_ANNOTATION, formatInstant(requestedAt));
+  return [{ verb: 'annotate', change }];
 }
 
 function recordResult(
@@ -143,11 +134,8 @@ function startTest(test: RestoreTest, input: OrderInput): BackupDecision {
   const unread = strategyOrClassReadError(input.live);
   if (unread !== undefined) return { state: 'unreadable', detail: unread };
   const [variables, overrides] = [{ Verify: { Check: check } }, testParameters(backup, test.requestedAt)];
-  const built = buildArtifactJob(
-    backup,
-    { mode: 'verify', name, variables, overrides, defaults: JOB_DEFAULTS },
-    input,
-  );
+  const task = { mode: 'verify', name, variables, overrides, defaults: JOB_DEFAULTS } as const;
+  const built = buildArtifactJob(backup, task, input);
   if (!built.ok) return recordResult(test, input.now, { result: 'Failed', message: built.problem });
   const create = createJobStep(backup, built.job, (message) =>
     testEvent(test, 'Warning', 'VerificationBlocked', message),

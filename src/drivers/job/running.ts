@@ -1,19 +1,18 @@
 import { jobPhase, malformedJobStatus } from '#api/job-phase.ts';
 import { isJobStalled } from '#api/job-trouble.ts';
-import type { BackupJobSpec } from '#backups/backup-job.ts';
+import type { BackupJobSpec } from '#backups/backup-class.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { fact } from '#core/kind/order-parts.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
-import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { formatInstant } from '#core/time/instant.ts';
-import { createBackupSteps, stateOfBackup, takenFinding, takenMessage } from './backup.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { formatIfSet } from '#core/time/instant.ts';
+import { createBackupSteps, planTakenBackup, stateOfBackup } from './backup.ts';
 import { currentCause, failureCause } from './job-cause.ts';
-import { isTerminating, jobEnd } from './job-state.ts';
+import { isTerminating, jobEnd, type PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
-import type { PinnedStrategy } from './pinned.ts';
 import { backupReportOf, podsOf, reportedLines, wasInterrupted } from './pod-reports.ts';
 import {
   createdMessage,
@@ -28,16 +27,13 @@ import {
 
 /** An order whose Job exists. The Job alone determines the outcome. */
 export interface RunningOrder {
+  readonly state: 'hasJob';
   readonly order: Order;
   readonly job: KubeObject;
   readonly pinned: PinnedStrategy;
   /** Undefined for a restore. */
-  readonly backup: BackupJobSpec | undefined;
+  readonly backup?: BackupJobSpec;
   readonly facts: readonly OrderFact[];
-}
-
-function statusOfJob({ status }: KubeObject): JsonObject {
-  return isObject(status) ? status : {};
 }
 
 function jobFact({ job }: RunningOrder, text: string): OrderFact {
@@ -49,8 +45,7 @@ const TRANSITIONAL_CONDITIONS = ['Suspended', 'FailureTarget', 'SuccessCriteriaM
 
 function stageOf(job: KubeObject): string {
   if (isTerminating(job)) return 'being deleted';
-  const status = statusOfJob(job);
-  return TRANSITIONAL_CONDITIONS.find((type) => isConditionTrue(status, type)) ?? 'running';
+  return TRANSITIONAL_CONDITIONS.find((type) => isConditionTrue(job.status, type)) ?? 'running';
 }
 
 function unreadPods({ order, job }: RunningOrder, { live, now }: OrderInput): readonly OrderFact[] {
@@ -62,7 +57,7 @@ function unreadPods({ order, job }: RunningOrder, { live, now }: OrderInput): re
 /** Plans the status of an order whose Job is unfinished. Only the strategy's activeDeadlineSeconds can time it out. */
 function stillRunning(running: RunningOrder, input: OrderInput): OrderPlan {
   const { order, job, facts } = running;
-  const isSuspended = isConditionTrue(statusOfJob(job), 'Suspended');
+  const isSuspended = isConditionTrue(job.status, 'Suspended');
   const stored = storedCause(order);
   const cause = currentCause(job, stored, input);
   // Keep the reason even if the Job has a problem, because all releases rely on it to avoid recreating the Job.
@@ -118,7 +113,7 @@ function succeeded(running: RunningOrder, { steps, backup, warnings, ...done }: 
     phase: 'Succeeded',
     startedAt: startedAt(order) ?? order.now,
     completedAt: jobEnd(running.job, 'Complete') ?? order.now,
-    ...(backup === undefined ? {} : { backup }),
+    backup,
     ...(warnings && { message }),
     condition: { status: 'True', reason: order.kindInfo.completed, message },
   });
@@ -144,7 +139,7 @@ export function needsJobPods(
   if (pinned.artifact === undefined) return false;
   const found = referents.find(BACKUP, order.namespace, order.name);
   if (found.state === 'unreadable') return false;
-  const state = stateOfBackup(found.state === 'found' ? found.object : undefined, order);
+  const state = stateOfBackup(found, order);
   return state === 'missing' || state === 'withoutStatus';
 }
 
@@ -161,14 +156,11 @@ function completeBackup(running: RunningOrder, spec: BackupJobSpec, input: Order
   const found = input.referents.find(BACKUP, order.namespace, name);
   if (found.state === 'unreadable') return planUnreadable(order, `backups: ${found.reason}`, facts);
   const message = `Backup ${name} was taken`;
-  switch (stateOfBackup(found.state === 'found' ? found.object : undefined, order)) {
+  switch (stateOfBackup(found, order)) {
     case 'whole':
       return succeeded(running, { steps: [], message, backup: name });
     case 'taken':
-      return planFailure(order, takenMessage(order), {
-        facts,
-        findings: [takenFinding(order)],
-      });
+      return planTakenBackup(order, facts);
     case 'leaving':
       return orderPlan(order, 'waiting', {
         detail: `waiting for the existing Backup ${name} to be deleted`,
@@ -223,12 +215,10 @@ export function planRunning(running: RunningOrder, input: OrderInput): OrderPlan
 export function planDeletedJob(order: Order, facts: readonly OrderFact[]): OrderPlan {
   const message = `Job ${order.jobName} was deleted before its result was recorded and will not be recreated`;
   const cause = storedCause(order);
-  return planFailure(order, cause ? `${message}; before that, ${splitLogs(cause).text}` : message, {
-    facts,
-  });
+  const detail = cause ? `${message}; before that, ${splitLogs(cause).text}` : message;
+  return planFailure(order, detail, { facts });
 }
 
 export function startedFacts(order: Order): readonly OrderFact[] {
-  const at = startedAt(order);
-  return at === undefined ? [] : [{ label: 'started', text: formatInstant(at) }];
+  return fact('started', formatIfSet(startedAt(order)));
 }

@@ -4,30 +4,33 @@ import {
   annotatedProblem,
   effectiveParameters,
   overrideProblem,
+  type Parameters,
+  parameterSources,
 } from '#backups/parameters.ts';
 import { backupsIn, planNameOf, readyBackups } from '#backups/plan-backups.ts';
-import { referenceText } from '#backups/reference.ts';
-import { BACKUP, PLAN } from '#backups/resources.ts';
+import { type Application, referenceText, type TypedReference } from '#backups/reference.ts';
+import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import { CLAIM } from '#core/kind/backup-rules.ts';
 import type {
   DriverInput,
   LabelledReference,
   LiveReference,
+  OrderFact,
   OrderInput,
   OrderPlan,
   OrderStep,
 } from '#core/kind/driver.ts';
+import { orderCreate } from '#core/kind/order-parts.ts';
+import { nameTakenFinding } from '#core/kind/slot-outcome.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
-import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
-import { stateOfBackup, takenFinding, takenMessage } from './backup.ts';
-import { templateContext } from './context.ts';
+import { planTakenBackup, stateOfBackup } from './backup.ts';
+import { type SourceBackup, templateContext } from './context.ts';
 import { buildJob } from './job.ts';
 import { isTerminating, type JobState } from './job-state.ts';
 import type { Order } from './order.ts';
-import type { OrderEvaluation, ResolvedOrder, StartableOrder } from './order-evaluation.ts';
 import {
   createRejection,
   eventOf,
@@ -37,9 +40,9 @@ import {
   planUnreadable,
   planWaiting,
 } from './order-plan.ts';
-import { parameterSources } from './parameter-sources.ts';
 import { cozystackNotes } from './recovery/cozystack.ts';
-import { JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
+import { PINNED_STRATEGY_ANNOTATION } from './resources.ts';
+import type { RunningOrder } from './running.ts';
 import {
   createdMessage,
   JOB_CREATED,
@@ -50,39 +53,41 @@ import {
   statusOf,
   statusSteps,
 } from './status.ts';
-import { readStrategy } from './strategy.ts';
+import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
+
+/** The result of evaluating an order before any live reads. A plan is already final. */
+export type OrderEvaluation = OrderPlan | StartableOrder | RunningOrder;
+
+/** An order whose strategy is resolved. Starting it needs the application and the template engine. */
+export interface StartableOrder extends ResolvedOrder {
+  readonly state: 'startable';
+  readonly strategy: JobBackupStrategySpec;
+}
+
+/** An order of this driver, with its references resolved. */
+interface ResolvedOrder {
+  readonly order: Order;
+  readonly strategyRef: TypedReference & { readonly apiGroup: string };
+  readonly parameters: Parameters;
+  /** For a restore: the Backup, and the parameters that the RestoreJob sets. */
+  readonly restore?: { readonly backup: KubeObject; readonly overrides: Parameters };
+  /** The backup source or restore target. */
+  readonly application: Application;
+  /** Undefined for a backup. */
+  readonly backup: SourceBackup | undefined;
+  readonly facts: readonly OrderFact[];
+}
 
 function conflictMessage({ jobName }: Order): string {
   return `NameConflict: Job ${jobName} already exists and has a different owner`;
 }
 
 function nameConflict({ order, facts }: ResolvedOrder): OrderPlan {
-  return planFailure(order, conflictMessage(order), {
-    facts,
-    findings: [
-      {
-        code: 'NameTaken',
-        severity: 'error',
-        path: ['metadata', 'name'],
-        what: `Job ${order.jobName} exists, and ${order.kindInfo.type.kind} ${order.name} does not control it`,
-        why: 'Minutehand does not adopt existing Jobs',
-        fix: `delete the Job and recreate the ${order.kindInfo.type.kind}, or use a different name`,
-      },
-    ],
-  });
-}
-
-/** Fails an order whose Job has a corrupt pinned-strategy annotation. */
-function garbledJob({ order, facts }: ResolvedOrder): OrderPlan {
-  const what = `the annotation ${PINNED_STRATEGY_ANNOTATION} of Job ${order.jobName} cannot be read`;
-  return planFailure(order, `${what}, so its strategy is unknown`, { facts });
-}
-
-function unknownKind({ order, strategyRef, facts }: ResolvedOrder): OrderPlan {
-  const { kind, name } = strategyRef;
-  const supported = JOB_BACKUP_STRATEGY.kind;
-  const message = `strategy ${kind} ${name} of ${JOB_DRIVER_GROUP} is not supported; supported kinds: ${supported}`;
-  return planFailure(order, message, { facts });
+  const { kind } = order.kindInfo.type;
+  const what = `Job ${order.jobName} exists, and ${kind} ${order.name} does not control it`;
+  const fix = `delete the Job and recreate the ${kind}, or use a different name`;
+  const findings = [nameTakenFinding(what, 'Minutehand does not adopt existing Jobs', fix)];
+  return planFailure(order, conflictMessage(order), { facts, findings });
 }
 
 /** Checks for an older Backup with this name before the Job starts, because the pod would overwrite its data. */
@@ -91,12 +96,9 @@ function backupInTheWay(start: ResolvedOrder, { referents }: DriverInput): Order
   if (order.kindInfo.mode === 'restore') return undefined;
   const found = referents.find(BACKUP, order.namespace, order.name);
   if (found.state === 'unreadable') return planUnreadable(order, `backups: ${found.reason}`, facts);
-  switch (stateOfBackup(found.state === 'found' ? found.object : undefined, order)) {
+  switch (stateOfBackup(found, order)) {
     case 'taken':
-      return planFailure(order, takenMessage(order), {
-        facts,
-        findings: [takenFinding(order)],
-      });
+      return planTakenBackup(order, facts);
     case 'leaving': {
       const message = `waiting for the existing Backup ${order.name} to be deleted`;
       return planWaiting(order, { reason: 'NameConflict', message, facts });
@@ -111,34 +113,41 @@ function backupInTheWay(start: ResolvedOrder, { referents }: DriverInput): Order
 /** Checks the preconditions that need no live reads. */
 export function evaluateStart(start: ResolvedOrder, job: JobState, input: DriverInput): OrderEvaluation {
   const { order, strategyRef, facts } = start;
-  if (strategyRef.kind !== JOB_BACKUP_STRATEGY.kind) return { at: 'rest', work: unknownKind(start) };
+  const { kind, name } = strategyRef;
+  if (kind !== JOB_BACKUP_STRATEGY.kind) {
+    const message = `strategy ${kind} ${name} of ${JOB_DRIVER_GROUP} is not supported; supported kinds: ${JOB_BACKUP_STRATEGY.kind}`;
+    return planFailure(order, message, { facts });
+  }
   switch (job.state) {
     case 'unreadable':
-      return { at: 'rest', work: planUnreadable(order, `jobs: ${job.reason}`, facts) };
+      return planUnreadable(order, `jobs: ${job.reason}`, facts);
     case 'taken':
-      return { at: 'rest', work: nameConflict(start) };
-    case 'own':
-      return { at: 'rest', work: garbledJob(start) };
+      return nameConflict(start);
+    case 'own': {
+      const what = `the annotation ${PINNED_STRATEGY_ANNOTATION} of Job ${order.jobName} cannot be read`;
+      return planFailure(order, `${what}, so its strategy is unknown`, { facts });
+    }
     case 'leaving': {
       const message = `waiting for Job ${order.jobName}, which has a different owner, to be deleted`;
-      return { at: 'rest', work: planWaiting(order, { reason: 'NameConflict', message, facts }) };
+      return planWaiting(order, { reason: 'NameConflict', message, facts });
     }
     case 'missing':
       break;
   }
   const inTheWay = backupInTheWay(start, input);
-  if (inTheWay !== undefined) return { at: 'rest', work: inTheWay };
-  const { referents } = input;
-  const strategy = readStrategy(referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name), strategyRef.name);
+  if (inTheWay !== undefined) return inTheWay;
+  const strategy = readStrategy(input.referents.find(JOB_BACKUP_STRATEGY, '', name), name);
   switch (strategy.state) {
     case 'unreadable':
-      return { at: 'rest', work: planUnreadable(order, `jobbackupstrategies: ${strategy.reason}`, facts) };
-    case 'notReady': {
-      const { message } = strategy;
-      return { at: 'rest', work: planWaiting(order, { reason: 'StrategyNotReady', message, facts }) };
-    }
+      return planUnreadable(order, `jobbackupstrategies: ${strategy.reason}`, facts);
+    case 'notReady':
+      return planWaiting(order, { reason: 'StrategyNotReady', message: strategy.message, facts });
     case 'found':
-      return withParameters({ ...start, strategy: strategy.spec }, strategy.object, input);
+      return withParameters(
+        { ...start, state: 'startable', strategy: strategy.spec },
+        strategy.object,
+        input,
+      );
   }
 }
 
@@ -152,14 +161,14 @@ function withPlanParameters(
   const name = planNameOf(order.object);
   const plan = name === undefined ? undefined : referents.find(PLAN, order.namespace, name);
   if (plan?.state === 'unreadable' && start.strategy.planParameters?.length)
-    return { at: 'rest', work: planUnreadable(order, `plans: ${plan.reason}`, facts) };
+    return planUnreadable(order, `plans: ${plan.reason}`, facts);
   const own = {
     ...annotatedParameters(plan?.state === 'found' ? plan.object : undefined),
     ...annotatedParameters(order.object),
   };
   const problem = annotatedProblem(own, strategy);
-  if (problem !== undefined) return { at: 'rest', work: planFailure(order, problem, { facts }) };
-  return { at: 'start', start: { ...start, parameters: { ...start.parameters, ...own } } };
+  if (problem !== undefined) return planFailure(order, problem, { facts });
+  return { ...start, parameters: { ...start.parameters, ...own } };
 }
 
 /** Completes a restore's recorded parameters from the BackupClass, and applies its overrides. */
@@ -167,12 +176,12 @@ function withParameters(start: StartableOrder, strategy: KubeObject, input: Driv
   const { order, restore, facts } = start;
   if (restore === undefined) return withPlanParameters(start, strategy, input);
   const sources = parameterSources(restore.backup, strategy, input.referents);
-  if (typeof sources === 'string') return { at: 'rest', work: planUnreadable(order, sources, facts) };
+  if (typeof sources === 'string') return planUnreadable(order, sources, facts);
   const problem = overrideProblem(sources, restore.overrides);
-  if (problem !== undefined) return { at: 'rest', work: planFailure(order, problem, { facts }) };
+  if (problem !== undefined) return planFailure(order, problem, { facts });
   const isOtherTarget = !sameValue(start.application, start.backup?.application);
   const parameters = effectiveParameters(sources, restore.overrides, isOtherTarget);
-  return { at: 'start', start: { ...start, parameters } };
+  return { ...start, parameters };
 }
 
 /** The newest Backup of a BackupJob's Plan, if this tick has read the Backups. */
@@ -214,15 +223,12 @@ function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
     ...(isRetry ? [] : statusSteps(order, starting)),
     {
       verb: 'create',
-      change: { verb: 'create', type: JOB, key: keyOf(job), reason: 'WorkStarted', object: job },
+      change: orderCreate(JOB, job, 'WorkStarted'),
       isWanted: (existing) => isControlledBy(existing, order.uid) && !isTerminating(existing),
-      refused: (cause, kind) =>
-        createRejection(
-          started,
-          { reason: JOB_REJECTED, message: `creating Job ${jobName} was rejected: ${cause}` },
-          kind,
-          at,
-        ),
+      refused: (cause, kind) => {
+        const message = `creating Job ${jobName} was rejected: ${cause}`;
+        return createRejection(started, { reason: JOB_REJECTED, message }, kind, at);
+      },
       taken: (existing) =>
         isTerminating(existing) ? undefined : failedRejection(started, conflictMessage(order)),
     },

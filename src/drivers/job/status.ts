@@ -1,9 +1,10 @@
 import type { OrderStep } from '#core/kind/driver.ts';
-import { preconditionOf } from '#core/model/change.ts';
+import { orderApply } from '#core/kind/order-parts.ts';
+import { storedFields } from '#core/kind/slot-outcome.ts';
 import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
-import { keyOf } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Order } from './order.ts';
@@ -13,10 +14,10 @@ const READY = 'Ready';
 export interface StatusDraft {
   readonly phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed';
   /** Defaults to the recorded value. */
-  readonly startedAt?: Instant;
+  readonly startedAt?: Instant | undefined;
   readonly completedAt?: Instant;
   readonly message?: string;
-  readonly backup?: string;
+  readonly backup?: string | undefined;
   readonly condition: Pick<ConditionDraft, 'status' | 'reason' | 'message'>;
 }
 
@@ -26,14 +27,7 @@ export function startedAt({ status }: Order): Instant | undefined {
 }
 
 export function readyReason({ status }: Order): string | undefined {
-  const condition = conditionOf(status, READY);
-  return typeof condition?.reason === 'string' ? condition.reason : undefined;
-}
-
-function definedFields(fields: Readonly<Record<string, JsonObject[string] | undefined>>): JsonObject {
-  const defined: Record<string, JsonObject[string]> = {};
-  for (const [field, value] of Object.entries(fields)) if (value !== undefined) defined[field] = value;
-  return defined;
+  return textMember(conditionOf(status, READY), 'reason');
 }
 
 /** Returns all status fields that this driver owns. */
@@ -41,7 +35,7 @@ export function statusOf(order: Order, draft: StatusDraft): JsonObject {
   const { status, object, now } = order;
   const { generation } = object.metadata;
   const observed = generation === undefined ? {} : { observedGeneration: generation };
-  return definedFields({
+  return omitUndefined({
     phase: draft.phase,
     startedAt: formatTimeField(draft.startedAt ?? startedAt(order), readTime(status, 'startedAt')),
     completedAt: formatTimeField(draft.completedAt, readTime(status, 'completedAt')),
@@ -56,28 +50,11 @@ export function orderWithStatus(order: Order, fields: JsonObject): Order {
   return { ...order, status: { ...Object.fromEntries(kept), ...fields } };
 }
 
-function ownedFields({ kindInfo: sort, status }: Order): JsonObject {
-  return definedFields(Object.fromEntries(sort.statusFields.map((field) => [field, status[field]])));
-}
-
 /** Returns no steps if the status is unchanged. */
-export function statusSteps(order: Order, fields: JsonObject): readonly OrderStep[] {
-  const before = ownedFields(order);
+export function statusSteps({ kindInfo, object, status }: Order, fields: JsonObject): readonly OrderStep[] {
+  const before = storedFields(status, kindInfo.statusFields);
   if (sameValue(before, fields)) return [];
-  return [
-    {
-      verb: 'apply',
-      change: {
-        verb: 'apply',
-        type: order.kindInfo.type,
-        key: keyOf(order.object),
-        reason: 'StatusChanged',
-        precondition: preconditionOf(order.object),
-        fields,
-        before,
-      },
-    },
-  ];
+  return [{ verb: 'apply', change: orderApply(kindInfo.type, object, fields, before) }];
 }
 
 /** This condition reason records that the Job existed. */

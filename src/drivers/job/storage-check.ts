@@ -13,6 +13,7 @@ import { checksOn, isCheckDue, storageKey } from '#backups/check-schedule.ts';
 import type { ReadyBackup } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
+import type { EventDraft } from '#core/kind/kind.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { fnv1a32 } from '#core/object/hash.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -44,7 +45,7 @@ const MAX_BACKUPS = 200;
 const JOB_DEFAULTS = { activeDeadlineSeconds: 4 * 3600, ttlSecondsAfterFinished: 3 * 3600 };
 
 /** A check that is due or has no result yet. */
-export interface OpenCheck {
+interface OpenCheck {
   /** The newest of the Backups. It owns the Job. */
   readonly owner: ReadyBackup;
   readonly backups: readonly ReadyBackup[];
@@ -54,7 +55,7 @@ export interface OpenCheck {
 }
 
 /** The next writes of a storage check, and the artifact states that its Job reported. */
-export interface CheckProgress {
+interface CheckProgress {
   readonly decisions: readonly (readonly [KubeObject, BackupDecision])[];
   readonly seen?: readonly (readonly [ReadyBackup, Observation])[];
 }
@@ -65,11 +66,12 @@ function checksOfStorage(
   now: Instant,
 ): readonly (readonly [StorageCheck, ReadyBackup[]])[] {
   const open = all.flatMap((owner, index) => {
-    const request = isBeingChecked(owner) ? owner.storageCheck : undefined;
-    const covered = () => all.slice(index).filter(({ takenAt }) => takenAt >= (request?.from ?? 0));
-    return request ? [[request, covered().slice(0, MAX_BACKUPS)] as const] : [];
+    const request = isBeingChecked(owner) && owner.storageCheck;
+    if (!request) return [];
+    const covered = all.slice(index).filter(({ takenAt }) => takenAt >= request.from);
+    return [[request, covered.slice(0, MAX_BACKUPS)] as const];
   });
-  if (open.length > 0) return open.map(([request, backups]) => [request, backups]);
+  if (open.length > 0) return open;
   const checks = checksOn(all);
   return [...Map.groupBy(all, (_, index) => Math.floor(index / MAX_BACKUPS)).values()]
     .filter((backups) => backups.some((one) => isCheckDue(one, checks, now)))
@@ -131,18 +133,22 @@ function recordStep({ object }: ReadyBackup, { message, ...times }: StorageCheck
   return annotateStep(object, STORAGE_CHECK_ANNOTATION, text);
 }
 
+function failureEvent(jobName: string, note: string): EventDraft {
+  return { type: 'Warning', reason: 'StorageCheckFailed', action: 'Check', note, identity: jobName };
+}
+
 function failed(
   { owner, request, jobName }: OpenCheck,
   completedAt: Instant,
   message: string,
 ): CheckProgress {
-  const [reason, detail] = ['StorageCheckFailed', `the storage could not be checked: ${message}`];
+  const detail = `the storage could not be checked: ${message}`;
   const decision: BackupDecision = {
     state: 'waiting',
-    reason,
+    reason: 'StorageCheckFailed',
     detail,
     steps: [recordStep(owner, { ...request, completedAt, message })],
-    events: [{ type: 'Warning', reason, action: 'Check', note: detail, identity: jobName }],
+    events: [failureEvent(jobName, detail)],
   };
   return { decisions: [[owner.object, decision]] };
 }
@@ -150,25 +156,12 @@ function failed(
 function start(check: OpenCheck, input: OrderInput): CheckProgress {
   const { owner, backups, request, jobName: name } = check;
   if (strategyOrClassReadError(input.live) !== undefined) return { decisions: [] };
-  const built = buildArtifactJob(
-    owner.object,
-    {
-      mode: 'check',
-      name,
-      variables: { Check: { Artifacts: artifactLines(backups) } },
-      annotations: { [CHECKED_BACKUPS_ANNOTATION]: backups.map(({ key }) => key.name).join(',') },
-      defaults: JOB_DEFAULTS,
-    },
-    input,
-  );
+  const variables = { Check: { Artifacts: artifactLines(backups) } };
+  const annotations = { [CHECKED_BACKUPS_ANNOTATION]: backups.map(({ key }) => key.name).join(',') };
+  const task = { mode: 'check', name, variables, annotations, defaults: JOB_DEFAULTS } as const;
+  const built = buildArtifactJob(owner.object, task, input);
   if (!built.ok) return failed(check, input.now, built.problem);
-  const create = createJobStep(owner.object, built.job, (note) => ({
-    type: 'Warning',
-    reason: 'StorageCheckFailed',
-    action: 'Check',
-    note,
-    identity: name,
-  }));
+  const create = createJobStep(owner.object, built.job, (note) => failureEvent(name, note));
   const decision: BackupDecision = {
     state: 'started',
     reason: 'StorageCheckStarted',
@@ -188,12 +181,10 @@ function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): C
   const states = [...(storageCheckReportOf(pods, job) ?? '')].flatMap(
     (letter) => ARTIFACT_STATES.find((state) => state[0] === letter) ?? [],
   );
-  if (states.length !== names.length)
-    return failed(
-      check,
-      completedAt,
-      `no pod of Job ${job.metadata.name} reports the state of each artifact`,
-    );
+  if (states.length !== names.length) {
+    const message = `no pod of Job ${job.metadata.name} reports the state of each artifact`;
+    return failed(check, completedAt, message);
+  }
   const seen = backups.flatMap((backup) => {
     const state = states[names.indexOf(backup.key.name)];
     return state ? [[backup, { state, at: request.requestedAt }] as const] : [];
@@ -204,17 +195,9 @@ function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): C
   const detail = `${states.filter((one) => one === 'Present').length} of ${plural(states.length, 'artifact')} can be read`;
   // Record the result on both the newest and the oldest Backup, because retention may soon delete either.
   const ends = [...new Set([owner, backups.findLast((one) => !isBeingChecked(one)) ?? owner])];
-  return {
-    decisions: ends.map((one) => [
-      one.object,
-      {
-        state: 'succeeded',
-        reason: 'StorageChecked',
-        detail,
-        steps: [recordStep(one, { ...request, completedAt })],
-      },
-    ]),
-  };
+  const decision = { state: 'succeeded', reason: 'StorageChecked', detail } as const;
+  const result = { ...request, completedAt };
+  return { decisions: ends.map((one) => [one.object, { ...decision, steps: [recordStep(one, result)] }]) };
 }
 
 export function decideStorageCheck(check: OpenCheck, input: OrderInput): CheckProgress {

@@ -1,10 +1,9 @@
 import * as z from 'zod/mini';
-import { zodFindings } from '#api/zod-findings.ts';
+import { asObject } from '#api/field.ts';
+import { type ParsedSpec, parseSpec } from '#api/zod-findings.ts';
 import { shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent } from '#core/model/referents.ts';
-import { isObject } from '#core/object/canonical.ts';
-import { withoutNulls } from '#core/object/nulls.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { PodSettings } from './pod-settings.ts';
 import { templateRuleFindings } from './templates/template-rules.ts';
@@ -38,24 +37,13 @@ export type JobBackupStrategySpec = z.infer<typeof JobBackupStrategySpec>;
 
 export const DEFAULT_BACKOFF_LIMIT = 2;
 
-export type Strategy =
+type Strategy =
   | { readonly state: 'found'; readonly object: KubeObject; readonly spec: JobBackupStrategySpec }
   /** The strategy is missing or invalid. */
   | { readonly state: 'notReady'; readonly message: string }
   | { readonly state: 'unreadable'; readonly reason: string };
 
-type Parsed =
-  | { readonly ok: true; readonly spec: JobBackupStrategySpec }
-  | { readonly ok: false; readonly findings: readonly Finding[] };
-
-function parse(object: KubeObject): Parsed {
-  const spec = withoutNulls(object.spec ?? {});
-  const parsed = JobBackupStrategySpec.safeParse(spec);
-  if (parsed.success) return { ok: true, spec: parsed.data };
-  return { ok: false, findings: zodFindings(parsed.error.issues, spec, ['spec']) };
-}
-
-const parsedStrategies = new WeakMap<KubeObject, Parsed>();
+const parsedStrategies = new WeakMap<KubeObject, ParsedSpec<JobBackupStrategySpec>>();
 
 export function readStrategy(found: Referent, name: string): Strategy {
   switch (found.state) {
@@ -64,9 +52,9 @@ export function readStrategy(found: Referent, name: string): Strategy {
     case 'unreadable':
       return found;
     case 'found': {
-      const parsed = parsedStrategies.get(found.object) ?? parse(found.object);
+      const parsed = parsedStrategies.get(found.object) ?? parseSpec(JobBackupStrategySpec, found.object);
       parsedStrategies.set(found.object, parsed);
-      if (parsed.ok) return { ...found, spec: parsed.spec };
+      if (parsed.spec !== undefined) return { ...found, spec: parsed.spec };
       const what = parsed.findings[0]?.what ?? 'invalid spec';
       return { state: 'notReady', message: `JobBackupStrategy ${name} is invalid: ${what}` };
     }
@@ -75,11 +63,10 @@ export function readStrategy(found: Referent, name: string): Strategy {
 
 /** Validates a strategy without rendering it, which would need an application. */
 export function strategyFindings(object: KubeObject): readonly Finding[] {
-  const parsed = parse(object);
-  if (!parsed.ok) return parsed.findings;
-  const spec = isObject(object.spec) ? object.spec : {};
+  const { spec, findings } = parseSpec(JobBackupStrategySpec, object);
+  if (spec === undefined) return findings;
   return [
-    ...templateRuleFindings(spec),
-    ...shortTtlWarnings(parsed.spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
+    ...templateRuleFindings(asObject(object.spec)),
+    ...shortTtlWarnings(spec.ttlSecondsAfterFinished, ['spec', 'ttlSecondsAfterFinished']),
   ];
 }

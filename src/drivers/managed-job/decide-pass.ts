@@ -24,8 +24,6 @@ function countReady(pods: readonly Pod[]): number {
   return pods.filter(({ ready }) => ready).length;
 }
 
-type FindCause = () => string | undefined;
-
 /**
  * Adds the pods' error to a failure message. A deadline or too many restarts deletes the pods, which hold the only
  * record.
@@ -33,7 +31,7 @@ type FindCause = () => string | undefined;
 function withCause(
   { spec }: JobPass,
   verdict: Verdict | undefined,
-  findCause: FindCause | undefined,
+  findCause: (() => string | undefined) | undefined,
 ): Verdict | undefined {
   const isLost = verdict?.reason === 'DeadlineExceeded' || spec.restartPolicy === 'OnFailure';
   if (verdict?.ending !== 'failure' || verdict.recorded || !isLost) return verdict;
@@ -45,7 +43,7 @@ function withCause(
 export function decidePass(
   pass: JobPass,
   takenNames: ReadonlySet<string>,
-  findCause?: FindCause,
+  findCause?: () => string | undefined,
 ): PassDecisions {
   const tally = tallyOf(pass);
   const decided = withCause(pass, verdictOf(pass, tally), findCause);

@@ -1,21 +1,70 @@
+import { MANAGED_BY } from '#api/managed-by.ts';
 import type { EventDraft, Finding } from '#core/kind/kind.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { validateJob } from './check.ts';
 import { decidePass, type PassDecisions } from './decide-pass.ts';
 import type { EvaluationInput, EvaluationState, JobEvaluation, JobStep, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';
 import { hasJobCondition, type JobPass, newJobPass, ownPods } from './pass.ts';
-import { backoffText } from './pods/backoff.ts';
-import { BACKOFF_ANNOTATION, BUILT_IN_CONTROLLER } from './resources.ts';
-import { endEvents, podEvents, suspensionEvent, unknownModeEvent } from './status/events.ts';
+import { type Backoff, backoffText } from './pods/backoff.ts';
+import type { Pod } from './pods/pod.ts';
+import { BACKOFF_ANNOTATION } from './resources.ts';
+import { endEvents, podEvents, suspensionEvent, UNKNOWN_MODE_EVENT } from './status/events.ts';
 import { type JobStatus, readJobStatus, statusJson } from './status/job-status.ts';
-import { nextStatus } from './status/next-status.ts';
-import { stepsOf } from './steps.ts';
+import { type NextStatus, nextStatus } from './status/next-status.ts';
 import { isFinished, secondsToLive } from './ttl.ts';
 import { secondsToDeadline } from './verdict.ts';
 
-const NO_FINDINGS: readonly Finding[] = [];
+/** Slow start: batches double from one pod, so that few creates are attempted if all fail. */
+function batches(pods: readonly KubeObject[]): readonly JobStep[] {
+  const steps: JobStep[] = [];
+  for (let at = 0, size = 1; at < pods.length; at += size, size *= 2)
+    steps.push({ verb: 'create', pods: pods.slice(at, at + size) });
+  return steps;
+}
+
+function release({ object }: Pod): JobStep {
+  return { verb: 'release', pod: object };
+}
+
+function remove({ object }: Pod): JobStep {
+  return { verb: 'delete', pod: object };
+}
+
+/** Removes the finalizers first, so that these pods are not counted. */
+function removal(pods: readonly Pod[]): readonly JobStep[] {
+  return [...pods.filter(({ tracked }) => tracked).map(release), ...pods.map(remove)];
+}
+
+function written(status: JobStatus, backoff: Backoff): JobStep {
+  return { verb: 'status', status: statusJson(status), backoff: backoffText(backoff) };
+}
+
+function change(from: JobStep, to: JobStep): readonly JobStep[] {
+  return sameValue(from, to) ? [] : [to];
+}
+
+/**
+ * Orders the writes so that a crash after any of them is safe. The outcome is recorded before pods are
+ * stopped, because stopped pods look like failures and could change it.
+ */
+function stepsOf(pass: JobPass, decisions: PassDecisions, next: NextStatus): readonly JobStep[] {
+  const { managed, stopped } = decisions;
+  const { releases } = decisions.count;
+  const read = written(pass.status, pass.backoff);
+  const last = written(next.after, next.backoffAfter);
+  // One status write is enough if no finalizer is removed.
+  const first = releases.length === 0 ? last : written(next.before, next.backoffBefore);
+  return [
+    ...batches(managed.creates),
+    ...removal(managed.removals),
+    ...change(read, first),
+    ...stopped.map(remove),
+    ...releases.map(release),
+    ...change(first, last),
+  ];
+}
 
 interface ReadJob {
   readonly spec: JobSpec;
@@ -29,7 +78,7 @@ function resting({ job }: EvaluationInput, state: EvaluationState): JobEvaluatio
     backoff: job.metadata.annotations?.[BACKOFF_ANNOTATION],
     steps: [],
     events: [],
-    findings: NO_FINDINGS,
+    findings: [],
     waits: [],
   };
 }
@@ -46,7 +95,7 @@ function finishedJob(input: EvaluationInput, { spec, status }: ReadJob): JobEval
     ...(isDue ? [{ verb: 'deleteJob' } as const] : []),
   ];
   const waits: readonly Requeue[] = seconds === undefined || isDue ? [] : [{ seconds, reason: 'ttl' }];
-  return { ...resting(input, 'finished'), steps, ...waiting(waits) };
+  return { ...resting(input, 'finished'), steps, waits };
 }
 
 /** Waits at least one second. */
@@ -58,12 +107,6 @@ function waitsOf(pass: JobPass, { managed, verdict }: PassDecisions, after: JobS
   return verdict === undefined
     ? [...requeueAfter(secondsToDeadline(pass), 'deadline'), ...requeueAfter(managed.delaySeconds, 'backoff')]
     : requeueAfter(secondsToLive(pass.spec, after, pass.now), 'ttl');
-}
-
-function waiting(waits: readonly Requeue[]): Pick<JobEvaluation, 'waits' | 'requeue'> {
-  const sorted = [...waits].sort((a, b) => a.seconds - b.seconds);
-  const [requeue] = sorted;
-  return { waits: sorted, ...(requeue === undefined ? {} : { requeue }) };
 }
 
 function eventsOf(pass: JobPass, decisions: PassDecisions, after: JobStatus): readonly EventDraft[] {
@@ -83,19 +126,18 @@ function stateOf({ spec }: JobPass, { verdict }: PassDecisions, after: JobStatus
 
 function unfinishedJob(input: EvaluationInput, { spec, status }: ReadJob): JobEvaluation {
   const { job, pods, now, takenNames = new Set() } = input;
-  const pass = newJobPass({ job, pods, now, spec, status });
+  const pass = newJobPass({ job, now, spec, status }, pods);
   const decisions = decidePass(pass, takenNames, input.findCause);
-  const { managed, stopped, verdict, count } = decisions;
   const next = nextStatus(pass, decisions);
   return {
     state: stateOf(pass, decisions, next.after),
     status: statusJson(next.after),
     backoff: backoffText(next.backoffAfter),
-    ...(verdict === undefined ? {} : { verdict }),
-    steps: stepsOf({ pass, managed, stopped, releases: count.releases, next }),
+    verdict: decisions.verdict,
+    steps: stepsOf(pass, decisions, next),
     events: eventsOf(pass, decisions, next.after),
-    findings: NO_FINDINGS,
-    ...waiting(waitsOf(pass, decisions, next.after)),
+    findings: [],
+    waits: waitsOf(pass, decisions, next.after).toSorted((a, b) => a.seconds - b.seconds),
   };
 }
 
@@ -110,17 +152,16 @@ function unreadableFields(job: KubeObject, problems: readonly Finding[]): readon
  * reaches the same counts.
  */
 export function evaluateJob(input: EvaluationInput): JobEvaluation {
-  const { job, settings } = input;
+  const { job } = input;
   const problems: Finding[] = [];
   const read = { spec: readJobSpec(job, problems), status: readJobStatus(job, problems) };
-  const manager = textMember(job.spec, 'managedBy') ?? BUILT_IN_CONTROLLER;
-  if (manager !== settings.managedBy) return resting(input, 'skipped');
+  if (textMember(job.spec, 'managedBy') !== MANAGED_BY) return resting(input, 'skipped');
   if (problems.length > 0) return { ...resting(input, 'invalid'), findings: unreadableFields(job, problems) };
   if (isFinished(read.status)) return finishedJob(input, read);
   const rejections = validateJob(job);
   const { completionMode } = read.spec;
   if (completionMode !== 'Indexed' && completionMode !== 'NonIndexed')
-    return { ...resting(input, 'unknownMode'), events: [unknownModeEvent()], findings: rejections };
+    return { ...resting(input, 'unknownMode'), events: [UNKNOWN_MODE_EVENT], findings: rejections };
   // An invalid Job that is being deleted still needs its pods' finalizers removed.
   const isGoing = job.metadata.deletionTimestamp !== undefined;
   if (rejections.length > 0 && !isGoing) return { ...resting(input, 'invalid'), findings: rejections };

@@ -3,11 +3,6 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Verdict } from './verdict.ts';
 
-export interface EvaluationSettings {
-  /** Jobs with a different `spec.managedBy` are ignored. */
-  readonly managedBy: string;
-}
-
 export interface EvaluationInput {
   readonly job: KubeObject;
   /**
@@ -16,7 +11,6 @@ export interface EvaluationInput {
    */
   readonly pods: readonly KubeObject[];
   readonly now: Instant;
-  readonly settings: EvaluationSettings;
   /** Returns the pods' problem. A failure that deletes the pods keeps it in its message. */
   readonly findCause?: () => string | undefined;
   /** Names of other pods in the namespace. */
@@ -61,12 +55,11 @@ export interface JobEvaluation {
   /** The whole status once every step is done. */
   readonly status: JsonObject;
   readonly backoff: string | undefined;
-  readonly verdict?: Verdict;
+  readonly verdict?: Verdict | undefined;
   /** The writes, in the order in which they must be applied. */
   readonly steps: readonly JobStep[];
   /** Emitted after all steps succeed. */
   readonly events: readonly EventDraft[];
-  /** All pending timers. `requeue` is the earliest. */
+  /** The pending timers, earliest first. */
   readonly waits: readonly Requeue[];
-  readonly requeue?: Requeue;
 }

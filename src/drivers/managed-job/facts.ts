@@ -1,5 +1,6 @@
 import type { PodCause } from '#core/decide/pod-cause.ts';
-import type { OrderFact } from '#core/kind/driver.ts';
+import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
+import { fact } from '#core/kind/order-parts.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { countWithNoun } from '#core/text/counted.ts';
@@ -7,10 +8,6 @@ import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { JobEvaluation, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';
 import { readBackoff } from './pods/backoff.ts';
-
-function fact(label: string, text: string | undefined): readonly OrderFact[] {
-  return text === undefined || text === '' ? [] : [{ label, text }];
-}
 
 export function causeFacts(cause: PodCause | undefined): readonly OrderFact[] {
   return [...fact('cause', cause?.text), ...fact('logs', cause?.logs)];
@@ -148,27 +145,20 @@ const RULES: Readonly<Record<string, string>> = {
   CompletionsReached: 'spec.completions',
 };
 
-function ruleText(reason: string | undefined, message: string | undefined): string | undefined {
-  if (reason === undefined) return undefined;
-  const field = RULES[reason];
-  return `${field === undefined ? reason : `${field}, ${reason}`}: ${message ?? ''}`;
-}
-
-export interface OutcomeReason {
-  readonly reason: string | undefined;
-  readonly message: string | undefined;
+function ruleText(reason: string): string {
+  return RULES[reason] === undefined ? reason : `${RULES[reason]}, ${reason}`;
 }
 
 /** Summarises a Job after this pass, for `explain`. */
 export function jobFacts(
   job: KubeObject,
   evaluation: JobEvaluation,
-  { reason, message }: OutcomeReason,
+  { reason, detail = '' }: Pick<OrderPlan, 'reason' | 'detail'>,
   now: Instant,
 ): readonly OrderFact[] {
   const spec = readJobSpec(job, []);
   return [
-    ...fact('decided by', ruleText(reason, message)),
+    ...(reason === undefined ? [] : fact('decided by', `${ruleText(reason)}: ${detail}`)),
     ...statusFacts(spec, evaluation.status),
     ...fact('awaits', awaitsText(spec, evaluation, now)),
     ...fact('next pod', nextPodText(job, spec, evaluation, now)),

@@ -9,15 +9,20 @@ import type {
   OrderPlan,
   Wants,
 } from '#core/kind/driver.ts';
-import { listingOf } from '#core/model/observed.ts';
+import { objectsOf } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
-import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { checkJob, checkJobChange } from './check.ts';
-import { misspelledManagerFindings, planMisspelledManager } from './near-manager.ts';
-import { planObserved } from './observed.ts';
-import { isManagedJob, planJob, planUnreadable } from './order-plan.ts';
+import {
+  isManagedJob,
+  misspelledManagerFindings,
+  planJob,
+  planMisspelledManager,
+  planObserved,
+  planUnreadable,
+} from './order-plan.ts';
 import { POD_SIMULATOR } from './pod-simulator.ts';
 import { planOrphans } from './pods/orphans.ts';
 import { isPodFinished, readPod } from './pods/pod.ts';
@@ -31,11 +36,6 @@ const PODS: LabelledReference = {
   labels: { [MANAGED_LABEL]: MANAGED_LABEL_VALUE },
 };
 
-function allJobsOf({ observed }: DriverInput): readonly SourcedObject[] {
-  const listing = listingOf(observed, JOB);
-  return listing.state === 'read' ? listing.objects : [];
-}
-
 function isManaging({ settings }: DriverInput): boolean {
   return settings.writers[DRIVER_ID] !== 'observe';
 }
@@ -45,7 +45,7 @@ function byJob(pods: readonly KubeObject[]): ReadonlyMap<string | undefined, rea
 }
 
 function wants(input: DriverInput): Wants {
-  const suspects = allJobsOf(input).filter(
+  const suspects = objectsOf(input.observed, JOB).filter(
     ({ object }) => isManagedJob(object) && isJobStalled(object, input.now),
   );
   const followUp = (live: Live): readonly LabelledReference[] => {
@@ -57,13 +57,8 @@ function wants(input: DriverInput): Wants {
   return { templates: false, objects: [], labelled: isManaging(input) ? [PODS] : [], followUp };
 }
 
-function works(input: OrderInput): readonly OrderPlan[] {
-  const all = allJobsOf(input);
-  return [...planManagedJobs(all, input), ...all.flatMap(planMisspelledManager)];
-}
-
-function planManagedJobs(all: readonly SourcedObject[], input: OrderInput): readonly OrderPlan[] {
-  const jobs = all.filter(({ object }) => isManagedJob(object));
+function planManagedJobs(input: OrderInput): readonly OrderPlan[] {
+  const jobs = objectsOf(input.observed, JOB).filter(({ object }) => isManagedJob(object));
   if (!isManaging(input)) return jobs.map((source) => planObserved(source));
   const pods = input.live.labelled(PODS);
   if (pods.state === 'unreadable') return jobs.map((source) => planUnreadable(source, pods.reason));
@@ -108,6 +103,9 @@ export const MANAGED_JOBS: Driver = {
   checkChange: checkJobChange,
   follow: () => [],
   wants,
-  works,
+  works: (input) => [
+    ...planManagedJobs(input),
+    ...objectsOf(input.observed, JOB).flatMap(planMisspelledManager),
+  ],
   play: POD_SIMULATOR,
 };

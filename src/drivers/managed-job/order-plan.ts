@@ -1,19 +1,22 @@
 import { diagnoseJob, isJobStalled } from '#api/job-trouble.ts';
-import { MANAGED_BY } from '#api/managed-by.ts';
+import { MANAGED_BY, managerWarnings } from '#api/managed-by.ts';
 import { JOB } from '#api/resources.ts';
 import { jobCause } from '#core/decide/pod-cause.ts';
 import type { OrderInput, OrderPlan, OrderState } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
-import { textMember } from '#core/object/canonical.ts';
+import { planOf } from '#core/kind/order-parts.ts';
+import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf, isConditionTrue } from '#core/object/condition.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { instant } from '#core/time/instant.ts';
 import { validateJob } from './check.ts';
 import { evaluateJob } from './evaluate.ts';
 import type { JobEvaluation } from './evaluation.ts';
-import { causeFacts, jobFacts, type OutcomeReason, recordedFacts } from './facts.ts';
+import { causeFacts, jobFacts, recordedFacts } from './facts.ts';
 import { orderSteps } from './order-steps.ts';
 import { combinePodEvents } from './status/events.ts';
+import { hasEnded } from './ttl.ts';
 import type { Verdict } from './verdict.ts';
 
 export function isManagedJob({ kind, spec }: KubeObject): boolean {
@@ -21,29 +24,16 @@ export function isManagedJob({ kind, spec }: KubeObject): boolean {
 }
 
 /** How a finished Job ended, by its conditions. */
-export function finishedJobOutcome(
-  status: Json | undefined,
-): Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
+function finishedJobOutcome(status: Json | undefined): Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
   const outcome = isConditionTrue(status, 'Complete') ? 'succeeded' : 'failed';
   const condition = conditionOf(status, outcome === 'succeeded' ? 'Complete' : 'Failed');
-  const reason = textMember(condition, 'reason');
-  const detail = textMember(condition, 'message');
-  return {
-    outcome,
-    ...(reason === undefined || reason === '' ? {} : { reason }),
-    ...(detail === undefined || detail === '' ? {} : { detail }),
-  };
+  const reason = textMember(condition, 'reason') || undefined;
+  const detail = textMember(condition, 'message') || undefined;
+  return omitUndefined({ outcome, reason, detail });
 }
 
 interface JobState extends Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
   readonly state: OrderState;
-}
-
-function finishedState({ status, verdict }: JobEvaluation): JobState {
-  const end = finishedJobOutcome(status);
-  if (verdict === undefined) return { ...end, state: 'finished' };
-  // The Job finishes in this pass.
-  return { state: end.outcome ?? 'failed', ...reasonOf(verdict) };
 }
 
 function reasonOf({ reason, message }: Verdict): Pick<OrderPlan, 'reason' | 'detail'> {
@@ -54,17 +44,11 @@ function unfinishedState(job: KubeObject, { state, steps }: JobEvaluation): JobS
   if (job.metadata.deletionTimestamp !== undefined)
     return { state: steps.length > 0 ? 'releasing' : 'deleting', detail: 'its pods are counted' };
   if (state === 'suspended') return { state: 'suspended', reason: 'JobSuspended' };
-  return { state: isStarting(job) ? 'started' : 'running' };
+  return { state: textMember(job.status, 'startTime') === undefined ? 'started' : 'running' };
 }
 
 function invalidState([first]: readonly Finding[]): JobState {
   return { state: 'invalid', ...(first === undefined ? {} : { reason: first.code, detail: first.what }) };
-}
-
-/** Returns the `invalid` state if the API server would reject the Job. */
-export function rejectedState(job: KubeObject): (JobState & Pick<OrderPlan, 'findings'>) | undefined {
-  const findings = validateJob(job);
-  return findings.length === 0 ? undefined : { ...invalidState(findings), findings };
 }
 
 function jobStateOf(job: KubeObject, evaluation: JobEvaluation): JobState {
@@ -80,8 +64,13 @@ function jobStateOf(job: KubeObject, evaluation: JobEvaluation): JobState {
         reason: 'UnknownCompletionMode',
         detail: 'its completion mode is not known',
       };
-    case 'finished':
-      return finishedState(evaluation);
+    case 'finished': {
+      const end = finishedJobOutcome(evaluation.status);
+      // With a verdict, the Job finishes in this pass.
+      return verdict
+        ? { state: end.outcome ?? 'failed', ...reasonOf(verdict) }
+        : { ...end, state: 'finished' };
+    }
     case 'ending':
       return { state: 'running', ...(verdict === undefined ? {} : reasonOf(verdict)) };
     case 'suspended':
@@ -90,15 +79,9 @@ function jobStateOf(job: KubeObject, evaluation: JobEvaluation): JobState {
   }
 }
 
-function isStarting({ status }: KubeObject): boolean {
-  return textMember(status, 'startTime') === undefined;
-}
-
-function decidedBy({ verdict, state, status }: JobEvaluation): OutcomeReason {
-  if (verdict !== undefined) return { reason: verdict.reason, message: verdict.message };
-  if (state !== 'finished') return { reason: undefined, message: undefined };
-  const { reason, detail } = finishedJobOutcome(status);
-  return { reason, message: detail };
+function decidedBy({ verdict, state, status }: JobEvaluation): Pick<OrderPlan, 'reason' | 'detail'> {
+  if (verdict !== undefined) return reasonOf(verdict);
+  return state === 'finished' ? finishedJobOutcome(status) : {};
 }
 
 export function planJob(
@@ -113,7 +96,7 @@ export function planJob(
       : undefined;
   // A restarted container can be ready again when the Job reaches its limit.
   const findCause = () => (cause ?? jobCause(job.metadata.name, pods, []))?.text;
-  const evaluation = evaluateJob({ job, pods, now, findCause, settings: { managedBy: MANAGED_BY } });
+  const evaluation = evaluateJob({ job, pods, now, findCause });
   return {
     type: JOB,
     source,
@@ -128,14 +111,30 @@ export function planJob(
 
 /** Takes no action on an incomplete pod list, because missing pods would count as deleted. */
 export function planUnreadable(source: SourcedObject, reason: string): OrderPlan {
-  return {
-    type: JOB,
-    source,
-    state: 'unreadable',
-    detail: `its pods could not be read: ${reason}`,
-    steps: [],
-    events: [],
-    findings: [],
-    facts: recordedFacts(source.object),
-  };
+  const detail = `its pods could not be read: ${reason}`;
+  return planOf(JOB, source, 'unreadable', { detail, facts: recordedFacts(source.object) });
+}
+
+/** Reports a Job in observe mode, from its status alone. */
+export function planObserved(source: SourcedObject): OrderPlan {
+  const { object } = source;
+  const facts = recordedFacts(object);
+  if (hasEnded(object))
+    return planOf(JOB, source, 'finished', { facts, ...finishedJobOutcome(object.status) });
+  const findings = validateJob(object);
+  if (findings.length > 0)
+    return planOf(JOB, source, 'invalid', { facts, findings, ...invalidState(findings) });
+  const detail = 'set managedJobs: manage in the configuration to run it';
+  return planOf(JOB, source, 'observed', { facts, detail });
+}
+
+export function misspelledManagerFindings({ kind, spec }: KubeObject): readonly Finding[] {
+  return kind === JOB.kind && isObject(spec) ? managerWarnings(spec, ['spec']) : [];
+}
+
+/** Warns about a Job whose `managedBy` looks like a misspelling of ours. */
+export function planMisspelledManager(source: SourcedObject): readonly OrderPlan[] {
+  const findings = hasEnded(source.object) ? [] : misspelledManagerFindings(source.object);
+  if (findings.length === 0) return [];
+  return [planOf(JOB, source, 'foreign', { findings })];
 }

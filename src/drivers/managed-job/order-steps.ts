@@ -1,7 +1,8 @@
+import { asObject } from '#api/field.ts';
 import { JOB, POD } from '#api/resources.ts';
 import type { OrderStep, PartStep } from '#core/kind/driver.ts';
+import { orderApply, orderCreate, orderDelete } from '#core/kind/order-parts.ts';
 import { type OrderDeleteReason, preconditionOf } from '#core/model/change.ts';
-import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
@@ -17,7 +18,7 @@ function addStep({ metadata: { uid } }: KubeObject, pod: KubeObject, batch: numb
   return {
     verb: 'add',
     batch,
-    change: { verb: 'create', type: POD, key: keyOf(pod), reason: 'WorkStarted', object: pod },
+    change: orderCreate(POD, pod, 'WorkStarted'),
     isWanted: (existing) =>
       isControlledBy(existing, uid) && existing.metadata.deletionTimestamp === undefined,
     failed: failedCreateEvent,
@@ -49,7 +50,7 @@ function removeStep(pod: KubeObject, reason: OrderDeleteReason): PartStep {
   return {
     verb: 'remove',
     batch: 0,
-    change: { verb: 'delete', type: POD, key: keyOf(pod), reason, precondition: preconditionOf(pod) },
+    change: orderDelete(POD, pod, reason),
     isStill: (fresh) => isUnfinished(fresh) && fresh.metadata.deletionTimestamp === undefined,
   };
 }
@@ -58,30 +59,10 @@ function statusStep(job: KubeObject, { status, backoff }: StatusStep, before: Js
   return {
     verb: 'apply',
     change: {
-      verb: 'apply',
-      type: JOB,
-      key: keyOf(job),
-      reason: 'StatusChanged',
-      precondition: preconditionOf(job),
-      fields: status,
-      before,
+      ...orderApply(JOB, job, status, before),
       annotations: { [BACKOFF_ANNOTATION]: backoff ?? null },
     },
     without: (missing) => withoutUncreatedPods(status, missing),
-  };
-}
-
-function deleteJobStep(job: KubeObject): OrderStep {
-  return {
-    verb: 'delete',
-    change: {
-      verb: 'delete',
-      type: JOB,
-      key: keyOf(job),
-      reason: 'TimeToLive',
-      precondition: preconditionOf(job),
-      foreground: true,
-    },
   };
 }
 
@@ -105,10 +86,6 @@ function isStatus(step: JobStep): step is StatusStep {
   return step.verb === 'status';
 }
 
-function statusOf({ status }: KubeObject): JsonObject {
-  return isObject(status) ? status : {};
-}
-
 /** Always writes the status after creates, because a failed create changes the active count. */
 function withStatus({ steps, status, backoff }: JobEvaluation): readonly JobStep[] {
   const isOpen = steps.some(({ verb }) => verb === 'create') && !steps.some(isStatus);
@@ -128,9 +105,11 @@ export function orderSteps(job: KubeObject, evaluation: JobEvaluation): readonly
       case 'delete':
         return [removeStep(step.pod, reason)];
       case 'status':
-        return [statusStep(job, step, steps.slice(0, index).findLast(isStatus)?.status ?? statusOf(job))];
+        return [
+          statusStep(job, step, steps.slice(0, index).findLast(isStatus)?.status ?? asObject(job.status)),
+        ];
       case 'deleteJob':
-        return [deleteJobStep(job)];
+        return [{ verb: 'delete', change: { ...orderDelete(JOB, job, 'TimeToLive'), foreground: true } }];
     }
   }
   return steps.flatMap(written);

@@ -28,14 +28,6 @@ export interface JobPass {
   readonly isMet: boolean;
 }
 
-export interface JobPassInput {
-  readonly job: KubeObject;
-  readonly pods: readonly KubeObject[];
-  readonly now: Instant;
-  readonly spec: JobSpec;
-  readonly status: JobStatus;
-}
-
 /** Selects pods by controller reference, not by label. */
 export function ownPods(job: KubeObject, pods: readonly KubeObject[]): readonly Pod[] {
   return pods
@@ -44,7 +36,10 @@ export function ownPods(job: KubeObject, pods: readonly KubeObject[]): readonly 
     .sort((a, b) => compareText(a.name, b.name));
 }
 
-export function newJobPass({ job, pods, now, spec, status }: JobPassInput): JobPass {
+export function newJobPass(
+  { job, now, spec, status }: Pick<JobPass, 'job' | 'now' | 'spec' | 'status'>,
+  pods: readonly KubeObject[],
+): JobPass {
   const own = ownPods(job, pods);
   const unfinished = own.filter((pod) => !isPodFinished(pod));
   return {

@@ -1,8 +1,10 @@
+import { asObject } from '#api/field.ts';
 import type { Finding } from '#core/kind/kind.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { readTimeValue, timeOf } from '#core/object/time-field.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
+import { itemsAt, valueAt } from '#core/object/value-at.ts';
 import type { PartPlay, SimulatedPodExit, SimulatedPodState } from '#core/run/pod-simulator.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { readJobSpec } from './job-spec.ts';
@@ -17,37 +19,15 @@ const GRACE_SECONDS = 30;
 const FIRST_RESTART_SECONDS = 10;
 const LONGEST_RESTART_SECONDS = 300;
 
-function specOf({ spec }: KubeObject): JsonObject {
-  return isObject(spec) ? spec : {};
-}
-
-function statusOf({ status }: KubeObject): JsonObject {
-  return isObject(status) ? status : {};
-}
-
-function containerNames(pod: KubeObject): readonly string[] {
-  const { containers } = specOf(pod);
-  const list: readonly Json[] = Array.isArray(containers) ? containers : [];
-  return list.flatMap((container) => textMember(container, 'name') ?? []);
-}
-
 function restartsOf(pod: KubeObject): number {
   const [first] = statusList(readPod(pod), 'containerStatuses');
   return typeof first?.restartCount === 'number' ? first.restartCount : 0;
 }
 
-interface RestartState {
-  readonly restartCount: number;
-  readonly lastState?: JsonObject;
-}
-
-function containerStatuses(
-  pod: KubeObject,
-  state: JsonObject,
-  restarts: RestartState,
-): readonly JsonObject[] {
+function containerStatuses(pod: KubeObject, state: JsonObject, restarts: JsonObject): readonly JsonObject[] {
   const ready = state.running !== undefined;
-  return containerNames(pod).map((name) => ({ name, ready, state, ...restarts }));
+  const names = itemsAt(pod.spec, 'containers').flatMap((container) => textMember(container, 'name') ?? []);
+  return names.map((name) => ({ name, ready, state, ...restarts }));
 }
 
 /** The state of a container that waits to restart. Its restart count increases only when it starts again. */
@@ -58,22 +38,15 @@ function restartDelay(restarts: number): number {
   return Math.min(FIRST_RESTART_SECONDS * 2 ** restarts, LONGEST_RESTART_SECONDS);
 }
 
-function innerState(status: JsonObject | undefined, key: string, inner: string): Json | undefined {
-  const state = status?.[key];
-  return isObject(state) ? state[inner] : undefined;
-}
-
 /** Returns when the containers started, or when they will restart. */
 function turnOf(
   status: JsonObject | undefined,
   restarts: number,
 ): Pick<SimulatedPodState, 'runsSince' | 'restartsAt'> {
-  const timeIn = (state: Json | undefined, member: string): Instant | undefined =>
-    timeOf(readTimeValue(textMember(state, member)));
-  const since = timeIn(innerState(status, 'state', 'running'), 'startedAt');
+  const since = timeOf(readTime(valueAt(status, ['state', 'running']), 'startedAt'));
   if (since !== undefined) return { runsSince: since };
-  if (innerState(status, 'state', 'waiting') === undefined) return {};
-  const failedAt = timeIn(innerState(status, 'lastState', 'terminated'), 'finishedAt');
+  if (valueAt(status, ['state', 'waiting']) === undefined) return {};
+  const failedAt = timeOf(readTime(valueAt(status, ['lastState', 'terminated']), 'finishedAt'));
   return failedAt === undefined ? {} : { restartsAt: instant(failedAt + restartDelay(restarts)) };
 }
 
@@ -105,7 +78,7 @@ function begun(pod: KubeObject, at: Instant): KubeObject {
   const running = { running: { startedAt: formatInstant(at) } };
   return {
     ...pod,
-    spec: { ...specOf(pod), nodeName: NODE },
+    spec: { ...asObject(pod.spec), nodeName: NODE },
     status: {
       phase: 'Running',
       startTime: formatInstant(at),
@@ -121,7 +94,7 @@ function ended(pod: KubeObject, at: Instant, { exitCode, disrupted }: SimulatedP
   return {
     ...pod,
     status: {
-      ...statusOf(pod),
+      ...asObject(pod.status),
       phase: exitCode === 0 && disrupted !== true ? 'Succeeded' : 'Failed',
       conditions: [readyCondition(false, at), ...taken],
       containerStatuses: containerStatuses(pod, { terminated }, { restartCount: restartsOf(pod) }),
@@ -135,18 +108,19 @@ function failed(
   at: Instant,
   { exitCode, disrupted }: SimulatedPodExit,
 ): KubeObject | undefined {
-  if (specOf(pod).restartPolicy !== 'OnFailure' || exitCode === 0 || disrupted === true) return undefined;
+  if (asObject(pod.spec).restartPolicy !== 'OnFailure' || exitCode === 0 || disrupted === true)
+    return undefined;
   const lastState = { terminated: { exitCode, finishedAt: formatInstant(at) } };
   const containers = containerStatuses(pod, BACKING_OFF, { restartCount: restartsOf(pod), lastState });
   const conditions = [readyCondition(false, at)];
-  return { ...pod, status: { ...statusOf(pod), conditions, containerStatuses: containers } };
+  return { ...pod, status: { ...asObject(pod.status), conditions, containerStatuses: containers } };
 }
 
 function restarted(pod: KubeObject, at: Instant): KubeObject {
   const running = { running: { startedAt: formatInstant(at) } };
   const containers = containerStatuses(pod, running, { restartCount: restartsOf(pod) + 1 });
   const conditions = [readyCondition(true, at)];
-  return { ...pod, status: { ...statusOf(pod), conditions, containerStatuses: containers } };
+  return { ...pod, status: { ...asObject(pod.status), conditions, containerStatuses: containers } };
 }
 
 function stopping(pod: KubeObject, at: Instant): KubeObject {

@@ -1,3 +1,5 @@
+import { asObject } from '#api/field.ts';
+import { invalidField } from '#api/issue.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
@@ -23,7 +25,7 @@ function fieldPath(text: string): FieldPath {
  * @param field the dotted path that starts the message
  */
 export function invalidFieldFinding(field: string, rest: string): Finding {
-  return { code: 'InvalidField', severity: 'error', path: fieldPath(field), what: `${field} ${rest}` };
+  return invalidField(fieldPath(field), `${field} ${rest}`);
 }
 
 function wrong(reading: FieldReader, key: string, wanted: string): undefined {
@@ -31,26 +33,22 @@ function wrong(reading: FieldReader, key: string, wanted: string): undefined {
   reading.problems.push(invalidFieldFinding(`${reading.path}.${key}`, `is ${shown}, not ${wanted}`));
 }
 
-function present(reading: FieldReader, key: string): Json | undefined {
-  return reading.value[key] ?? undefined;
-}
-
 /** Reads a non-negative integer. An invalid value is reported and read as undefined. */
 export function readNumber(reading: FieldReader, key: string): number | undefined {
-  const value = present(reading, key);
+  const value = reading.value[key] ?? undefined;
   if (value === undefined) return undefined;
   if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0) return value;
   return wrong(reading, key, 'a non-negative integer');
 }
 
 export function readString(reading: FieldReader, key: string): string | undefined {
-  const value = present(reading, key);
+  const value = reading.value[key] ?? undefined;
   if (value === undefined || typeof value === 'string') return value;
   return wrong(reading, key, 'a string');
 }
 
 export function readFlag(reading: FieldReader, key: string): boolean | undefined {
-  const value = present(reading, key);
+  const value = reading.value[key] ?? undefined;
   if (value === undefined || typeof value === 'boolean') return value;
   return wrong(reading, key, 'true or false');
 }
@@ -63,23 +61,19 @@ export function readTimestamp(reading: FieldReader, key: string): TimeField {
 
 /** An absent object is read as an empty one. */
 export function readNestedObject(reading: FieldReader, key: string): FieldReader {
-  const value = present(reading, key);
+  const value = reading.value[key] ?? undefined;
   if (value !== undefined && !isObject(value)) wrong(reading, key, 'an object');
-  return {
-    value: isObject(value) ? value : {},
-    path: `${reading.path}.${key}`,
-    problems: reading.problems,
-  };
+  return { value: asObject(value), path: `${reading.path}.${key}`, problems: reading.problems };
 }
 
 /** The objects of a list; an absent list has none. */
 export function readObjectList(reading: FieldReader, key: string): readonly FieldReader[] {
-  const value = present(reading, key);
+  const value = reading.value[key] ?? undefined;
   if (value !== undefined && !Array.isArray(value)) wrong(reading, key, 'a list');
   const { path, problems } = reading;
   return (Array.isArray(value) ? value : []).map((item: Json, at) => {
     if (!isObject(item)) problems.push(invalidFieldFinding(`${path}.${key}[${at}]`, 'is not an object'));
-    return { value: isObject(item) ? item : {}, path: `${path}.${key}[${at}]`, problems };
+    return { value: asObject(item), path: `${path}.${key}[${at}]`, problems };
   });
 }
 
@@ -89,7 +83,7 @@ function readItems<T extends Json>(
   key: string,
   isRight: (item: Json) => item is T,
 ): readonly T[] {
-  const value = present(reading, key);
+  const value = reading.value[key] ?? undefined;
   if (value === undefined) return [];
   if (Array.isArray(value) && value.every(isRight)) return value;
   wrong(reading, key, 'a list of the expected type');

@@ -4,16 +4,7 @@ export const DRIVER_ID = 'managed-jobs';
 export const MANAGED_LABEL = 'minutehand.dev/managed-job';
 export const MANAGED_LABEL_VALUE = 'true';
 
-/** The default of `spec.managedBy`. */
-export const BUILT_IN_CONTROLLER = 'kubernetes.io/job-controller';
-
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
-
-export const CONTROLLER_UID_LABEL = 'batch.kubernetes.io/controller-uid';
-export const JOB_NAME_LABEL = 'batch.kubernetes.io/job-name';
-/** Legacy labels that the API server still sets. */
-export const OLD_CONTROLLER_UID_LABEL = 'controller-uid';
-export const OLD_JOB_NAME_LABEL = 'job-name';
 
 /** The key of both the annotation and the label that hold a pod's completion index. */
 export const COMPLETION_INDEX_KEY = 'batch.kubernetes.io/job-completion-index';

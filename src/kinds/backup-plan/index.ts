@@ -1,6 +1,6 @@
 import { longNameFindings, nameWarnings } from '#api/metadata-findings.ts';
 import { parseSpec } from '#api/zod-findings.ts';
-import { absentBackupReferents } from '#backups/absent.ts';
+import { absentBackupReferents } from '#backups/backup-class.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#backups/name-limits.ts';
 import { restoreBlocker } from '#backups/open-restores.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#backups/plan-settings.ts';

@@ -11,8 +11,7 @@ import {
 } from '#backups/plan-backups.ts';
 import { type PlanSettings, planSettingText } from '#backups/plan-settings.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { expiredBackups } from '#backups/retention.ts';
-import { sizeCollapses } from '#backups/size-collapse.ts';
+import { expiredBackups, sizeCollapses } from '#backups/retention.ts';
 import { type VerifySchedule, verificationDueAt } from '#backups/verify-schedule.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';

@@ -1,10 +1,16 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { JOB } from '#api/resources.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import {
+  BACKUP,
+  BACKUP_CLASS,
+  BACKUP_JOB,
+  JOB_BACKUP_STRATEGY,
+  PLAN,
+  RESTORE_JOB,
+} from '#backups/resources.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { JOB_BACKUP_STRATEGY } from '#drivers/job/resources.ts';
 import { ENDS_LABEL } from '#test/cluster/built-in/job-template.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { ApiBody } from '#test/cluster/support/request.ts';

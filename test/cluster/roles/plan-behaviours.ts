@@ -1,7 +1,13 @@
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import {
+  BACKUP,
+  BACKUP_CLASS,
+  BACKUP_JOB,
+  JOB_BACKUP_STRATEGY,
+  PLAN,
+  RESTORE_JOB,
+} from '#backups/resources.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
-import { JOB_BACKUP_STRATEGY } from '#drivers/job/resources.ts';
 import type { CreateBody } from '#test/cluster/world/api.ts';
 import { DAILY } from '#test/cluster/world/times.ts';
 import type { Behaviour } from './behaviour.ts';

@@ -29,7 +29,7 @@ function isDone(conditions: readonly ConditionRow[]): boolean {
 
 /** Converts the result to the format of the cases. As in the API, zero equals absent. */
 function resultOf(row: CaseRow, evaluation: ByVerb): Required<ExpectRow> {
-  const { status, creates, deletes, events, requeue, deleteJob } = evaluation;
+  const { status, creates, deletes, events, waits, deleteJob } = evaluation;
   const list = Array.isArray(status.conditions) ? status.conditions : [];
   const conditions = list.map(conditionRow);
   const count = (key: string): number => Number(status[key] ?? 0);
@@ -47,7 +47,7 @@ function resultOf(row: CaseRow, evaluation: ByVerb): Required<ExpectRow> {
     startTime: typeof status.startTime === 'string' ? status.startTime : null,
     completionTime: text('completionTime'),
     events: events.map(({ reason }) => reason).filter((reason) => !POD_EVENTS.includes(reason)),
-    requeueAfterSeconds: requeue?.seconds ?? 0,
+    requeueAfterSeconds: waits[0]?.seconds ?? 0,
     finished: isDone(conditions),
     deleteJob,
     skipped: evaluation.state === 'skipped',

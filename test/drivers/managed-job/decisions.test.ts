@@ -31,7 +31,6 @@ describe('Jobs that are skipped or invalid', () => {
       job: { ...job, spec: { ...others, ...part }, status },
       pods: [],
       now: at('2026-10-28T08:00:00Z'),
-      settings: { managedBy: 'minutehand.dev/job' },
     });
     expect(evaluation).toMatchObject({ state: 'skipped', status, steps: [], events: [] });
   });
@@ -69,7 +68,7 @@ describe('Job suspension and start time', () => {
     expect(evaluation.status.startTime).toBe('2026-10-28T08:00:00Z');
     expect(types(evaluation)).toEqual(['Suspended']);
     expect(evaluation.creates).toHaveLength(1);
-    expect(evaluation.requeue).toEqual({ seconds: 60, reason: 'deadline' });
+    expect(evaluation.waits[0]).toEqual({ seconds: 60, reason: 'deadline' });
   });
 
   test('a Job with the condition Suspended=False keeps its startTime', () => {
@@ -231,7 +230,7 @@ test('sidecar restarts count towards backoffLimit with OnFailure', () => {
 test('a Job that finishes in this pass is requeued for the end of its TTL', () => {
   const evaluation = evaluateCase({ spec: { ttlSecondsAfterFinished: 3600 }, pods: [succeeded('a')] });
   expect(evaluation.state).toBe('finished');
-  expect(evaluation.requeue).toEqual({ seconds: 3600, reason: 'ttl' });
+  expect(evaluation.waits[0]).toEqual({ seconds: 3600, reason: 'ttl' });
 });
 
 test('the event for a deleted surplus pod names the pod', () => {

@@ -91,7 +91,7 @@ describe('recovery from a tick that crashed between two writes', () => {
     const again = evaluateCase({ spec, pods, backoff: listed?.backoff ?? '' });
     expect(again.backoff).toBe(first.backoff);
     expect(JSON.parse(again.backoff ?? '')).toEqual({ failures: 1, lastFailureTime: '2026-10-28T07:59:58Z' });
-    expect(again.requeue).toEqual({ seconds: 8, reason: 'backoff' });
+    expect(again.waits[0]).toEqual({ seconds: 8, reason: 'backoff' });
   });
 
   test('an already recorded index success does not reset the back-off of a later failure', () => {
@@ -104,7 +104,7 @@ describe('recovery from a tick that crashed between two writes', () => {
       pods: [succeeded('a', { index: 0 })],
     });
     expect(evaluation.creates).toEqual([]);
-    expect(evaluation.requeue).toEqual({ seconds: 5, reason: 'backoff' });
+    expect(evaluation.waits[0]).toEqual({ seconds: 5, reason: 'backoff' });
   });
 
   test('a failing Job keeps its back-off annotation until it has finished', () => {

@@ -68,7 +68,6 @@ export function evaluateCase(given: JobCase, takenNames?: ReadonlySet<string>): 
     job: givenJob(given),
     pods: podsOf(row).map(pod),
     now: at(NOW),
-    settings: { managedBy: MANAGED_BY },
     ...(takenNames === undefined ? {} : { takenNames }),
   });
   return byVerb(evaluation);

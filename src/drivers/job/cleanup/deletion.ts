@@ -16,8 +16,7 @@ import {
 } from '#backups/retention.ts';
 import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
-import { preconditionOf } from '#core/model/change.ts';
-import { keyOf } from '#core/object/key.ts';
+import { orderDelete } from '#core/kind/order-parts.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant } from '#core/time/instant.ts';
@@ -103,24 +102,12 @@ function startDeletion(
   const replacements = replacementsOf(restorePointOf(backup), kept);
   if (replacements.length === 0) {
     const detail = 'no intact Backup replaces this one, so it is kept';
-    return {
-      state: 'finished',
-      reason: 'DeleteCancelled',
-      detail,
-      steps: unmarkSteps(backup),
-    };
+    return { state: 'finished', reason: 'DeleteCancelled', detail, steps: unmarkSteps(backup) };
   }
-  const variables = {
-    Replacement: replacementContext(
-      replacements,
-      kept.filter(isUsableBackup).filter(isUnderRetention).length <= 1,
-    ),
-  };
-  const built = buildArtifactJob(
-    backup,
-    { mode: 'delete', name: artifactJobName(backup, '-delete'), variables },
-    input,
-  );
+  const isLastCopy = kept.filter(isUsableBackup).filter(isUnderRetention).length <= 1;
+  const variables = { Replacement: replacementContext(replacements, isLastCopy) };
+  const name = artifactJobName(backup, '-delete');
+  const built = buildArtifactJob(backup, { mode: 'delete', name, variables }, input);
   if (!built.ok) return blocked(built.problem);
   const { job } = built;
   const mark = annotation(BACKUP, backup, DELETING_ANNOTATION, formatInstant(input.now));
@@ -129,13 +116,8 @@ function startDeletion(
     : [{ verb: 'annotate', change: { ...mark, reason: 'Retention' } }];
   steps.push(createJobStep(backup, job, (message) => deleteEvent('Warning', 'DeleteBlocked', message)));
   const detail = `the Backup has expired; Job ${job.metadata.name} deletes its data`;
-  return {
-    state: 'deleting',
-    reason: 'DeleteStarted',
-    detail,
-    steps,
-    events: [deleteEvent('Normal', 'DeleteStarted', detail)],
-  };
+  const events = [deleteEvent('Normal', 'DeleteStarted', detail)];
+  return { state: 'deleting', reason: 'DeleteStarted', detail, steps, events };
 }
 
 function followJob(
@@ -147,18 +129,11 @@ function followJob(
   const { name } = job.metadata;
   const phase = jobPhase(job);
   if (phase === 'succeeded') {
-    const change = {
-      verb: 'delete',
-      type: BACKUP,
-      key: keyOf(backup),
-      reason: 'Retention',
-      precondition: preconditionOf(backup),
-    } as const;
     return {
       state: 'deleting',
       reason: 'DeleteCompleted',
       detail: `Job ${name} has deleted the data`,
-      steps: [{ verb: 'delete', change }],
+      steps: [{ verb: 'delete', change: orderDelete(BACKUP, backup, 'Retention') }],
     };
   }
   if (phase !== 'failed') {
@@ -183,13 +158,7 @@ function afterFailure(
   const cause = failureCause(job, causeOnBackup(backup, job), live);
   const isUntouched = cause.includes(UNTOUCHED);
   const hasFoundLoss = isUntouched && seenByJob(job, group, live).length > 0;
-  const change = {
-    verb: 'delete',
-    type: JOB,
-    key: keyOf(job),
-    reason: 'WorkEnded',
-    precondition: preconditionOf(job),
-  } as const;
+  const change = orderDelete(JOB, job, 'WorkEnded');
   const isOver = !isTerminating(job) && (hasFoundLoss || now >= (jobEnd(job, 'Failed') ?? 0) + RETRY_AFTER);
   const steps: OrderStep[] = isUntouched ? unmarkSteps(backup) : [];
   if (isOver) steps.push({ verb: 'remove', batch: 0, change, isStill: () => true });

@@ -3,8 +3,8 @@ import { JOB } from '#api/resources.ts';
 import { openOrdersIn } from '#backups/open-restores.ts';
 import { planOfRunName } from '#backups/plan-backups.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
-import { preconditionOf } from '#core/model/change.ts';
-import { compareText, keyOf } from '#core/object/key.ts';
+import { orderDelete, planOf } from '#core/kind/order-parts.ts';
+import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { memberAt } from '#core/object/value-at.ts';
@@ -84,24 +84,11 @@ function orderOfJob(job: KubeObject, { referents }: DriverInput): KubeObject {
 }
 
 function deletionOf(object: KubeObject): OrderPlan {
-  const precondition = preconditionOf(object);
-  const change = {
-    verb: 'delete',
-    type: JOB,
-    key: keyOf(object),
-    reason: 'HistoryLimit',
-    precondition,
-  } as const;
-  return {
-    type: JOB,
-    source: { object },
-    state: 'deleting',
+  const change = orderDelete(JOB, object, 'HistoryLimit');
+  return planOf(JOB, { object }, 'deleting', {
     reason: change.reason,
     detail: 'its result is recorded',
     // The admission policy of an earlier release denies this.
     steps: [{ verb: 'delete', change, optional: true }],
-    events: [],
-    findings: [],
-    facts: [],
-  };
+  });
 }

@@ -3,10 +3,10 @@ import { isOpenOrder } from '#backups/open-restores.ts';
 import { orderPhase } from '#backups/order-phase.ts';
 import { planSettings } from '#backups/plan-settings.ts';
 import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
-import type { DriverInput, OrderPlan } from '#core/kind/driver.ts';
-import { preconditionOf } from '#core/model/change.ts';
+import type { DriverInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import { orderDelete } from '#core/kind/order-parts.ts';
 import { textMember } from '#core/object/canonical.ts';
-import { compareText, keyOf } from '#core/object/key.ts';
+import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isManaged } from '#drivers/job/finalizers.ts';
 import { nameFindings } from '#drivers/job/inactive-orders.ts';
@@ -53,20 +53,9 @@ export function planFinishedRestore(
   if (failure !== undefined) return { ...work, findings: [failure] };
   if (!isManaged(input) || nameFindings(name, sort).length > 0) return work;
   if (isSurplus) {
-    const change = {
-      verb: 'delete',
-      type: RESTORE_JOB,
-      key: keyOf(object),
-      reason: 'HistoryLimit',
-      precondition: preconditionOf(object),
-    } as const;
-    const detail = 'it exceeds the restore history limit';
-    return {
-      ...work,
-      state: 'deleting',
-      detail,
-      steps: [...claimSteps(order, backup), { verb: 'delete', change }],
-    };
+    const change = orderDelete(RESTORE_JOB, object, 'HistoryLimit');
+    const steps: OrderStep[] = [...claimSteps(order, backup), { verb: 'delete', change }];
+    return { ...work, state: 'deleting', detail: 'it exceeds the restore history limit', steps };
   }
   return backup === undefined || recordOf(object)
     ? work

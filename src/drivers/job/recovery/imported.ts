@@ -53,7 +53,7 @@ function recovered(
     phase,
     message,
     completedAt: completedAt ?? now,
-    ...(startedAt !== undefined && { startedAt }),
+    startedAt,
     ...(isSuccess && sort.mode === 'backup' && { backup: name }),
     condition: { status: isSuccess ? 'True' : 'False', reason, message },
   });
@@ -88,11 +88,8 @@ export function planImportedBackupJob(
   const point =
     backup.state === 'found' && isJobBackup(backup.object) ? restorePointOf(backup.object) : undefined;
   if (point?.phase === 'Ready') return recovered(order, 'Succeeded', point.takenAt);
-  return planFailure(
-    order,
-    'the BackupJob was imported without a result or a Backup and does not run again',
-    { facts },
-  );
+  const message = 'the BackupJob was imported without a result or a Backup and does not run again';
+  return planFailure(order, message, { facts });
 }
 
 function doubtOf(order: Order, input: DriverInput): readonly [reason: string, what: string] | undefined {

@@ -38,14 +38,8 @@ export function annotation(
   value: string | null,
 ): AnnotateChange {
   const precondition = preconditionOf(object);
-  return {
-    verb: 'annotate',
-    type,
-    key: keyOf(object),
-    reason: 'Recorded',
-    precondition,
-    annotations: { [name]: value },
-  };
+  const annotations = { [name]: value };
+  return { verb: 'annotate', type, key: keyOf(object), reason: 'Recorded', precondition, annotations };
 }
 
 /** Returns the Backup of a RestoreJob, if it exists and belongs to this driver. */
@@ -65,13 +59,8 @@ export function sourceBackup(
 export function claimSteps({ name, uid = '' }: Order, backup: KubeObject | undefined): readonly OrderStep[] {
   const key = restoreAnnotation(name);
   if (backup === undefined || backup.metadata.annotations?.[key] === uid) return [];
-  return [
-    {
-      verb: 'annotate',
-      change: annotation(BACKUP, backup, key, uid),
-      isStill: (fresh) => !isMarkedDeleting(fresh),
-    },
-  ];
+  const change = annotation(BACKUP, backup, key, uid);
+  return [{ verb: 'annotate', change, isStill: (fresh) => !isMarkedDeleting(fresh) }];
 }
 
 export function recordSteps(order: Order, status: JsonObject, input: DriverInput): readonly OrderStep[] {

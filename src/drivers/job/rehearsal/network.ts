@@ -8,7 +8,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
-import type { StartableOrder } from '#drivers/job/order-evaluation.ts';
+import type { StartableOrder } from '#drivers/job/start.ts';
 import { ANNOTATION, usesScripts } from './script-rules.ts';
 
 const SERVICE = resourceType('', 'v1', 'Service', 'services');
@@ -34,11 +34,8 @@ function serviceDoubt(
     (known.length === 0 && selector.length > 0 && !isByPod)
   ) {
     const what = `Service ${metadata.name} does not select the pods of ${application.kind} ${application.metadata.name}`;
-    return {
-      effect: 'doubt',
-      what,
-      fix: `unless it is a proxy, correct its selector or ${ANNOTATION}service`,
-    };
+    const fix = `unless it is a proxy, correct its selector or ${ANNOTATION}service`;
+    return { effect: 'doubt', what, fix };
   }
   const ports = itemsAt(spec, 'ports').map((one) => memberAt(one, 'port'));
   if (ports.length === 0 || ports.includes(port) || textAt(spec, 'clusterIP') === 'None') return undefined;

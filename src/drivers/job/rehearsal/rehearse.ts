@@ -3,13 +3,16 @@
 import { pathText } from '#api/issue.ts';
 import { checkJobSpec } from '#api/job-template.ts';
 import { exceededLimit } from '#api/namespace-limits.ts';
-import { mistypedParameters, resolveBackupClass, unmatchedApplication } from '#backups/backup-class.ts';
-import { BackupJobSpec } from '#backups/backup-job.ts';
+import {
+  BackupJobSpec,
+  mistypedParameters,
+  resolveBackupClass,
+  unmatchedApplication,
+} from '#backups/backup-class.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
-import type { Referents } from '#core/model/referents.ts';
-import { referentsOf } from '#core/model/referents.ts';
+import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY, PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -19,9 +22,8 @@ import type { Rehearsal, StartProblem } from '#core/run/start-problem.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
-import type { StartableOrder } from '#drivers/job/order-evaluation.ts';
 import { containersOf } from '#drivers/job/pod-settings.ts';
-import { applicationReference, planStart } from '#drivers/job/start.ts';
+import { applicationReference, planStart, type StartableOrder } from '#drivers/job/start.ts';
 import { networkDoubts } from './network.ts';
 import { BAD_PARAMETER, scriptNeeds, scriptProblems } from './script-rules.ts';
 
@@ -74,11 +76,8 @@ function misplacedSettings({ kind, metadata }: KubeObject): readonly StartProble
     const name = key.startsWith(ANNOTATION_PREFIX) ? key.slice(ANNOTATION_PREFIX.length) : '';
     if (name === 'acknowledge' || !(PLAN_ANNOTATIONS.includes(name) || name.startsWith(PARAMETER_KEY)))
       return [];
-    return {
-      effect: 'doubt',
-      what: `${key} has no effect on ${kind} ${metadata.name}`,
-      fix: 'move it to the Plan',
-    };
+    const what = `${key} has no effect on ${kind} ${metadata.name}`;
+    return { effect: 'doubt', what, fix: 'move it to the Plan' };
   });
 }
 
@@ -122,16 +121,14 @@ export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal
   // The caller knows whether the installation runs this driver.
   const input = { ...given, referents: withoutRuns(referents), settings: { ...settings, writers: {} } };
   const { ownerReferences: _owners, ...metadata } = object.metadata;
-  const evaluation = evaluateBackupJob(
+  const work = evaluateBackupJob(
     { object: { ...object, metadata: { ...metadata, uid: SAMPLE_UID } } },
     input,
   );
   const found = referents.find(BACKUP_CLASS, '', spec.backupClassName);
   const assignedBy = found.state === 'found' ? found.object : undefined;
-  if (evaluation.at === 'start') return { ...rehearseStart(evaluation.start, input), assignedBy };
-  if (evaluation.at === 'job' || evaluation.work.state === 'foreign') return undefined;
-
-  const { work } = evaluation;
+  if (work.state === 'startable') return { ...rehearseStart(work, input), assignedBy };
+  if (work.state === 'hasJob' || work.state === 'foreign') return undefined;
   const entry = resolveBackupClass(found, spec.applicationRef);
   const path = ['spec', 'backupClassName'];
   if (entry.state !== 'matched') {

@@ -1,16 +1,14 @@
 /** The conditions that the chart's scripts check in the pod, as far as objects show them beforehand. */
 
-import type { Parameters } from '#backups/parameters.ts';
-import { JOB_PARAMETER } from '#backups/parameters.ts';
-import type { Engine } from '#backups/target/engine.ts';
-import { engineOf, serverImage, serversOf } from '#backups/target/engine.ts';
+import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
+import { type Engine, engineOf, serverImage, serversOf } from '#backups/target/engine.ts';
 import { resolveTarget } from '#backups/target/target.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import type { Need, StartProblem } from '#core/run/start-problem.ts';
-import type { StartableOrder } from '#drivers/job/order-evaluation.ts';
+import type { StartableOrder } from '#drivers/job/start.ts';
 
 export const ANNOTATION = ANNOTATION_PREFIX + PARAMETER_KEY;
 export const BAD_PARAMETER = {
@@ -93,14 +91,8 @@ function imageProblems(
   const isTooOld = engine === 'postgres' && own.major < server.major;
   const result = isTooOld ? 'cannot dump it' : 'may make Backups that it cannot restore';
   const what = `${runs}, and ${name} with ${own.image} ${result}`;
-  return [
-    {
-      effect: isTooOld ? 'fails' : 'doubt',
-      path,
-      what,
-      fix: `use a class with the server's version ${server.major}`,
-    },
-  ];
+  const fix = `use a class with the server's version ${server.major}`;
+  return [{ effect: isTooOld ? 'fails' : 'doubt', path, what, fix }];
 }
 
 export function scriptProblems(
@@ -111,12 +103,10 @@ export function scriptProblems(
   const { parameters, strategyRef } = start;
   const { engine, isShipped } = engineOf(strategyRef.name, parameters, 'dump');
   const problems = [...syntaxProblems(parameters)];
-  if (!isShipped && start.strategy.scripts?.['command.sh'] && !parameters['dump'])
-    problems.push({
-      effect: 'fails',
-      what: 'its BackupClass has no parameter dump',
-      fix: 'set it to a shell command',
-    });
+  if (!isShipped && start.strategy.scripts?.['command.sh'] && !parameters['dump']) {
+    const what = 'its BackupClass has no parameter dump';
+    problems.push({ effect: 'fails', what, fix: 'set it to a shell command' });
+  }
   if (!isShipped || engine === undefined) return problems;
   if (engine === 'sqlite') return [...problems, ...fileProblems(parameters, application)];
   if (application === undefined) return problems;

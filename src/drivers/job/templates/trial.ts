@@ -1,11 +1,146 @@
-import { TEMPLATE_FIELDS } from '#backups/resources.ts';
+import * as z from 'zod/mini';
+import { parseSpec } from '#api/zod-findings.ts';
+import { BackupSpec } from '#backups/backup.ts';
+import { resolveBackupClass } from '#backups/backup-class.ts';
+import { annotatedParameters, effectiveParameters, parameterSources } from '#backups/parameters.ts';
+import { type Application, applicationOf, TypedReference } from '#backups/reference.ts';
+import {
+  BACKUP,
+  BACKUP_CLASS,
+  BACKUP_JOB,
+  JOB_BACKUP_STRATEGY,
+  JOB_DRIVER_GROUP,
+  RESTORE_JOB,
+  type StrategyMode,
+  TEMPLATE_FIELDS,
+} from '#backups/resources.ts';
+import { RestoreJobSpec, RestoreOptions, targetOf } from '#backups/restore-job.ts';
+import { typeForLookup } from '#core/checks/absent-referent.ts';
 import type { FollowInput, RenderTemplate } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
-import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
+import type { FieldPath, Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { artifactContext, type ContextSource, sourceOf, templateContext } from '#drivers/job/context.ts';
+import { BACKUP_ORDER, type OrderKindInfo, orderOf, RESTORE_ORDER } from '#drivers/job/order.ts';
 import { isTemplate, MAX_DEPTH, MAX_TEMPLATES } from './render-template.ts';
-import { type SampleOrder, sampleOrders } from './trial-orders.ts';
+
+interface SampleOrder {
+  readonly mode: StrategyMode;
+  /** The order's name in messages. */
+  readonly text: string;
+  readonly context: JsonObject;
+}
+
+/** More samples rarely find more errors. */
+const MAX_ORDERS = 50;
+const SAMPLE_ARTIFACT = { URI: 's3://bucket/key', Checksum: 'sha256:0', SizeBytes: 1 };
+
+interface Parts extends Omit<ContextSource, 'application'> {
+  readonly application: Application;
+}
+
+/** Returns undefined if the application is not in the manifests. */
+function trialOrder(
+  source: SourcedObject,
+  sort: OrderKindInfo,
+  parts: Parts,
+  input: FollowInput,
+): SampleOrder | undefined {
+  const { object } = source;
+  const { apiGroup: group, kind, name } = parts.application;
+  const found = input.referents.find(typeForLookup({ group, kind }), object.metadata.namespace ?? '', name);
+  if (found.state !== 'found') return undefined;
+  const context = templateContext(orderOf(sort, source, input), { ...parts, application: found.object });
+  return { mode: sort.mode, text: keyText(keyOf(object)), context };
+}
+
+function isOurs({ apiGroup, kind, name }: TypedReference, strategy: KubeObject): boolean {
+  return (
+    apiGroup === JOB_DRIVER_GROUP && kind === JOB_BACKUP_STRATEGY.kind && name === strategy.metadata.name
+  );
+}
+
+/** The fields that Plans and BackupJobs share. */
+const BackupRequest = z.object({ applicationRef: TypedReference, backupClassName: z.string() });
+
+/** Returns a sample backup, and a sample for each of the strategy's other templates. */
+function ordersOfBackup(
+  source: SourcedObject,
+  strategy: KubeObject,
+  input: FollowInput,
+): readonly (SampleOrder | undefined)[] {
+  const { spec: asked } = parseSpec(BackupRequest, source.object);
+  if (asked === undefined) return [];
+  const application = applicationOf(asked.applicationRef);
+  const className = asked.backupClassName;
+  const resolution = resolveBackupClass(input.referents.find(BACKUP_CLASS, '', className), application);
+  if (resolution.state !== 'matched' || !isOurs(resolution.strategyRef, strategy)) return [];
+  const parameters = { ...resolution.parameters, ...annotatedParameters(source.object) };
+  const parts = { application, parameters, strategyName: strategy.metadata.name };
+  const backup = trialOrder(source, BACKUP_ORDER, { ...parts, backup: undefined }, input);
+  const spec = isObject(strategy.spec) ? strategy.spec : {};
+  const { restoreTemplate, artifact } = spec;
+  const { name, namespace = '' } = source.object.metadata;
+  const from = { name, namespace, application, ...(isObject(artifact) && { artifact: SAMPLE_ARTIFACT }) };
+  const text = keyText(keyOf(source.object));
+  return [
+    backup,
+    isObject(restoreTemplate)
+      ? trialOrder(source, RESTORE_ORDER, { ...parts, backup: from }, input)
+      : undefined,
+    ...(['delete', 'verify', 'check'] as const)
+      .filter((mode) => isObject(spec[TEMPLATE_FIELDS[mode]]))
+      .map((mode) => {
+        const context = artifactContext(mode, from, parameters);
+        const Replacement = { ...(context['Backup'] as JsonObject), Parameters: parameters, Artifacts: '' };
+        const own = {
+          delete: { Replacement },
+          verify: { Verify: { Check: '' } },
+          check: { Check: { Artifacts: '' } },
+        };
+        return { mode, text, context: { ...context, ...own[mode] } };
+      }),
+  ];
+}
+
+function ordersOfRestore(
+  source: SourcedObject,
+  strategy: KubeObject,
+  input: FollowInput,
+): readonly (SampleOrder | undefined)[] {
+  const { spec: order } = parseSpec(RestoreJobSpec, source.object);
+  if (order === undefined) return [];
+  const found = input.referents.find(BACKUP, source.object.metadata.namespace ?? '', order.backupRef.name);
+  if (found.state !== 'found') return [];
+  const { spec: backup } = parseSpec(BackupSpec, found.object);
+  if (backup === undefined || !isOurs(backup.strategyRef, strategy)) return [];
+  const overrides = RestoreOptions.safeParse(order.options).data?.parameters;
+  const sources = parameterSources(found.object, strategy, input.referents);
+  const parts = {
+    application: targetOf(backup.applicationRef, order.targetApplicationRef),
+    parameters: typeof sources === 'string' ? {} : effectiveParameters(sources, overrides),
+    strategyName: strategy.metadata.name,
+    overrides,
+    backup: sourceOf(found.object),
+  };
+  return [trialOrder(source, RESTORE_ORDER, parts, input)];
+}
+
+/** Returns samples for the Plans and orders that use a strategy and whose application is in the manifests. */
+export function sampleOrders(strategy: KubeObject, input: FollowInput): readonly SampleOrder[] {
+  const apiVersion = apiVersionOf(BACKUP_JOB);
+  const found = input.objects
+    .filter(({ object }) => object.apiVersion === apiVersion)
+    .flatMap((source) =>
+      source.object.kind === RESTORE_JOB.kind
+        ? ordersOfRestore(source, strategy, input)
+        : ordersOfBackup(source, strategy, input),
+    );
+  return found.filter((order) => order !== undefined).slice(0, MAX_ORDERS);
+}
 
 interface Text {
   readonly path: FieldPath;
@@ -70,16 +205,6 @@ function syntaxFinding({ path, text }: Text, { syntaxProblem }: FollowInput): re
   return [{ code: 'TemplateFails', severity: 'error', path, what: `invalid template syntax: ${problem}` }];
 }
 
-function firstOfEach(findings: readonly Finding[]): readonly Finding[] {
-  const seen = new Set<string>();
-  return findings.filter(({ path }) => {
-    const id = path.join('\0');
-    if (seen.has(id)) return false;
-    seen.add(id);
-    return true;
-  });
-}
-
 /** Parses a strategy's templates and renders them, as a tick would, for each order in the manifests that uses it. */
 export function trialFindings(strategy: KubeObject, input: FollowInput): readonly Finding[] {
   if (!isObject(strategy.spec)) return [];
@@ -91,5 +216,6 @@ export function trialFindings(strategy: KubeObject, input: FollowInput): readonl
     const texts = textsFor(spec, order.mode).slice(0, MAX_TEMPLATES);
     return texts.flatMap((text) => renderFinding(text, order, render));
   });
-  return firstOfEach([...unreadable, ...tried]);
+  const byField = Map.groupBy([...unreadable, ...tried], ({ path }) => path.join('\0'));
+  return [...byField.values()].flatMap((findings) => findings.slice(0, 1));
 }

@@ -1,7 +1,7 @@
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { formatInstant, type Instant, later } from '#core/time/instant.ts';
+import { formatInstant, type Instant, latestOf } from '#core/time/instant.ts';
 import { allIndexFailures, ceilingInstant, finishTime, type Pod } from './pod.ts';
 
 /**
@@ -46,21 +46,17 @@ export function backoffText({ failures, lastFailure, ignored }: Backoff): string
   });
 }
 
-function latest(times: readonly Instant[]): Instant | undefined {
-  return times.reduce<Instant | undefined>((last, time) => later(time, last), undefined);
-}
-
 /** Adds newly finished pods to the backoff. A success resets it, and only later failures count. */
 export function updatedBackoff(before: Backoff, succeeded: readonly Pod[], failed: readonly Pod[]): Backoff {
   const failures = failed.map(finishTime);
   const { ignored } = before;
-  const success = latest(succeeded.map(finishTime));
+  const success = latestOf(succeeded.map(finishTime));
   if (success === undefined) {
     if (failures.length === 0) return before;
-    return { failures: before.failures + failures.length, lastFailure: latest(failures), ignored };
+    return { failures: before.failures + failures.length, lastFailure: latestOf(failures), ignored };
   }
   const since = failures.filter((time) => time > success);
-  return { failures: since.length, lastFailure: latest(since), ignored };
+  return { failures: since.length, lastFailure: latestOf(since), ignored };
 }
 
 /** Returns the remaining backoff in seconds, or 0. */

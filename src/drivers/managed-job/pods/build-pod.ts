@@ -1,42 +1,83 @@
 import { POD } from '#api/resources.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, textMembers } from '#core/object/canonical.ts';
+import { hash32 } from '#core/object/hash.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { itemsAt } from '#core/object/value-at.ts';
 import type { JobSpec } from '#drivers/managed-job/job-spec.ts';
 import {
   COMPLETION_INDEX_KEY,
   COMPLETION_INDEX_VARIABLE,
-  CONTROLLER_UID_LABEL,
   INDEX_FAILURES_ANNOTATION,
   INDEX_IGNORED_FAILURES_ANNOTATION,
-  JOB_NAME_LABEL,
   MANAGED_LABEL,
   MANAGED_LABEL_VALUE,
-  OLD_CONTROLLER_UID_LABEL,
-  OLD_JOB_NAME_LABEL,
   TRACKING_FINALIZER,
 } from '#drivers/managed-job/resources.ts';
+
+const SUFFIX_LENGTH = 5;
+/** The API server's length limit for a generateName prefix. */
+const MAX_PREFIX = 63 - SUFFIX_LENGTH;
+const BASE_32_BITS = 25;
+
+interface PodIdentity {
+  /** Set for an Indexed Job. */
+  readonly index: number | undefined;
+  /** For a NonIndexed Job, the number of earlier pods. */
+  readonly ordinal: number;
+  readonly attempt: number;
+}
+
+/** Truncates the Job name, never the index. */
+function prefix(jobName: string, index: number | undefined): string {
+  const end = index === undefined ? '-' : `-${index}-`;
+  return index === undefined
+    ? `${jobName}${end}`.slice(0, MAX_PREFIX)
+    : `${jobName.slice(0, MAX_PREFIX - end.length)}${end}`;
+}
+
+/** Five characters of a hash, folded so that all of its bits count. */
+function suffix(text: string): string {
+  const hash = hash32(text);
+  const folded = (hash ^ (hash >>> BASE_32_BITS)) & (2 ** BASE_32_BITS - 1);
+  return folded.toString(32).padStart(SUFFIX_LENGTH, '0');
+}
+
+/** The name is deterministic, so overlapping ticks cannot both create the pod. */
+export function podName(job: { readonly name: string; readonly uid: string }, identity: PodIdentity): string {
+  const { index, ordinal, attempt } = identity;
+  return prefix(job.name, index) + suffix(`${job.uid}/${index ?? `#${ordinal}`}/${attempt}`);
+}
+
+/** Returns the first unused name and adds it to `taken`. */
+export function freePodName(
+  job: { readonly name: string; readonly uid: string },
+  identity: PodIdentity,
+  taken: Set<string>,
+): string {
+  let { attempt } = identity;
+  let name = podName(job, identity);
+  while (taken.has(name)) name = podName(job, { ...identity, attempt: ++attempt });
+  taken.add(name);
+  return name;
+}
 
 export interface PodBuildOptions {
   readonly name: string;
   readonly index: number | undefined;
   /** Earlier failures of the index, with backoffLimitPerIndex. */
-  readonly failures?: { readonly counted: number; readonly ignored: number };
-}
-
-function list(value: Json | undefined): readonly Json[] {
-  return Array.isArray(value) ? value : [];
+  readonly failures?: { readonly counted: number; readonly ignored: number } | undefined;
 }
 
 /** The API server adds these labels to the template. A Job read from a manifest lacks them. */
 function jobLabels({ metadata: { name, uid = '' } }: KubeObject): Readonly<Record<string, string>> {
   return {
-    [CONTROLLER_UID_LABEL]: uid,
-    [JOB_NAME_LABEL]: name,
-    [OLD_CONTROLLER_UID_LABEL]: uid,
-    [OLD_JOB_NAME_LABEL]: name,
+    'batch.kubernetes.io/controller-uid': uid,
+    'batch.kubernetes.io/job-name': name,
+    'controller-uid': uid,
+    'job-name': name,
   };
 }
 
@@ -47,7 +88,7 @@ const INDEX_VARIABLE: JsonObject = {
 
 function withIndexVariable(container: Json): Json {
   if (!isObject(container)) return container;
-  const variables = list(container.env);
+  const variables = itemsAt(container, 'env');
   const isDefined = variables.some((one) => isObject(one) && one.name === COMPLETION_INDEX_VARIABLE);
   return isDefined ? container : { ...container, env: [...variables, INDEX_VARIABLE] };
 }
@@ -80,7 +121,7 @@ export function buildPod(
   const { name, namespace, uid = '' } = job.metadata;
   const metadata = isObject(template.metadata) ? template.metadata : {};
   const spec = isObject(template.spec) ? template.spec : {};
-  const finalizers = list(metadata.finalizers).filter((one) => typeof one === 'string');
+  const finalizers = itemsAt(metadata, 'finalizers').filter((one) => typeof one === 'string');
   const { index } = part;
   return {
     apiVersion: apiVersionOf(POD),

@@ -7,10 +7,11 @@ import { isIgnored } from '#drivers/managed-job/failure-policy.ts';
 import { isCountablePod, isFailedPod, type JobPass } from '#drivers/managed-job/pass.ts';
 import { MAX_PODS_PER_PASS } from '#drivers/managed-job/resources.ts';
 import { remainingDelay, remainingIndexDelay } from './backoff.ts';
-import { buildPod, type PodBuildOptions } from './build-pod.ts';
+import { buildPod, freePodName, type PodBuildOptions } from './build-pod.ts';
 import { intervalsOf, lowestMissingIndexes, NO_INDEXES, union } from './intervals.ts';
 import {
   ceilingInstant,
+  creationTime,
   ignoredIndexFailures,
   indexFailures,
   isAssigned,
@@ -19,7 +20,6 @@ import {
   sidecarStatuses,
   statusList,
 } from './pod.ts';
-import { freePodName } from './pod-name.ts';
 import type { Tally } from './tally.ts';
 
 /** The removal rank of each pod phase, as in Kubernetes. An unrecognized phase ranks with Pending. */
@@ -32,10 +32,6 @@ const PHASES = new Map([
 function readySince({ object, ready }: Pod): Instant | undefined {
   if (!ready) return undefined;
   return ceilingInstant(textMember(conditionOf(object.status, 'Ready'), 'lastTransitionTime'));
-}
-
-function created({ object }: Pod): Instant | undefined {
-  return ceilingInstant(object.metadata.creationTimestamp);
 }
 
 /** Sorts missing times first, then the latest. */
@@ -60,37 +56,16 @@ function compareForRemoval(a: Pod, b: Pod): number {
     latestFirst(readySince(a), readySince(b)) ||
     mostRestarts(b) - mostRestarts(a) ||
     mostSidecarRestarts(b) - mostSidecarRestarts(a) ||
-    latestFirst(created(a), created(b)) ||
+    latestFirst(creationTime(a), creationTime(b)) ||
     compareText(a.name, b.name)
   );
-}
-
-function inRemovalOrder(pods: readonly Pod[]): readonly Pod[] {
-  return [...pods].sort(compareForRemoval);
-}
-
-interface Sorted {
-  readonly unusable: readonly Pod[];
-  readonly usable: readonly Pod[];
-}
-
-/**
- * Separates pods that can never be counted: those without a valid index, and those whose finalizer an
- * interrupted tick removed.
- */
-function sortedByUse(pass: JobPass): Sorted {
-  const isUsable = (pod: Pod): boolean => pod.tracked && isCountablePod(pass, pod);
-  return {
-    unusable: pass.active.filter((pod) => !isUsable(pod)),
-    usable: pass.active.filter(isUsable),
-  };
 }
 
 /** All but the most advanced pod of each index. */
 function duplicates(pods: readonly Pod[]): ReadonlySet<Pod> {
   const kept = new Map<number | undefined, Pod>();
   const removed = new Set<Pod>();
-  for (const pod of inRemovalOrder(pods)) {
+  for (const pod of pods.toSorted(compareForRemoval)) {
     const before = kept.get(pod.index);
     if (before !== undefined) removed.add(before);
     kept.set(pod.index, pod);
@@ -101,12 +76,15 @@ function duplicates(pods: readonly Pod[]): ReadonlySet<Pod> {
 /** Returns the active pods to delete, in order. */
 function surplusPods(pass: JobPass, wanted: number): readonly Pod[] {
   const surplus = Math.max(0, pass.active.length - wanted);
-  const { unusable, usable } = sortedByUse(pass);
+  // A pod can never be counted if it has no valid index, or if an interrupted tick removed its finalizer.
+  const { unusable = [], usable = [] } = Object.groupBy(pass.active, (pod) =>
+    pod.tracked && isCountablePod(pass, pod) ? 'usable' : 'unusable',
+  );
   const repeated = pass.spec.indexed ? duplicates(usable) : new Set<Pod>();
   const first = [...unusable, ...repeated];
   const missing = Math.max(0, surplus - first.length);
   if (missing === 0) return first.slice(0, MAX_PODS_PER_PASS);
-  const rest = inRemovalOrder(usable.filter((pod) => !repeated.has(pod)));
+  const rest = usable.filter((pod) => !repeated.has(pod)).sort(compareForRemoval);
   return [...first, ...rest.slice(0, missing)].slice(0, MAX_PODS_PER_PASS);
 }
 
@@ -140,18 +118,6 @@ function pendingIndexes(pass: JobPass, tally: Tally, count: number): readonly nu
   return lowestMissingIndexes(done, count, spec.completions ?? 0);
 }
 
-interface Startable {
-  readonly indexes: readonly number[];
-  readonly delaySeconds: number;
-}
-
-/** Returns the indexes that are not in backoff, and the shortest delay. */
-function startable({ now }: JobPass, { kept }: Tally, indexes: readonly number[]): Startable {
-  const delays = indexes.map((index) => remainingIndexDelay(kept.get(index), now));
-  const free = indexes.filter((_index, at) => delays[at] === 0);
-  return { indexes: free, delaySeconds: delays.length === 0 ? 0 : Math.min(...delays) };
-}
-
 /** The failure counts that a replacement pod inherits. */
 function failuresFor({ spec }: JobPass, { kept }: Tally, index: number): PodBuildOptions['failures'] {
   if (spec.backoffLimitPerIndex === undefined) return undefined;
@@ -172,7 +138,7 @@ function indexedPod(pass: JobPass, tally: Tally, index: number, taken: Set<strin
   const failures = failuresFor(pass, tally, index);
   const attempt = (failures?.counted ?? 0) + (failures?.ignored ?? 0);
   const name = freePodName(identityOf(pass.job), { index, ordinal: index, attempt }, taken);
-  return buildPod(pass.job, pass.spec, { name, index, ...(failures === undefined ? {} : { failures }) });
+  return buildPod(pass.job, pass.spec, { name, index, failures });
 }
 
 /** Numbers pods by the total created so far, which does not change when a pod finishes. */
@@ -200,9 +166,11 @@ function createPods(
   const taken = new Set([...names, ...pass.pods.map(({ name }) => name)]);
   if (!spec.indexed) return { ...NOTHING, creates: plainPods(pass, tally, count, taken) };
   const pending = pendingIndexes(pass, tally, count);
-  const start = perIndex ? startable(pass, tally, pending) : { indexes: pending, delaySeconds: 0 };
-  if (start.delaySeconds > 0) return { ...NOTHING, delaySeconds: start.delaySeconds };
-  return { ...NOTHING, creates: start.indexes.map((index) => indexedPod(pass, tally, index, taken)) };
+  const delayOf = (index: number): number => (perIndex ? remainingIndexDelay(tally.kept.get(index), now) : 0);
+  const free = pending.filter((index) => delayOf(index) === 0);
+  if (free.length === 0 && pending.length > 0)
+    return { ...NOTHING, delaySeconds: Math.min(...pending.map(delayOf)) };
+  return { ...NOTHING, creates: free.map((index) => indexedPod(pass, tally, index, taken)) };
 }
 
 /**

@@ -1,5 +1,6 @@
 import { JOB, POD } from '#api/resources.ts';
 import type { OrderInput, OrderPlan } from '#core/kind/driver.ts';
+import { planOf } from '#core/kind/order-parts.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
@@ -43,17 +44,9 @@ export function orphanedPods(
   });
 }
 
-function planOrphan(pod: KubeObject): OrderPlan {
-  return {
-    type: POD,
-    source: { object: pod },
-    state: 'releasing',
-    detail: 'its Job is gone',
-    steps: [{ verb: 'release', finalizers: [TRACKING_FINALIZER] }],
-    events: [],
-    findings: [],
-    facts: [],
-  };
+function planOrphan(object: KubeObject): OrderPlan {
+  const steps = [{ verb: 'release', finalizers: [TRACKING_FINALIZER] }] as const;
+  return planOf(POD, { object }, 'releasing', { detail: 'its Job is gone', steps });
 }
 
 /** Releases pods whose Job was deleted. Skips namespaces whose Jobs are unreadable. */

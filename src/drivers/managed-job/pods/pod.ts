@@ -1,6 +1,7 @@
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { itemsAt } from '#core/object/value-at.ts';
 import { type Instant, instant, later, parseInstant } from '#core/time/instant.ts';
 import {
   COMPLETION_INDEX_KEY,
@@ -71,8 +72,7 @@ export function ceilingInstant(text: string | undefined): Instant | undefined {
 }
 
 export function statusList({ object }: Pod, key: string): readonly JsonObject[] {
-  const list = isObject(object.status) ? object.status[key] : undefined;
-  return Array.isArray(list) ? list.filter(isObject) : [];
+  return itemsAt(object.status, key).filter(isObject);
 }
 
 /** How the container ended; undefined while it has not. */
@@ -81,23 +81,16 @@ export function terminatedState(status: JsonObject): JsonObject | undefined {
   return isObject(terminated) ? terminated : undefined;
 }
 
-function podSpec({ object }: Pod): JsonObject {
-  return isObject(object.spec) ? object.spec : {};
-}
-
-export function isAssigned(pod: Pod): boolean {
-  return (textMember(podSpec(pod), 'nodeName') ?? '') !== '';
-}
-
-function isSidecar(container: Json): boolean {
-  return textMember(container, 'restartPolicy') === 'Always';
+export function isAssigned({ object }: Pod): boolean {
+  return Boolean(textMember(object.spec, 'nodeName'));
 }
 
 /** Sidecars are init containers that keep running, and they terminate last. */
 export function sidecarStatuses(pod: Pod): readonly JsonObject[] {
-  const list = podSpec(pod).initContainers;
-  if (!Array.isArray(list)) return [];
-  const names = new Set(list.filter(isSidecar).map((container: Json) => textMember(container, 'name')));
+  const sidecars = itemsAt(pod.object.spec, 'initContainers').filter(
+    (one) => textMember(one, 'restartPolicy') === 'Always',
+  );
+  const names = new Set(sidecars.map((container) => textMember(container, 'name')));
   return statusList(pod, 'initContainerStatuses').filter(({ name }) => names.has(`${name}`));
 }
 
@@ -124,10 +117,13 @@ function wasDeleted({ object: { metadata } }: Pod): Instant | undefined {
   return instant(end - (typeof grace === 'number' ? grace : 0));
 }
 
+export function creationTime({ object }: Pod): Instant | undefined {
+  return ceilingInstant(object.metadata.creationTimestamp);
+}
+
 /** Returns the pod's finish time from the most reliable source available. */
 export function finishTime(pod: Pod): Instant {
-  const created = ceilingInstant(pod.object.metadata.creationTimestamp);
-  return containersFinished(pod) ?? becameUnready(pod) ?? wasDeleted(pod) ?? created ?? instant(0);
+  return containersFinished(pod) ?? becameUnready(pod) ?? wasDeleted(pod) ?? creationTime(pod) ?? instant(0);
 }
 
 export function restartCount(

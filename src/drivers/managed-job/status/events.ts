@@ -36,15 +36,13 @@ export function endEvents(
   return [{ ...done, type: 'Warning', reason: 'TooManySucceededPods', note }, done];
 }
 
-export function unknownModeEvent(): EventDraft {
-  return {
-    type: 'Warning',
-    reason: 'UnknownCompletionMode',
-    action: 'Skip',
-    note: 'Skipped Job sync because completion mode is unknown',
-    identity: 'mode',
-  };
-}
+export const UNKNOWN_MODE_EVENT: EventDraft = {
+  type: 'Warning',
+  reason: 'UnknownCompletionMode',
+  action: 'Skip',
+  note: 'Skipped Job sync because completion mode is unknown',
+  identity: 'mode',
+};
 
 export function podEvents(creates: readonly KubeObject[], deletes: readonly Pod[]): readonly EventDraft[] {
   const created = creates.map(

@@ -1,6 +1,6 @@
 import type { Finding } from '#core/kind/kind.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { timeOf } from '#core/object/time-field.ts';
+import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import {
   type FieldReader,
@@ -13,13 +13,13 @@ import {
 } from '#drivers/managed-job/reading.ts';
 
 /** A time with its original text, because reformatting it would change the status. */
-export interface Timestamp {
+interface Timestamp {
   readonly at: Instant;
   readonly text: string;
 }
 
 /** Pods that are finished and not in the counters yet, by their uids. */
-export interface UncountedPods {
+interface UncountedPods {
   readonly succeeded: readonly string[];
   readonly failed: readonly string[];
 }
@@ -45,8 +45,7 @@ export function timestampOf(at: Instant): Timestamp {
 
 function readTimeField(status: FieldReader, key: string): Timestamp | undefined {
   const field = readTimestamp(status, key);
-  const at = timeOf(field);
-  return field.state === 'read' && at !== undefined ? { at, text: field.text } : undefined;
+  return field.state === 'read' ? { at: field.at, text: field.text } : undefined;
 }
 
 /** An unquoted `status: true` is invalid. */
@@ -82,33 +81,25 @@ export function readJobStatus(job: KubeObject, problems: Finding[]): JobStatus {
   };
 }
 
-function optional(key: string, value: string | number | undefined): JsonObject {
-  return value === undefined || value === 0 || value === '' ? {} : { [key]: value };
-}
-
-function listMember(key: string, uids: readonly string[]): JsonObject {
-  return uids.length === 0 ? {} : { [key]: uids };
-}
-
 /** Serialises as the API server does: zero counters are omitted, except `ready` and `terminating`. */
 export function statusJson(status: JobStatus): JsonObject {
-  const { conditions, failedIndexes, ready, terminating, uncounted } = status;
-  return {
-    ...optional('active', status.active),
-    ...optional('completedIndexes', status.completedIndexes),
-    ...optional('completionTime', status.completionTime?.text),
-    ...(conditions.length === 0 ? {} : { conditions }),
-    ...optional('failed', status.failed),
-    ...(failedIndexes === undefined ? {} : { failedIndexes }),
-    ready,
-    ...optional('startTime', status.startTime?.text),
-    ...optional('succeeded', status.succeeded),
-    terminating,
-    uncountedTerminatedPods: {
-      ...listMember('failed', uncounted.failed),
-      ...listMember('succeeded', uncounted.succeeded),
-    },
-  };
+  const { failed, succeeded } = status.uncounted;
+  return omitUndefined({
+    active: status.active || undefined,
+    completedIndexes: status.completedIndexes || undefined,
+    completionTime: status.completionTime?.text,
+    conditions: unlessEmpty(status.conditions),
+    failed: status.failed || undefined,
+    failedIndexes: status.failedIndexes,
+    ready: status.ready,
+    startTime: status.startTime?.text,
+    succeeded: status.succeeded || undefined,
+    terminating: status.terminating,
+    uncountedTerminatedPods: omitUndefined({
+      failed: unlessEmpty(failed),
+      succeeded: unlessEmpty(succeeded),
+    }),
+  });
 }
 
 /** Subtracts pods that could not be created, for example because of a quota, from `status.active`. */

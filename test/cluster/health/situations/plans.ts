@@ -1,6 +1,5 @@
 import { JOB } from '#api/resources.ts';
-import { BACKUP, BACKUP_CLASS, PLAN } from '#backups/resources.ts';
-import { JOB_BACKUP_STRATEGY } from '#drivers/job/resources.ts';
+import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import { container, type Run } from '#test/cluster/health/cron-job.ts';
 import {
   confirmDeletion,

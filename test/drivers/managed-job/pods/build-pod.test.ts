@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { evaluateJob } from '#drivers/managed-job/evaluate.ts';
-import { podName } from '#drivers/managed-job/pods/pod-name.ts';
+import { podName } from '#drivers/managed-job/pods/build-pod.ts';
 import {
   at,
   evaluateCase,
@@ -163,7 +163,6 @@ test('pods that another Job of the same name controls are left alone', () => {
     job,
     pods: [{ ...stranger, metadata }],
     now: at('2026-10-28T08:00:00Z'),
-    settings: { managedBy: 'minutehand.dev/job' },
   });
   expect(evaluation.status.failed).toBeUndefined();
   expect(byVerb(evaluation).releases).toEqual([]);

@@ -8,7 +8,6 @@ import { statusProblems } from './status-rules.ts';
 
 const FINALIZER = 'batch.kubernetes.io/job-tracking';
 const BACKOFF = 'minutehand.dev/backoff';
-const SETTINGS = { managedBy: MANAGED_BY };
 const MOST_PASSES = 12;
 
 /** A pod at the moment its finalizer was removed, and the uncountedTerminatedPods list it was in. */
@@ -35,7 +34,7 @@ export function newJobModel(spec: JsonObject): JobModel {
     kind: 'Job',
     metadata: { name: 'work', namespace: 'default', uid: 'uid-job', resourceVersion: '1' },
     spec: {
-      managedBy: SETTINGS.managedBy,
+      managedBy: MANAGED_BY,
       template: {
         spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'registry.test/work:1' }] },
       },
@@ -46,7 +45,7 @@ export function newJobModel(spec: JsonObject): JobModel {
 }
 
 export function evaluate(world: JobModel, now: Instant): JobEvaluation {
-  return evaluateJob({ job: world.job, pods: [...world.pods.values()], now, settings: SETTINGS });
+  return evaluateJob({ job: world.job, pods: [...world.pods.values()], now });
 }
 
 export function phaseOf({ status }: KubeObject): string {

@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
 import { BackupArtifact, BackupSpec } from '#backups/backup.ts';
-import { BackupClassSpec } from '#backups/backup-class.ts';
-import { BackupJobSpec } from '#backups/backup-job.ts';
+import { BackupClassSpec, BackupJobSpec } from '#backups/backup-class.ts';
 import { LocalReference } from '#backups/reference.ts';
 import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import { RestoreJobSpec } from '#backups/restore-job.ts';
