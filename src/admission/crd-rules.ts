@@ -1,7 +1,7 @@
 import { Optional } from '@marcbachmann/cel-js';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
-import type { CelCompileResult, CelEvaluator, CelResult } from './cel/evaluator.ts';
+import type { CelEvaluator } from './cel/evaluator.ts';
 import type { ParsedCrd } from './crd.ts';
 import { violationMessage } from './message.ts';
 import { objectItems, propertySchema, type Schema, schemaAt, stringItems, textOf } from './schema.ts';
@@ -22,9 +22,10 @@ function readFieldPath(text: string): FieldPath {
 }
 
 const RULES = 'x-kubernetes-validations';
+const NAMES = ['self', 'oldSelf'];
 
 interface Rule {
-  readonly compiled: CelCompileResult;
+  readonly text: string;
   /** A transition rule reads `oldSelf` and applies only to updates. */
   readonly transition: boolean;
   readonly optionalOld: boolean;
@@ -47,18 +48,14 @@ interface TypedLevel extends Level {
 }
 
 /** An object after pruning and defaulting. */
-export interface AdmittedObject {
+interface AdmittedObject {
   readonly object: JsonObject;
   /** Undefined on create. */
   readonly old: JsonObject | undefined;
   readonly isInvalid: boolean;
 }
 
-export interface CrdValidator {
-  readonly check: (definition: ParsedCrd, version: string, one: AdmittedObject) => readonly Violation[];
-}
-
-export function createCrdValidator(evaluator: CelEvaluator, tally: RuleTracker): CrdValidator {
+export function createCrdValidator(evaluator: CelEvaluator, tally: RuleTracker) {
   const compiled = new WeakMap<Schema, readonly Rule[]>();
 
   function rulesOf(schema: Schema): readonly Rule[] {
@@ -66,39 +63,31 @@ export function createCrdValidator(evaluator: CelEvaluator, tally: RuleTracker):
     if (known !== undefined) return known;
     const rules = objectItems(schema[RULES]).map((source): Rule => {
       const text = textOf(source['rule']) ?? '';
-      const both = evaluator.compile(text, ['self', 'oldSelf']);
+      const both = evaluator.compile(text, NAMES);
       const transition = both.ok && both.program.names.has('oldSelf');
-      return { source, compiled: both, transition, optionalOld: source['optionalOldSelf'] === true };
+      return { source, text, transition, optionalOld: source['optionalOldSelf'] === true };
     });
     compiled.set(schema, rules);
     return rules;
   }
 
-  function run({ compiled: rule, optionalOld }: Rule, level: TypedLevel): CelResult {
-    if (!rule.ok) return { state: 'open', reason: rule.reason };
-    return rule.program.run(variablesOf(level, optionalOld));
-  }
-
-  function messageOf({ source, optionalOld }: Rule, level: TypedLevel, problem: string | undefined): string {
-    const variables = variablesOf(level, optionalOld);
-    const otherwise = `failed rule: ${textOf(source['rule']) ?? ''}`;
-    return violationMessage({ source, otherwise, problem }, (expression) => {
-      const made = evaluator.compile(expression, ['self', 'oldSelf']);
-      return made.ok ? made.program.run(variables) : { state: 'open', reason: made.reason };
-    });
-  }
-
-  function checkRule(rule: Rule, name: RuleName, level: TypedLevel): readonly Violation[] {
-    const result = run(rule, level);
+  function checkRule(
+    { text, source, optionalOld }: Rule,
+    name: RuleName,
+    level: TypedLevel,
+  ): readonly Violation[] {
+    const run = (expression: string) =>
+      evaluator.evaluate(expression, NAMES, variablesOf(level, optionalOld));
+    const result = run(text);
     if (result.state === 'open') {
       tally.open(name, result.reason);
       return [];
     }
     tally.evaluated(name);
     if (result.state === 'value' && result.value === true) return [];
-    const problem = result.state === 'error' ? result.message : undefined;
-    const path = [...level.path, ...readFieldPath(textOf(rule.source['fieldPath']) ?? '')];
-    return [{ rule: name, severity: 'error', path, what: messageOf(rule, level, problem) }];
+    const path = [...level.path, ...readFieldPath(textOf(source['fieldPath']) ?? '')];
+    const what = violationMessage(source, `failed rule: ${text}`, result, run);
+    return [{ rule: name, severity: 'error', path, what }];
   }
 
   function checkLevel(owner: string, level: Level): readonly Violation[] {
@@ -123,20 +112,18 @@ export function createCrdValidator(evaluator: CelEvaluator, tally: RuleTracker):
     return [...violations, ...childLevels(level).flatMap((one) => walk(owner, one))];
   }
 
-  return {
-    check: (definition, version, { object: value, old, isInvalid }) => {
-      const schema = definition.schemas.get(version);
-      if (schema === undefined) return [];
-      const owner = crdRuleOwner(definition.name);
-      const wrong = findSchemaViolation(value, schema);
-      if (wrong !== undefined) {
-        if (isInvalid) return [];
-        const where = wrong.length === 0 ? 'an object' : wrong.join('.');
-        tally.open({ owner, part: '' }, `${where} does not fit the schema`);
-        return [];
-      }
-      return walk(owner, { schema, value, old, path: [], place: '' });
-    },
+  return (definition: ParsedCrd, version: string, { object: value, old, isInvalid }: AdmittedObject) => {
+    const schema = definition.schemas.get(version);
+    if (schema === undefined) return [];
+    const owner = crdRuleOwner(definition.name);
+    const wrong = findSchemaViolation(value, schema);
+    if (wrong !== undefined) {
+      if (isInvalid) return [];
+      const where = wrong.length === 0 ? 'an object' : wrong.join('.');
+      tally.open({ owner, part: '' }, `${where} does not fit the schema`);
+      return [];
+    }
+    return walk(owner, { schema, value, old, path: [], place: '' });
   };
 }
 

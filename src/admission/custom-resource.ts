@@ -1,4 +1,4 @@
-import { pathText } from '#api/issue.ts';
+import { invalidField, pathText } from '#api/issue.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { leavesOf, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { FieldPath, JsonObject } from '#core/object/object.ts';
@@ -23,15 +23,7 @@ export function checkCustomResource(object: JsonObject, definition: JsonObject):
   const invalid = findSchemaViolation(stored, schema);
   const finding = (code: Finding['code'], path: FieldPath | undefined, fault: string): Finding[] =>
     path
-      ? [
-          {
-            code,
-            severity: 'error',
-            path,
-            what: `${pathText(path)} ${fault}`,
-            fix: 'correct it, or update the CRD',
-          },
-        ]
+      ? [{ ...invalidField(path, `${pathText(path)} ${fault}`, 'correct it, or update the CRD'), code }]
       : [];
   const isUnknownValue = invalid && UNCERTAIN_TEXT.test(String(valueAt(stored, invalid)));
   return [

@@ -5,13 +5,6 @@ import { textOf } from './schema.ts';
 /** The API server also ignores longer messages. */
 const MAX_MESSAGE = 5 * 1024;
 
-interface MessageSource {
-  readonly source: JsonObject;
-  readonly otherwise: string;
-  /** The evaluation error, if any. */
-  readonly problem: string | undefined;
-}
-
 function usableMessage(result: CelResult): string | undefined {
   if (result.state !== 'value' || typeof result.value !== 'string') return undefined;
   const text = result.value.trim();
@@ -20,11 +13,13 @@ function usableMessage(result: CelResult): string | undefined {
 
 /** Returns a violated rule's message: the result of `messageExpression`, or else `message`. */
 export function violationMessage(
-  { source, otherwise, problem }: MessageSource,
+  source: JsonObject,
+  otherwise: string,
+  result: CelResult,
   run: (expression: string) => CelResult,
 ): string {
   const expression = textOf(source['messageExpression']);
   const message = textOf(source['message'])?.trim() ?? otherwise.trim();
-  if (problem !== undefined) return `${message} (${problem})`;
+  if (result.state === 'error') return `${message} (${result.message})`;
   return (expression === undefined ? undefined : usableMessage(run(expression))) ?? message;
 }

@@ -1,14 +1,12 @@
-import { readLabelSelector } from '#api/label-selector.ts';
+import { type Labels, readLabelSelector } from '#api/label-selector.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import type { MatchResources } from './policy.ts';
 import type { RequestAttributes } from './request.ts';
+import type { MatchResources } from './rule-set.ts';
 import { objectItems, schemaAt, stringItems, textOf } from './schema.ts';
 
 /** Whether a request matches. `open` gives the reason why that cannot be decided offline. */
 export type MatchResult = 'yes' | 'no' | { readonly open: string };
-
-type Labels = Readonly<Record<string, string>>;
 
 export interface MatchInput {
   readonly request: RequestAttributes;

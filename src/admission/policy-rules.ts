@@ -1,11 +1,11 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import type { FieldPath, JsonObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import type { CelCompileResult, CelEvaluator, CelResult } from './cel/evaluator.ts';
+import type { CelCompileResult, CelEvaluator, CelResult, Scope } from './cel/evaluator.ts';
 import { type AstNode, allAstNodes } from './cel/rewrite.ts';
 import { lazyMap, UnknownOfflineError, withUnknown } from './cel/unknown.ts';
 import { violationMessage } from './message.ts';
-import type { Policy } from './policy.ts';
+import type { Policy } from './rule-set.ts';
 import { textOf } from './schema.ts';
 import { policyRuleOwner, type RuleName, type RuleTracker, type Violation } from './tally.ts';
 
@@ -69,7 +69,7 @@ function fieldToReport(
 const NAMES = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'authorizer', 'variables'];
 
 /** One evaluation of a policy: one binding and one parameter object. */
-export interface PolicyEvaluation {
+interface PolicyEvaluation {
   readonly policy: Policy;
   readonly severity: 'error' | 'warning';
   readonly values: ReadonlyMap<string, unknown>;
@@ -80,18 +80,10 @@ export interface PolicyEvaluation {
   readonly object: JsonObject;
 }
 
-export interface PolicyValidator {
-  readonly check: (one: PolicyEvaluation) => readonly Violation[];
-}
-
-export function createPolicyValidator(evaluator: CelEvaluator, tally: RuleTracker): PolicyValidator {
+export function createPolicyValidator(evaluator: CelEvaluator, tally: RuleTracker) {
   const compile = (expression: string): CelCompileResult => evaluator.compile(expression, NAMES);
 
-  function run(expression: string, variables: ReadonlyMap<string, unknown>): CelResult {
-    const compiled = compile(expression);
-    if (!compiled.ok) return { state: 'open', reason: compiled.reason };
-    return compiled.program.run(variables);
-  }
+  const run = (expression: string, scope: Scope): CelResult => evaluator.evaluate(expression, NAMES, scope);
 
   /** Variables are evaluated lazily, as on the API server. */
   function scopeOf({ policy, values, unknown }: PolicyEvaluation): Scope {
@@ -136,14 +128,11 @@ export function createPolicyValidator(evaluator: CelEvaluator, tally: RuleTracke
     return fieldToReport(compiled.program.term, new Map(terms), object);
   }
 
-  function failureMessage(source: JsonObject, scope: Scope, problem: string | undefined): string {
-    const otherwise = `failed expression: ${textOf(source['expression']) ?? ''}`;
-    return violationMessage({ source, otherwise, problem }, (text) => run(text, scope));
-  }
-
   function validateOne(
     one: PolicyEvaluation,
-    { source, rule, scope, condition }: Validation,
+    source: JsonObject,
+    rule: RuleName,
+    { scope, condition }: { readonly scope: Scope; readonly condition: Condition },
   ): readonly Violation[] {
     const expression = textOf(source['expression']) ?? '';
     const result = run(expression, scope);
@@ -159,28 +148,25 @@ export function createPolicyValidator(evaluator: CelEvaluator, tally: RuleTracke
     }
     tally.evaluated(rule);
     if (passes) return [];
-    const what = failureMessage(source, scope, result.state === 'error' ? result.message : undefined);
+    const what = violationMessage(source, `failed expression: ${expression}`, result, (text) =>
+      run(text, scope),
+    );
     return [{ rule, severity: one.severity, path: fieldFor(expression, one), what }];
   }
 
-  function validate(one: PolicyEvaluation, scope: Scope, condition: Condition): readonly Violation[] {
-    return one.policy.validations.flatMap((source, index) => {
-      const rule = { owner: policyRuleOwner(one.policy.name), part: `validation ${index + 1}` };
-      return validateOne(one, { source, rule, scope, condition });
-    });
-  }
-
-  return {
-    check: (one) => {
-      const scope = scopeOf(one);
-      const condition = conditionOf(one, scope);
-      if (condition.applies === 'no') return [];
-      if (condition.applies !== 'failed') return validate(one, scope, condition);
-      const rule = { owner: policyRuleOwner(one.policy.name), part: 'matchConditions' };
-      tally.evaluated(rule);
-      const what = `cannot determine whether the policy applies (${condition.message})`;
-      return one.policy.ignoresErrors ? [] : [{ rule, severity: one.severity, path: [], what }];
-    },
+  return (one: PolicyEvaluation): readonly Violation[] => {
+    const scope = scopeOf(one);
+    const condition = conditionOf(one, scope);
+    if (condition.applies === 'no') return [];
+    const owner = policyRuleOwner(one.policy.name);
+    if (condition.applies !== 'failed')
+      return one.policy.validations.flatMap((source, index) =>
+        validateOne(one, source, { owner, part: `validation ${index + 1}` }, { scope, condition }),
+      );
+    const rule = { owner, part: 'matchConditions' };
+    tally.evaluated(rule);
+    const what = `cannot determine whether the policy applies (${condition.message})`;
+    return one.policy.ignoresErrors ? [] : [{ rule, severity: one.severity, path: [], what }];
   };
 }
 
@@ -188,12 +174,3 @@ type Condition =
   | { readonly applies: 'yes' | 'no' }
   | { readonly applies: 'unknown'; readonly reason: string }
   | { readonly applies: 'failed'; readonly message: string };
-
-type Scope = ReadonlyMap<string, unknown>;
-
-interface Validation {
-  readonly source: JsonObject;
-  readonly rule: RuleName;
-  readonly scope: Scope;
-  readonly condition: Condition;
-}

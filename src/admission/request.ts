@@ -18,8 +18,17 @@ export interface RequestAttributes {
   readonly user: { readonly username: string; readonly groups: readonly string[] } | undefined;
 }
 
-const USER_UNKNOWN = 'the requesting user is unknown offline';
 const NAMESPACE_UNKNOWN = 'the namespace is unknown offline';
+
+/** Why a field of `request` is unknown, if it is missing. */
+const UNKNOWN_REQUEST_FIELDS: ReadonlyMap<string, string> = new Map([
+  ['uid', 'the request is unknown offline'],
+  ['options', 'the request is unknown offline'],
+  ['resource', 'the resource name of the kind is unknown offline'],
+  ['requestResource', 'the resource name of the kind is unknown offline'],
+  ['namespace', NAMESPACE_UNKNOWN],
+  ['userInfo', 'the requesting user is unknown offline'],
+]);
 
 /** Builds the CEL variable `request`. Fields that only the API server knows are marked unknown. */
 export function celRequestVariable(
@@ -28,30 +37,22 @@ export function celRequestVariable(
 ): ReadonlyMap<string, unknown> {
   const { group, version, kind, resource, subresource, name, namespace, operation, dryRun, user } = facts;
   const type = plainValue({ group, version, kind });
-  const entries: [string, unknown][] = [
-    ['kind', type],
-    ['requestKind', type],
-    ['subResource', subresource],
-    ['requestSubResource', subresource],
-    ['name', name],
-    ['operation', operation],
-    ['dryRun', dryRun],
-  ];
-  const unknown = new Map([
-    ['uid', 'the request is unknown offline'],
-    ['options', 'the request is unknown offline'],
-  ]);
-  if (resource === undefined)
-    for (const key of ['resource', 'requestResource'])
-      unknown.set(key, 'the resource name of the kind is unknown offline');
-  else
-    for (const key of ['resource', 'requestResource'])
-      entries.push([key, plainValue({ group, version, resource })]);
-  if (namespace === undefined) unknown.set('namespace', NAMESPACE_UNKNOWN);
-  else entries.push(['namespace', namespace]);
-  if (user === undefined) unknown.set('userInfo', USER_UNKNOWN);
-  else entries.push(['userInfo', plainValue({ username: user.username, groups: user.groups })]);
-  return withUnknown(entries, unknown, reportUnknown);
+  const plural = resource === undefined ? undefined : plainValue({ group, version, resource });
+  const fields = Object.entries({
+    kind: type,
+    requestKind: type,
+    subResource: subresource,
+    requestSubResource: subresource,
+    name,
+    operation,
+    dryRun,
+    resource: plural,
+    requestResource: plural,
+    namespace,
+    userInfo: user && plainValue({ username: user.username, groups: user.groups }),
+  });
+  const known = fields.filter(([, value]) => value !== undefined);
+  return withUnknown(known, UNKNOWN_REQUEST_FIELDS, reportUnknown);
 }
 
 /** Metadata that the API server sets before admission. */
@@ -82,7 +83,7 @@ export function objectValue(
   return new Map([...object, ['metadata', withUnknown(entries, unknown, reportUnknown)]]);
 }
 
-export type AdmissionOperation = 'CREATE' | 'UPDATE' | 'DELETE';
+type AdmissionOperation = 'CREATE' | 'UPDATE' | 'DELETE';
 
 /** A create, update or delete to check against the rules. */
 export interface AdmissionRequest {

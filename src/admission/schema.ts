@@ -1,3 +1,5 @@
+import { asObject } from '#api/field.ts';
+import type { Labels } from '#api/label-selector.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 
@@ -16,28 +18,17 @@ export function propertySchema(schema: Schema, name: string): Schema | undefined
   return schemaAt(schema, 'additionalProperties');
 }
 
-export function declaresProperties(schema: Schema): boolean {
-  return isObject(schema['properties']);
-}
-
-export function isIntOrString(schema: Schema): boolean {
-  return schema['x-kubernetes-int-or-string'] === true;
-}
-
-export function isNullable(schema: Schema): boolean {
-  return schema['nullable'] === true;
-}
-
-export function preservesUnknownFields(schema: Schema): boolean {
-  return schema['x-kubernetes-preserve-unknown-fields'] === true;
-}
-
 export function stringItems(value: Json | undefined): readonly string[] {
   return Array.isArray(value) ? value.filter((one): one is string => typeof one === 'string') : [];
 }
 
-export function labelsOf(object: JsonObject): Readonly<Record<string, string>> {
-  const labels = schemaAt(schemaAt(object, 'metadata') ?? {}, 'labels') ?? {};
+/** Returns an empty object if the member is missing or is not an object. */
+export function objectAt(holder: JsonObject, key: string): JsonObject {
+  return asObject(holder[key]);
+}
+
+export function labelsOf(object: JsonObject): Labels {
+  const labels = objectAt(objectAt(object, 'metadata'), 'labels');
   return Object.fromEntries(Object.entries(labels).map(([key, value]) => [key, String(value)]));
 }
 

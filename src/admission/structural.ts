@@ -1,14 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
-import {
-  isIntOrString,
-  isNullable,
-  preservesUnknownFields,
-  propertySchema,
-  type Schema,
-  schemaAt,
-  stringItems,
-} from './schema.ts';
+import { propertySchema, type Schema, schemaAt, stringItems } from './schema.ts';
 
 /** These fields of a resource are never pruned. */
 const OBJECT_FIELDS = ['apiVersion', 'kind', 'metadata'];
@@ -18,7 +10,8 @@ type Entry = readonly [name: string, value: Json];
 function admittedEntry([name, value]: Entry, schema: Schema, isWhole: boolean): readonly Entry[] {
   if (isWhole && OBJECT_FIELDS.includes(name)) return [[name, value]];
   const property = propertySchema(schema, name);
-  if (property === undefined) return preservesUnknownFields(schema) ? [[name, value]] : [];
+  if (property === undefined)
+    return schema['x-kubernetes-preserve-unknown-fields'] === true ? [[name, value]] : [];
   const kept = admittedValue(value, property);
   return kept === undefined ? [] : [[name, kept]];
 }
@@ -39,7 +32,7 @@ function admittedFields(value: JsonObject, schema: Schema, isWhole: boolean): Js
 }
 
 function admittedValue(value: Json, schema: Schema): Json | undefined {
-  if (value === null) return isNullable(schema) ? null : undefined;
+  if (value === null) return schema['nullable'] === true ? null : undefined;
   if (isObject(value))
     return admittedFields(value, schema, schema['x-kubernetes-embedded-resource'] === true);
   if (!Array.isArray(value)) return value;
@@ -53,7 +46,8 @@ export function pruneAndApplyDefaults(object: JsonObject, schema: Schema): JsonO
 }
 
 function hasType(value: Json, schema: Schema): boolean {
-  if (isIntOrString(schema)) return typeof value === 'string' || Number.isInteger(value);
+  if (schema['x-kubernetes-int-or-string'] === true)
+    return typeof value === 'string' || Number.isInteger(value);
   switch (schema['type']) {
     case 'object':
       return isObject(value);

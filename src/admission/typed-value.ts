@@ -1,8 +1,8 @@
 import { Duration } from '@marcbachmann/cel-js/evaluator';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { asListType } from './cel/list-type.ts';
-import { declaresProperties, propertySchema, type Schema, schemaAt, stringItems } from './schema.ts';
+import { asListType } from './cel/equality.ts';
+import { propertySchema, type Schema, schemaAt, stringItems } from './schema.ts';
 
 const KEYWORDS: ReadonlySet<string> = new Set([
   ...['true', 'false', 'null', 'in', 'as', 'break', 'const', 'continue', 'else', 'for', 'function', 'if'],
@@ -116,5 +116,5 @@ export function typedValue(value: Json, schema: Schema): unknown {
   if (typeof value === 'number') return schema['type'] === 'number' ? value : plainValue(value);
   if (Array.isArray(value)) return listOf(value, schema);
   if (!isObject(value)) return value;
-  return declaresProperties(schema) ? fieldsOf(value, schema) : entriesOf(value, schema);
+  return isObject(schema['properties']) ? fieldsOf(value, schema) : entriesOf(value, schema);
 }

@@ -2,12 +2,6 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { type FieldProblem, type Issue, issueAt, wrongType } from './issue.ts';
 
-/** The base path and the collected issues of one validation. */
-interface ValidationContext {
-  readonly base: FieldPath;
-  readonly issues: Issue[];
-}
-
 /**
  * A position in the validated value. The path is a linked list that is built only for an issue, because every
  * tick validates every schedule. zod is many times slower for this.
@@ -15,7 +9,8 @@ interface ValidationContext {
 export interface FieldCursor {
   readonly up: FieldCursor | undefined;
   readonly key: string | number;
-  readonly check: ValidationContext;
+  /** The base path and the collected issues of one validation. */
+  readonly check: { readonly base: FieldPath; readonly issues: Issue[] };
 }
 
 export interface ObjectField extends FieldCursor {
@@ -37,14 +32,8 @@ export function asObject(value: Json | undefined): JsonObject {
   return isObject(value) ? value : NOTHING;
 }
 
-export function pathOf(field: FieldCursor, keys: FieldPath): FieldPath {
-  const path: (string | number)[] = [];
-  let at = field;
-  while (at.up !== undefined) {
-    path.push(at.key);
-    at = at.up;
-  }
-  return [...field.check.base, ...path.reverse(), ...keys];
+export function pathOf({ up, key, check }: FieldCursor, keys: FieldPath): FieldPath {
+  return up === undefined ? [...check.base, ...keys] : pathOf(up, [key, ...keys]);
 }
 
 /**
@@ -66,7 +55,7 @@ export function reportInvalid(
 }
 
 /** Treats a missing or null value as empty. Reports a non-object and returns undefined. */
-export function rootObject(value: Json | undefined, check: ValidationContext): ObjectField | undefined {
+export function rootObject(value: Json | undefined, check: FieldCursor['check']): ObjectField | undefined {
   if (value === undefined || value === null) return { up: undefined, key: '', check, value: NOTHING };
   if (isObject(value)) return { up: undefined, key: '', check, value };
   check.issues.push(issueAt(check.base, wrongType(value, 'an object')));
@@ -92,13 +81,6 @@ export function readObject(parent: ObjectField, key: string): ObjectField | unde
 export function readStruct(parent: ObjectField, key: string): ObjectField | undefined {
   if (isAbsent(parent, key)) return { up: parent, key, check: parent.check, value: NOTHING };
   return readObject(parent, key);
-}
-
-export type FieldCheck = (parent: ObjectField, key: string) => void;
-
-/** Runs only the checks for fields that are set, which is faster because most are not. */
-export function checkPresent(parent: ObjectField, checks: ReadonlyMap<string, FieldCheck>): void {
-  for (const key of Object.keys(parent.value)) checks.get(key)?.(parent, key);
 }
 
 /** Returns undefined if the field is missing or has the wrong type. A wrong type is reported. */

@@ -2,31 +2,22 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import {
-  checkPresent,
-  type FieldCheck,
+  asObject,
   isAbsent,
   type ObjectField,
   readObject,
   readStruct,
   report,
+  reportInvalid,
   rootObject,
 } from './field.ts';
 import { type Issue, tooLong, unsupported } from './issue.ts';
 import { checkJobName, isOtherLabel, type JobContext } from './job-name.ts';
-import { checkSelectorField } from './label-selector.ts';
+import { checkPodFailurePolicy, checkSuccessPolicy } from './job-policies.ts';
+import { readSelectorField } from './label-selector.ts';
 import { byteLength, domainPathProblem } from './metadata.ts';
-import { checkPodFailurePolicy } from './pod-failure-policy.ts';
 import { checkPodTemplateField, checkTemplateMetadata } from './pod-template.ts';
 import { readBoolean, readChoice, readCount, readText } from './read-scalar.ts';
-import { checkSuccessPolicy } from './success-policy.ts';
-
-/** Counts after defaulting. Invalid values are undefined. */
-interface Counts {
-  readonly parallelism: number | undefined;
-  readonly completions: number | undefined;
-  readonly maxFailedIndexes: number | undefined;
-  readonly limitPerIndex: number | undefined;
-}
 
 const MAX_PARALLELISM_INDEXED = 100_000;
 const MAX_FAILED_INDEXES = 100_000;
@@ -38,28 +29,28 @@ const MODES = ['NonIndexed', 'Indexed'] as const;
 const REPLACEMENTS = ['Failed', 'TerminatingOrFailed'] as const;
 const RESTART_FIX = 'set Never (each attempt gets a new pod) or OnFailure (containers restart in place)';
 
-function readCounts(spec: ObjectField): Counts {
+/** Counts after defaulting. Invalid values are undefined. */
+type Counts = ReturnType<typeof readCounts>;
+
+function readCounts(spec: ObjectField) {
   const counts = {
     parallelism: readCount(spec, 'parallelism', 32),
     completions: readCount(spec, 'completions', 32),
-    limitPerIndex: readCount(spec, 'backoffLimitPerIndex', 32),
+    backoffLimitPerIndex: readCount(spec, 'backoffLimitPerIndex', 32),
     maxFailedIndexes: readCount(spec, 'maxFailedIndexes', 32),
   };
-  if (!isAbsent(spec, 'maxFailedIndexes') && isAbsent(spec, 'backoffLimitPerIndex')) {
-    const detail = 'when maxFailedIndexes is specified';
-    report(spec, ['backoffLimitPerIndex'], { kind: 'required', detail });
-  }
+  if (!isAbsent(spec, 'maxFailedIndexes') && isAbsent(spec, 'backoffLimitPerIndex'))
+    report(spec, ['backoffLimitPerIndex'], {
+      kind: 'required',
+      detail: 'when maxFailedIndexes is specified',
+    });
   return counts;
 }
 
 function checkAtMost(spec: ObjectField, key: string, limit: number, condition: string): void {
   const value = spec.value[key];
-  if (typeof value !== 'number' || !Number.isInteger(value) || value <= limit) return;
-  report(spec, [key], {
-    kind: 'invalid',
-    value,
-    detail: `must be less than or equal to ${limit}${condition}`,
-  });
+  if (typeof value === 'number' && Number.isInteger(value) && value > limit)
+    reportInvalid(spec, [key], value, `must be less than or equal to ${limit}${condition}`);
 }
 
 /** Above 100,000 completions the lists of indexes in the status could grow too long for etcd. */
@@ -73,36 +64,30 @@ function checkManyCompletions(spec: ObjectField): void {
   checkAtMost(spec, 'maxFailedIndexes', MAX_FAILED_INDEXES_MANY, condition);
 }
 
-function checkIndexed(spec: ObjectField, counts: Counts): void {
-  if (counts.completions === undefined && isAbsent(spec, 'completions')) {
+function checkIndexed(
+  spec: ObjectField,
+  { completions, maxFailedIndexes, backoffLimitPerIndex }: Counts,
+): void {
+  if (completions === undefined && isAbsent(spec, 'completions'))
     report(spec, ['completions'], { kind: 'required', detail: 'when completion mode is Indexed' });
-  }
   checkAtMost(spec, 'parallelism', MAX_PARALLELISM_INDEXED, ' when completion mode is Indexed');
-  const { completions, maxFailedIndexes } = counts;
-  if (completions !== undefined && maxFailedIndexes !== undefined && maxFailedIndexes > completions) {
-    const detail = 'must be less than or equal to completions';
-    report(spec, ['maxFailedIndexes'], { kind: 'invalid', value: maxFailedIndexes, detail });
-  }
+  if (completions !== undefined && maxFailedIndexes !== undefined && maxFailedIndexes > completions)
+    reportInvalid(spec, ['maxFailedIndexes'], maxFailedIndexes, 'must be less than or equal to completions');
   checkAtMost(spec, 'maxFailedIndexes', MAX_FAILED_INDEXES, '');
-  if ((completions ?? 0) > MANY_COMPLETIONS && counts.limitPerIndex !== undefined) checkManyCompletions(spec);
+  if ((completions ?? 0) > MANY_COMPLETIONS && backoffLimitPerIndex !== undefined) checkManyCompletions(spec);
 }
 
 function checkNonIndexed(spec: ObjectField, counts: Counts): void {
-  const detail = 'requires indexed completion mode';
-  if (counts.limitPerIndex !== undefined) {
-    report(spec, ['backoffLimitPerIndex'], { kind: 'invalid', value: counts.limitPerIndex, detail });
-  }
-  if (counts.maxFailedIndexes !== undefined) {
-    report(spec, ['maxFailedIndexes'], { kind: 'invalid', value: counts.maxFailedIndexes, detail });
-  }
+  for (const key of ['backoffLimitPerIndex', 'maxFailedIndexes'] as const)
+    if (counts[key] !== undefined)
+      reportInvalid(spec, [key], counts[key], 'requires indexed completion mode');
 }
 
 function checkManagedBy(spec: ObjectField, key: string): void {
   const value = readText(spec, key);
   if (value === undefined) return;
-  const problem = value === '' ? undefined : domainPathProblem(value);
   if (value === '') report(spec, [key], { kind: 'required' });
-  if (problem !== undefined) report(spec, [key], { kind: 'invalid', value, detail: problem });
+  else reportInvalid(spec, [key], value, domainPathProblem(value));
   if (byteLength(value) > MAX_MANAGED_BY_LENGTH) report(spec, [key], tooLong(MAX_MANAGED_BY_LENGTH));
 }
 
@@ -111,7 +96,7 @@ function checkReplacementPolicy(spec: ObjectField, key: string): void {
 }
 
 /** Fields that are validated independently. */
-const JOB_FIELDS: ReadonlyMap<string, FieldCheck> = new Map<string, FieldCheck>([
+const JOB_FIELDS = new Map<string, (spec: ObjectField, key: string) => void>([
   ['activeDeadlineSeconds', (spec, key) => readCount(spec, key, 64)],
   ['backoffLimit', (spec, key) => readCount(spec, key, 32)],
   ['ttlSecondsAfterFinished', (spec, key) => readCount(spec, key, 32)],
@@ -151,7 +136,8 @@ function checkCommon(spec: ObjectField, whenBothAbsent: number | undefined): Cou
   const read = readCounts(spec);
   const isBare = isAbsent(spec, 'completions') && isAbsent(spec, 'parallelism');
   const counts = isBare ? { ...read, completions: whenBothAbsent } : read;
-  checkPresent(spec, JOB_FIELDS);
+  // Only the fields that are set are visited, which is faster because most are not.
+  for (const key of Object.keys(spec.value)) JOB_FIELDS.get(key)?.(spec, key);
   const mode = readChoice(spec, 'completionMode', MODES);
   if (mode === 'Indexed') checkIndexed(spec, counts);
   else if (mode === 'NonIndexed' || isAbsent(spec, 'completionMode')) checkNonIndexed(spec, counts);
@@ -163,8 +149,7 @@ function checkCommon(spec: ObjectField, whenBothAbsent: number | undefined): Cou
 }
 
 function templateLabels(spec: ObjectField): Readonly<Record<string, string>> {
-  const labels = valueAt(spec.value, ['template', 'metadata', 'labels']) ?? {};
-  const entries = isObject(labels) ? Object.entries(labels) : [];
+  const entries = Object.entries(asObject(valueAt(spec.value, ['template', 'metadata', 'labels'])));
   return Object.fromEntries(entries.map(([key, value]) => [key, typeof value === 'string' ? value : '']));
 }
 
@@ -172,7 +157,8 @@ function checkJobSelector(spec: ObjectField, context: JobContext): void {
   const isManual = readBoolean(spec, 'manualSelector') === true;
   if (isManual && isAbsent(spec, 'selector')) report(spec, ['selector'], { kind: 'required' });
   const issues = spec.check.issues.length;
-  const matches = checkSelectorField(spec, 'selector');
+  const selector = readObject(spec, 'selector');
+  const matches = selector && readSelectorField(selector);
   if (matches === undefined || spec.check.issues.length > issues) return;
   if (isManual && !matches(templateLabels(spec))) {
     const detail = '`selector` does not match template `labels`';

@@ -1,8 +1,8 @@
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { equalsIgnoringDefaults, withoutApiDefaults } from './api-defaults.ts';
-import { isList } from './field.ts';
+import { asObject, isList } from './field.ts';
 import { type FieldProblem, type Issue, issueAt } from './issue.ts';
 
 /** Immutable fields and their defaults. */
@@ -17,15 +17,6 @@ const FIXED: readonly (readonly [field: string, unset: Json])[] = [
 
 /** Scheduling directives, which are mutable while a Job is suspended. */
 const DIRECTIVES = ['nodeSelector', 'tolerations', 'schedulingGates'] as const;
-
-function specOf({ spec }: KubeObject): JsonObject {
-  return spec !== undefined && isObject(spec) ? spec : {};
-}
-
-function objectAt(value: Json | undefined, path: readonly string[]): JsonObject {
-  const found = valueAt(value, path);
-  return found !== undefined && isObject(found) ? found : {};
-}
 
 /** Unlike the API server, this omits non-scalar values from the message. */
 function rejected(field: FieldPath, value: Json, fault: Pick<FieldProblem, 'detail' | 'fix'>): Issue {
@@ -81,22 +72,17 @@ function completionIssues(old: JsonObject, fresh: JsonObject): readonly Issue[] 
 
 /** Whether the Job is suspended and has no pods, which makes parts of its template mutable. */
 function isOpen({ spec, status }: KubeObject): boolean {
-  if (spec === undefined || valueAt(spec, ['suspend']) !== true) return false;
-  if (status === undefined) return true;
-  const conditions = valueAt(status, ['conditions']) ?? [];
-  const isMarked =
-    isList(conditions) &&
-    conditions.some((one) => isObject(one) && one.type === 'Suspended' && one.status === 'True');
-  const hasBegun = (valueAt(status, ['startTime']) ?? null) !== null;
-  return (!hasBegun || isMarked) && (valueAt(status, ['active']) ?? 0) === 0;
+  if (memberAt(spec, 'suspend') !== true) return false;
+  const isMarked = itemsAt(status, 'conditions').some(
+    (one) => isObject(one) && one.type === 'Suspended' && one.status === 'True',
+  );
+  const hasBegun = (memberAt(status, 'startTime') ?? null) !== null;
+  return (!hasBegun || isMarked) && (memberAt(status, 'active') ?? 0) === 0;
 }
 
-function withoutDirectives(pod: JsonObject): JsonObject {
-  const { affinity, ...rest } = pod;
-  const others: Record<string, Json> = { ...rest };
+function withoutDirectives({ affinity, ...others }: Record<string, Json>): JsonObject {
   for (const name of DIRECTIVES) delete others[name];
-  if (affinity === undefined || !isObject(affinity)) return others;
-  const { nodeAffinity: _free, ...bound } = affinity;
+  const { nodeAffinity: _free, ...bound } = asObject(affinity);
   return Object.keys(bound).length === 0 ? others : { ...others, affinity: bound };
 }
 
@@ -126,17 +112,17 @@ function isKept(old: JsonObject, fresh: JsonObject): boolean {
 }
 
 function templateIssues(old: KubeObject, fresh: JsonObject): readonly Issue[] {
-  const before = withoutApiDefaults(specOf(old).template, 'template');
+  const before = withoutApiDefaults(memberAt(old.spec, 'template'), 'template');
   const after = withoutApiDefaults(fresh.template, 'template');
   if (sameValue(before, after)) return [];
   if (!isOpen(old)) return [immutable(['template'], {})];
-  return isKept(objectAt(before, ['spec']), objectAt(after, ['spec']))
+  return isKept(asObject(memberAt(before, 'spec')), asObject(memberAt(after, 'spec')))
     ? []
     : [immutable(['template', 'spec'], {})];
 }
 
 /** Applies the Job update rules of Kubernetes 1.36. The arguments are successive manifests or stored objects. */
 export function checkJobUpdate(old: KubeObject, fresh: KubeObject): readonly Issue[] {
-  const [before, after] = [specOf(old), specOf(fresh)];
+  const [before, after] = [asObject(old.spec), asObject(fresh.spec)];
   return [...completionIssues(before, after), ...templateIssues(old, after), ...fixedFields(before, after)];
 }

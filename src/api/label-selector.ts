@@ -1,227 +1,180 @@
 import type { FieldPath, Json } from '#core/object/object.ts';
-import { type ObjectField, readItems, readList, readObject, report, rootObject } from './field.ts';
+import { itemsAt } from '#core/object/value-at.ts';
+import { type ObjectField, readItems, readList, report, reportInvalid, rootObject } from './field.ts';
 import type { Issue } from './issue.ts';
-import {
-  type LabelRequirement,
-  type Labels,
-  meetsAll,
-  parseInt64,
-  requirementProblem,
-} from './label-requirement.ts';
 import { checkLabels, labelValueProblem, qualifiedNameProblem } from './metadata.ts';
 import { checkTexts, readTextMap, readTextOrEmpty } from './read-scalar.ts';
-import { escapeForMessage } from './shown-value.ts';
+import { escapeForMessage, quoted } from './shown-value.ts';
 
+export type Labels = Readonly<Record<string, string>>;
 export type LabelMatcher = (labels: Labels) => boolean;
 
-export type ParsedSelector = { readonly matches: LabelMatcher } | { readonly problem: string };
-
-/** The parser's position in a selector. */
-interface Rest {
-  readonly tokens: readonly SelectorToken[];
-  at: number;
+function labelOf(labels: Labels, key: string): string | undefined {
+  return Object.hasOwn(labels, key) ? labels[key] : undefined;
 }
 
-type Step<T> = { readonly done: T } | { readonly problem: string };
-
-const END: SelectorToken = { kind: 'end', text: '' };
-
-function next(rest: Rest): SelectorToken {
-  return rest.tokens[rest.at] ?? END;
+/** Matches a label that has one of the values, or any value if `values` is undefined. */
+function hasLabel(key: string, values: readonly string[] | undefined, isNegated: boolean): LabelMatcher {
+  const wanted = values && new Set(values);
+  return (labels) => {
+    const value = labelOf(labels, key);
+    return (value !== undefined && (wanted?.has(value) ?? true)) !== isNegated;
+  };
 }
 
-function expected(found: SelectorToken, what: string): { readonly problem: string } {
-  return { problem: `found '${escapeForMessage(found.text)}', expected: ${what}` };
+/** An empty list matches everything. */
+function allOf(requirements: readonly LabelMatcher[]): LabelMatcher {
+  return (labels) => requirements.every((matches) => matches(labels));
 }
 
-function isSymbol(token: SelectorToken, text: string): boolean {
-  return token.kind === 'symbol' && token.text === text;
+/** Returns undefined if Go's 64-bit ParseInt would fail. */
+function parseInt64(text: string): bigint | undefined {
+  const value = /^[+-]?\d{1,40}$/.test(text) ? BigInt(text) : undefined;
+  return value !== undefined && BigInt.asIntN(64, value) === value ? value : undefined;
+}
+
+/** Matches a symbol or a word. `in` and `notin` are words, because they can also be values. */
+const TOKEN = /==|!=|[=!(),><]|[^ \t\r\n=!(),><]+/g;
+
+/** The tokens that are not parsed yet, in reverse order. */
+type Tokens = string[];
+
+/** Returns the empty string at the end. */
+function peek(tokens: Tokens): string {
+  return tokens.at(-1) ?? '';
+}
+
+function takeWord(tokens: Tokens): string | undefined {
+  return /^[^=!(),><]/.test(peek(tokens)) ? tokens.pop() : undefined;
+}
+
+function take(tokens: Tokens, token: string): boolean {
+  return peek(tokens) === token && tokens.pop() !== undefined;
+}
+
+function endsRequirement(tokens: Tokens): boolean {
+  return tokens.length === 0 || peek(tokens) === ',';
+}
+
+function expected(tokens: Tokens, what: string): string {
+  return `found '${escapeForMessage(peek(tokens))}', expected: ${what}`;
+}
+
+function requirementProblem(key: string, values: readonly string[]): string | undefined {
+  const keyProblem = qualifiedNameProblem(key);
+  if (keyProblem !== undefined) return `key: Invalid value: ${quoted(key)}: ${keyProblem}`;
+  for (const [index, value] of values.entries()) {
+    const problem = labelValueProblem(value);
+    if (problem !== undefined) return `values[${index}][${key}]: Invalid value: ${quoted(value)}: ${problem}`;
+  }
+  return undefined;
 }
 
 /** Values can be empty, as in `(a,,b)`. `()` is one empty value. */
-function parseValues(rest: Rest): Step<ReadonlySet<string>> {
-  if (!isSymbol(next(rest), '(')) return expected(next(rest), "'('");
-  rest.at++;
+function parseSet(tokens: Tokens, key: string, isNegated: boolean): LabelMatcher | string {
+  if (!take(tokens, '(')) return expected(tokens, "'('");
   const values = new Set<string>();
-  for (;;) {
-    const token = next(rest);
-    if (token.kind === 'word') rest.at++;
-    values.add(token.kind === 'word' ? token.text : '');
-    const separator = next(rest);
-    if (!isSymbol(separator, ',') && !isSymbol(separator, ')')) return expected(separator, "',' or ')'");
-    rest.at++;
-    if (separator.text === ')') return { done: values };
-  }
+  do values.add(takeWord(tokens) ?? '');
+  while (take(tokens, ','));
+  if (!take(tokens, ')')) return expected(tokens, "',' or ')'");
+  return requirementProblem(key, [...values]) ?? hasLabel(key, [...values], isNegated);
 }
 
 /** Parses the possibly empty value after `=`, `==`, `!=`, `>` or `<`. */
-function parseValue(rest: Rest): Step<string> {
-  const token = next(rest);
-  if (token.kind === 'end' || isSymbol(token, ',')) return { done: '' };
-  if (token.kind !== 'word') return expected(token, 'identifier');
-  rest.at++;
-  return { done: token.text };
+function parseComparison(tokens: Tokens, key: string, symbol: string): LabelMatcher | string {
+  const value = endsRequirement(tokens) ? '' : takeWord(tokens);
+  if (value === undefined) return expected(tokens, 'identifier');
+  const problem = requirementProblem(key, [value]);
+  if (problem !== undefined) return problem;
+  if (symbol !== '>' && symbol !== '<') return hasLabel(key, [value], symbol === '!=');
+  const bound = parseInt64(value);
+  if (bound === undefined)
+    return `values[0]: for 'Gt', 'Lt' operators, the value must be an integer, not '${value}'`;
+  return (labels) => {
+    const number = parseInt64(labelOf(labels, key) ?? '');
+    return number !== undefined && (symbol === '>' ? number > bound : number < bound);
+  };
 }
 
-function parseSet(rest: Rest, key: string, operator: 'In' | 'NotIn'): Step<LabelRequirement> {
-  const values = parseValues(rest);
-  if ('problem' in values) return values;
-  const problem = requirementProblem(key, values.done);
-  return problem === undefined ? { done: { operator, key, values: values.done } } : { problem };
+/** Returns a problem as text. */
+function parseRequirement(tokens: Tokens): LabelMatcher | string {
+  const isNegated = take(tokens, '!');
+  const key = takeWord(tokens);
+  if (key === undefined)
+    return expected(tokens, isNegated ? 'identifier' : "!, identifier, or 'end of string'");
+  if (isNegated || endsRequirement(tokens))
+    return requirementProblem(key, []) ?? hasLabel(key, undefined, isNegated);
+  const operators = ['in', 'notin', '=', '==', '!=', '>', '<'];
+  const operator = operators.find((one) => take(tokens, one));
+  if (operator === undefined) return expected(tokens, operators.join(', '));
+  if (operator === 'in' || operator === 'notin') return parseSet(tokens, key, operator === 'notin');
+  return parseComparison(tokens, key, operator);
 }
 
-function parseComparison(rest: Rest, key: string, symbol: string): Step<LabelRequirement> {
-  const value = parseValue(rest);
-  if ('problem' in value) return value;
-  const problem = requirementProblem(key, [value.done]);
-  if (problem !== undefined) return { problem };
-  if (symbol !== '>' && symbol !== '<') {
-    const operator = symbol === '!=' ? 'NotIn' : 'In';
-    return { done: { operator, key, values: new Set([value.done]) } };
-  }
-  const bound = parseInt64(value.done);
-  if (bound === undefined) {
-    return {
-      problem: `values[0]: for 'Gt', 'Lt' operators, the value must be an integer, not '${value.done}'`,
-    };
-  }
-  return { done: { operator: symbol === '>' ? 'Gt' : 'Lt', key, bound } };
-}
-
-function parseOperation(rest: Rest, key: string, operator: SelectorToken): Step<LabelRequirement> {
-  switch (operator.text) {
-    case 'in':
-      return parseSet(rest, key, 'In');
-    case 'notin':
-      return parseSet(rest, key, 'NotIn');
-    case '=':
-    case '==':
-    case '!=':
-    case '>':
-    case '<':
-      return parseComparison(rest, key, operator.text);
-    default:
-      return expected(operator, 'in, notin, =, ==, !=, >, <');
-  }
-}
-
-function parseRequirement(rest: Rest): Step<LabelRequirement> {
-  const isNegated = isSymbol(next(rest), '!');
-  if (isNegated) rest.at++;
-  const key = next(rest);
-  if (key.kind !== 'word')
-    return expected(key, isNegated ? 'identifier' : "!, identifier, or 'end of string'");
-  rest.at++;
-  const after = next(rest);
-  if (isNegated || after.kind === 'end' || isSymbol(after, ',')) {
-    const problem = requirementProblem(key.text, []);
-    if (problem !== undefined) return { problem };
-    return { done: { operator: isNegated ? 'DoesNotExist' : 'Exists', key: key.text } };
-  }
-  rest.at++;
-  return parseOperation(rest, key.text, after);
-}
+type ParsedSelector = { readonly matches: LabelMatcher } | { readonly problem: string };
 
 /**
  * Parses kubectl's `-l` syntax, such as `app=web,tier in (a,b),!legacy`. An empty selector matches
  * everything. Errors use apimachinery's wording.
  */
 export function parseLabelSelector(text: string): ParsedSelector {
-  const rest: Rest = { tokens: selectorTokens(text), at: 0 };
-  const requirements: LabelRequirement[] = [];
-  while (next(rest).kind !== 'end') {
-    const step = parseRequirement(rest);
-    if ('problem' in step) return { problem: `unable to parse requirement: ${step.problem}` };
-    requirements.push(step.done);
-    const separator = next(rest);
-    if (separator.kind === 'end') break;
-    if (!isSymbol(separator, ',')) return expected(separator, "',' or 'end of string'");
-    rest.at++;
-    if (next(rest).kind === 'end') return expected(next(rest), "identifier after ','");
+  const tokens: Tokens = text.match(TOKEN)?.reverse() ?? [];
+  const requirements: LabelMatcher[] = [];
+  while (tokens.length > 0) {
+    const requirement = parseRequirement(tokens);
+    if (typeof requirement === 'string') return { problem: `unable to parse requirement: ${requirement}` };
+    requirements.push(requirement);
+    if (!endsRequirement(tokens)) return { problem: expected(tokens, "',' or 'end of string'") };
+    if (take(tokens, ',') && tokens.length === 0)
+      return { problem: expected(tokens, "identifier after ','") };
   }
-  return { matches: (labels) => meetsAll(requirements, labels) };
+  return { matches: allOf(requirements) };
 }
 
 /** Reports values that are not a list of strings and returns undefined. */
-function readValues(expression: ObjectField): ReadonlySet<string> | undefined {
+function readValues(expression: ObjectField): readonly string[] | undefined {
   const issues = expression.check.issues.length;
   checkTexts(expression, 'values');
   if (expression.check.issues.length > issues) return undefined;
-  const values = new Set<string>();
-  const list = readList(expression, 'values');
-  for (let index = 0; index < (list?.value.length ?? 0); index++) {
-    const item = list?.value[index];
-    const value = typeof item === 'string' ? item : '';
-    const problem = labelValueProblem(value);
-    if (problem !== undefined)
-      report(expression, ['values', index], { kind: 'invalid', value, detail: problem });
-    values.add(value);
-  }
+  const values = itemsAt(expression.value, 'values').map((item) => String(item ?? ''));
+  for (const [index, value] of values.entries())
+    reportInvalid(expression, ['values', index], value, labelValueProblem(value));
   return values;
 }
 
-function checkArity(
-  expression: ObjectField,
-  operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist',
-  count: number,
-): void {
-  const takesValues = operator === 'In' || operator === 'NotIn';
-  if (takesValues && count === 0) {
-    const detail = "must be specified when `operator` is 'In' or 'NotIn'";
-    report(expression, ['values'], { kind: 'required', detail });
-  } else if (!takesValues && count > 0) {
-    const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
-    report(expression, ['values'], { kind: 'forbidden', detail });
-  }
-}
-
 /** The rules of apimachinery's ValidateLabelSelectorRequirement. */
-function readExpression(expression: ObjectField): LabelRequirement | undefined {
+function readExpression(expression: ObjectField): LabelMatcher | undefined {
   const key = readTextOrEmpty(expression, 'key');
   const operator = readTextOrEmpty(expression, 'operator');
   const values = readValues(expression);
   if (key === undefined || operator === undefined || values === undefined) return undefined;
-  const problem = qualifiedNameProblem(key);
-  if (problem !== undefined) report(expression, ['key'], { kind: 'invalid', value: key, detail: problem });
-  switch (operator) {
-    case 'In':
-    case 'NotIn':
-      checkArity(expression, operator, values.size);
-      return { operator, key, values };
-    case 'Exists':
-    case 'DoesNotExist':
-      checkArity(expression, operator, values.size);
-      return { operator, key };
-    default: {
-      const detail = 'not a valid selector operator';
-      report(expression, ['operator'], { kind: 'invalid', value: operator, detail });
-      return undefined;
-    }
+  reportInvalid(expression, ['key'], key, qualifiedNameProblem(key));
+  if (operator === 'In' || operator === 'NotIn') {
+    const detail = "must be specified when `operator` is 'In' or 'NotIn'";
+    if (values.length === 0) report(expression, ['values'], { kind: 'required', detail });
+    return hasLabel(key, values, operator === 'NotIn');
   }
+  if (operator === 'Exists' || operator === 'DoesNotExist') {
+    const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
+    if (values.length > 0) report(expression, ['values'], { kind: 'forbidden', detail });
+    return hasLabel(key, undefined, operator === 'DoesNotExist');
+  }
+  reportInvalid(expression, ['operator'], operator, 'not a valid selector operator');
+  return undefined;
 }
 
-/** Parses a LabelSelector's requirements and reports their issues. */
-function readRequirements(selector: ObjectField): readonly LabelRequirement[] {
-  const requirements: LabelRequirement[] = [];
+/** As `readLabelSelector`, for a selector inside an object that is being checked. */
+export function readSelectorField(selector: ObjectField): LabelMatcher {
   const labels = readTextMap(selector, 'matchLabels');
-  if (labels !== undefined) checkLabels(labels);
-  for (const [key, value] of Object.entries(labels?.value ?? {})) {
-    const values = new Set([typeof value === 'string' ? value : '']);
-    requirements.push({ operator: 'In', key, values });
-  }
+  checkLabels(labels);
+  const requirements = Object.entries(labels?.value ?? {}).map(([key, value]) =>
+    hasLabel(key, [typeof value === 'string' ? value : ''], false),
+  );
   for (const expression of readItems(readList(selector, 'matchExpressions'))) {
     const requirement = readExpression(expression);
     if (requirement !== undefined) requirements.push(requirement);
   }
-  return requirements;
-}
-
-/** As `readLabelSelector`, for a selector inside an object that is being checked. */
-export function checkSelectorField(parent: ObjectField, key: string): LabelMatcher | undefined {
-  const selector = readObject(parent, key);
-  if (selector === undefined) return undefined;
-  const requirements = readRequirements(selector);
-  return (labels) => meetsAll(requirements, labels);
+  return allOf(requirements);
 }
 
 /** Parses a LabelSelector. An empty selector matches everything. A missing or invalid one matches nothing. */
@@ -231,29 +184,6 @@ export function readLabelSelector(
 ): { readonly matches: LabelMatcher; readonly issues: readonly Issue[] } {
   const issues: Issue[] = [];
   const root = rootObject(selector, { base: path, issues });
-  const requirements = root === undefined ? [] : readRequirements(root);
-  if (selector === undefined || selector === null || issues.length > 0)
-    return { matches: () => false, issues };
-  return { matches: (labels) => meetsAll(requirements, labels), issues };
-}
-
-/** A selector token. `in` and `notin` are words, because they can also be values. */
-type SelectorToken =
-  | { readonly kind: 'word'; readonly text: string }
-  | { readonly kind: 'symbol'; readonly text: SelectorSymbol }
-  | { readonly kind: 'end'; readonly text: '' };
-
-export type SelectorSymbol = '(' | ')' | ',' | '!' | '=' | '==' | '!=' | '>' | '<';
-
-const TOKEN = /[ \t\r\n]+|(==|!=|[=!(),><])|([^ \t\r\n=!(),><]+)/g;
-
-/** Splits a selector into words and symbols, skipping whitespace. The last token is always the end. */
-function selectorTokens(text: string): readonly SelectorToken[] {
-  const tokens: SelectorToken[] = [];
-  for (const match of text.matchAll(TOKEN)) {
-    if (match[2] !== undefined) tokens.push({ kind: 'word', text: match[2] });
-    else if (match[1] !== undefined) tokens.push({ kind: 'symbol', text: match[1] as SelectorSymbol });
-  }
-  tokens.push({ kind: 'end', text: '' });
-  return tokens;
+  const matches = root && readSelectorField(root);
+  return { matches: matches && selector && issues.length === 0 ? matches : () => false, issues };
 }

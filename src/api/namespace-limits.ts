@@ -3,7 +3,7 @@ import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { itemsAt, memberAt, valueAt } from '#core/object/value-at.ts';
-import { compareQuantity, parseQuantity } from './quantity.ts';
+import { exceedsQuantity } from './quantity.ts';
 
 const QUOTA = resourceType('', 'v1', 'ResourceQuota', 'resourcequotas');
 const LIMIT_RANGE = resourceType('', 'v1', 'LimitRange', 'limitranges');
@@ -34,10 +34,7 @@ export function exceededLimit(
   const lists = [QUOTA, LIMIT_RANGE].map((type) => labelled({ type, namespace, labels: {} }));
   for (const object of lists.flatMap((one) => (one.state === 'read' ? one.objects : [])))
     for (const [name, maximum] of maximaOf(object)) {
-      const excess = demandsOf(name).find((demand) => {
-        const [wanted, allowed] = [demand, maximum].map(parseQuantity);
-        return wanted && allowed && compareQuantity(wanted, allowed) > 0;
-      });
+      const excess = demandsOf(name).find((demand) => exceedsQuantity(demand, maximum));
       if (excess)
         return `its Job needs ${name}=${excess}, but ${object.kind} ${object.metadata.name} allows ${maximum}`;
     }

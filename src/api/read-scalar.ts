@@ -1,25 +1,11 @@
 import type { Json } from '#core/object/object.ts';
-import { isAbsent, type ObjectField, readList, readObject, report } from './field.ts';
+import { isAbsent, type ObjectField, readList, readObject, report, reportInvalid } from './field.ts';
 import { type FieldProblem, unsupported, wrongType } from './issue.ts';
 
-interface IntegerRange {
-  readonly lowest: number;
-  readonly highest: number;
-  readonly words: string;
-}
-
 /** The upper end of int64 is 2^63 here: JSON's 9223372036854775807 arrives as that double. */
-const RANGES: Readonly<Record<32 | 64, IntegerRange>> = {
-  32: {
-    lowest: -2_147_483_648,
-    highest: 2_147_483_647,
-    words: 'must be a 32-bit integer, from -2147483648 to 2147483647',
-  },
-  64: {
-    lowest: -(2 ** 63),
-    highest: 2 ** 63,
-    words: 'must be a 64-bit integer, from -9223372036854775808 to 9223372036854775807',
-  },
+const RANGES = {
+  32: { lowest: -(2 ** 31), highest: 2 ** 31 - 1, words: '-2147483648 to 2147483647' },
+  64: { lowest: -(2 ** 63), highest: 2 ** 63, words: '-9223372036854775808 to 9223372036854775807' },
 };
 
 const WHOLE_NUMBER = /^-?\d{1,15}$/;
@@ -29,7 +15,8 @@ export function integerProblem(value: Json, bits: 32 | 64): FieldProblem | undef
     const { lowest, highest, words } = RANGES[bits];
     if (!Number.isInteger(value))
       return { kind: 'type', value, detail: 'must be an integer, not a fraction' };
-    return value >= lowest && value <= highest ? undefined : { kind: 'type', value, detail: words };
+    if (value >= lowest && value <= highest) return undefined;
+    return { kind: 'type', value, detail: `must be a ${bits}-bit integer, from ${words}` };
   }
   const fault = wrongType(value, 'an integer');
   const hasFix = typeof value === 'string' && WHOLE_NUMBER.test(value);
@@ -49,24 +36,18 @@ export function readInteger(parent: ObjectField, key: string, bits: 32 | 64): nu
 /** Like `readInteger`. A negative value is reported but still returned. */
 export function readCount(parent: ObjectField, key: string, bits: 32 | 64): number | undefined {
   const value = readInteger(parent, key, bits);
-  if (value !== undefined && value < 0) {
-    report(parent, [key], { kind: 'invalid', value, detail: 'must be greater than or equal to 0' });
-  }
+  if (value !== undefined && value < 0)
+    reportInvalid(parent, [key], value, 'must be greater than or equal to 0');
   return value;
 }
 
 /** Returns a list's integers with their indexes. Null is 0, as in Go. Other values are reported and skipped. */
 export function readIntegers(parent: ObjectField, key: string): readonly (readonly [number, number])[] {
-  const list = readList(parent, key);
-  const found: (readonly [number, number])[] = [];
-  if (list === undefined) return found;
-  for (let index = 0; index < list.value.length; index++) {
-    const value = list.value[index] ?? 0;
-    const fault = integerProblem(value, 32);
-    if (fault === undefined) found.push([index, Number(value)]);
-    else report(list, [index], fault);
-  }
-  return found;
+  return (readList(parent, key)?.value ?? []).flatMap((item, index) => {
+    const fault = integerProblem(item ?? 0, 32);
+    if (fault !== undefined) report(parent, [key, index], fault);
+    return fault ? [] : [[index, Number(item)] as const];
+  });
 }
 
 /** Returns undefined if the field is missing or has the wrong type. A wrong type is reported. */
@@ -112,13 +93,10 @@ export function readBoolean(parent: ObjectField, key: string): boolean | undefin
 
 /** Reports the non-string items of a list. */
 export function checkTexts(parent: ObjectField, key: string): void {
-  if (parent.value[key] === undefined) return;
-  const list = readList(parent, key);
-  if (list === undefined) return;
-  for (let index = 0; index < list.value.length; index++) {
-    const value = list.value[index] ?? '';
-    if (typeof value !== 'string') report(list, [index], wrongType(value, 'a string'));
-  }
+  readList(parent, key)?.value.forEach((value, index) => {
+    if (value !== null && typeof value !== 'string')
+      report(parent, [key, index], wrongType(value, 'a string'));
+  });
 }
 
 /** An object of strings; values of other types are reported. */

@@ -13,10 +13,7 @@ const PRIVATE_FIELDS: ReadonlySet<string> = new Set(['value', 'args', 'command',
 const HIDDEN = '(hidden)';
 
 function isPrivate(path: FieldPath): boolean {
-  for (const key of path) {
-    if (typeof key === 'string' && (PRIVATE_FIELDS.has(key) || SECRET_KEY.test(key))) return true;
-  }
-  return false;
+  return path.some((key) => typeof key === 'string' && (PRIVATE_FIELDS.has(key) || SECRET_KEY.test(key)));
 }
 
 function escaped(character: string): string {
@@ -44,7 +41,7 @@ export function escapeForMessage(text: string): string {
   return visible(cut(text));
 }
 
-/** As `plain`, in quotes and with the escapes of Go's %q. */
+/** As `escapeForMessage`, in quotes and with the escapes of Go's %q. */
 export function quoted(text: string): string {
   return `"${visible(cut(text).replace(/["\\]/g, '\\$&'))}"`;
 }

@@ -1,7 +1,7 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createRegexSearcher } from '#admission/cel/regular-expressions.ts';
+import { createRegexSearcher } from '#admission/cel/string-functions.ts';
 
 function found(
   expression: string,

@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Labels } from '#api/label-requirement.ts';
-import { parseLabelSelector, readLabelSelector } from '#api/label-selector.ts';
+import { type Labels, parseLabelSelector, readLabelSelector } from '#api/label-selector.ts';
 import type { Json } from '#core/object/object.ts';
-import { issueLines } from '#test/api/issue-lines.ts';
+import { issueLines } from './issue-lines.ts';
 
 const WEB: Labels = { app: 'web', tier: 'front', empty: '', size: '10' };
 

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { checkPodTemplate } from '#api/pod-template.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { issueLines } from '#test/api/issue-lines.ts';
+import { checkPodTemplate, issueLines } from './issue-lines.ts';
 
 const WORKER: JsonObject = { name: 'worker', image: 'busybox:1.37' };
 const FIRST = 'template.spec.containers[0]';

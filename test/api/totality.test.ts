@@ -4,10 +4,10 @@ import type { Issue } from '#api/issue.ts';
 import { checkJobSpec, checkJobTemplate } from '#api/job-template.ts';
 import { checkJobUpdate } from '#api/job-update.ts';
 import { readLabelSelector } from '#api/label-selector.ts';
-import { checkPodTemplate } from '#api/pod-template.ts';
 import { quantityProblem } from '#api/quantity.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { checkPodTemplate } from './issue-lines.ts';
 
 const FULL: JsonObject = {
   metadata: { labels: { app: 'a' }, annotations: { note: 'b' } },

@@ -8,7 +8,7 @@ import type { FunctionSet } from './function-set.ts';
 const TIMESTAMP = 'google.protobuf.Timestamp';
 const DURATION = 'google.protobuf.Duration';
 
-function inRange(value: bigint): bigint {
+export function inRange(value: bigint): bigint {
   if (BigInt.asIntN(64, value) !== value) throw new EvaluationError('integer overflow');
   return value;
 }
@@ -44,26 +44,6 @@ export function formatCelDuration(value: Duration): string {
 
 export function formatCelTimestamp(value: Date): string {
   return value.toISOString().replace(/\.?0+Z$/, 'Z');
-}
-
-function addIntegerConversions({ add }: FunctionSet): void {
-  add('int(int): int', (value: bigint) => value);
-  add('int(uint): int', (value: UnsignedInt) => inRange(value.value));
-  add('int(double): int', intOfDouble);
-  add('int(string): int', intOfText);
-  add(`int(${TIMESTAMP}): int`, (value: Date) => BigInt(Math.floor(value.getTime() / 1000)));
-  add(`int(${DURATION}): int`, (value: Duration) => value.seconds * 1_000_000_000n + BigInt(value.nanos));
-}
-
-function addTextConversions({ add }: FunctionSet): void {
-  add('string(string): string', (value: string) => value);
-  add('string(bool): string', String);
-  add('string(int): string', String);
-  add('string(uint): string', String);
-  add('string(double): string', formatCelDouble);
-  add('string(bytes): string', (value: Uint8Array) => new TextDecoder().decode(value));
-  add(`string(${TIMESTAMP}): string`, formatCelTimestamp);
-  add(`string(${DURATION}): string`, formatCelDuration);
 }
 
 /** Returns the UTC offset in seconds for a zone name or an offset such as `+03:00`. */
@@ -104,7 +84,18 @@ function addTimeFields({ add }: FunctionSet): void {
 }
 
 export function addConversions(set: FunctionSet): void {
-  addIntegerConversions(set);
-  addTextConversions(set);
+  const { add } = set;
+  add('int(int): int', (value: bigint) => value);
+  add('int(uint): int', (value: UnsignedInt) => inRange(value.value));
+  add('int(double): int', intOfDouble);
+  add('int(string): int', intOfText);
+  add(`int(${TIMESTAMP}): int`, (value: Date) => BigInt(Math.floor(value.getTime() / 1000)));
+  add(`int(${DURATION}): int`, (value: Duration) => value.seconds * 1_000_000_000n + BigInt(value.nanos));
+  add('string(string): string', (value: string) => value);
+  for (const type of ['bool', 'int', 'uint']) add(`string(${type}): string`, String);
+  add('string(double): string', formatCelDouble);
+  add('string(bytes): string', (value: Uint8Array) => new TextDecoder().decode(value));
+  add(`string(${TIMESTAMP}): string`, formatCelTimestamp);
+  add(`string(${DURATION}): string`, formatCelDuration);
   addTimeFields(set);
 }

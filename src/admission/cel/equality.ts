@@ -1,15 +1,18 @@
 import { Duration, UnsignedInt } from '@marcbachmann/cel-js/evaluator';
-import { listTypeOf } from './list-type.ts';
 
-/** An extension type with its own equality. */
-export interface Comparable {
-  readonly equals: (other: unknown) => boolean;
+/** How a list is compared and joined: by position, as a set, or as a map by some fields of its items. */
+type ListType = { readonly is: 'set' } | { readonly is: 'map'; readonly keys: readonly string[] };
+
+const TYPES = new WeakMap<readonly unknown[], ListType>();
+
+/** Marks a list whose schema says that its order does not matter. */
+export function asListType(list: readonly unknown[], type: ListType): readonly unknown[] {
+  TYPES.set(list, type);
+  return list;
 }
 
-function isComparable(value: unknown): value is Comparable {
-  return (
-    typeof value === 'object' && value !== null && 'equals' in value && typeof value.equals === 'function'
-  );
+export function listTypeOf(list: readonly unknown[]): ListType | undefined {
+  return TYPES.get(list);
 }
 
 function isMap(value: unknown): value is ReadonlyMap<unknown, unknown> {
@@ -27,11 +30,8 @@ export function asMap(value: unknown): ReadonlyMap<unknown, unknown> | undefined
 type Equal = (a: unknown, b: unknown) => boolean;
 
 function sameSet(a: readonly unknown[], b: readonly unknown[], equal: Equal): boolean {
-  return (
-    a.length === b.length &&
-    a.every((one) => b.some((other) => equal(one, other))) &&
-    b.every((one) => a.some((other) => equal(one, other)))
-  );
+  const includes = (list: readonly unknown[]) => (one: unknown) => list.some((other) => equal(one, other));
+  return a.every(includes(b)) && b.every(includes(a));
 }
 
 export function sameKeys(a: unknown, b: unknown, keys: readonly string[], equal: Equal): boolean {
@@ -67,7 +67,8 @@ function sameBytes(a: Uint8Array, b: Uint8Array): boolean {
 }
 
 function sameInstance(a: object, b: object): boolean {
-  if (isComparable(a)) return a.equals(b);
+  // The extension types have their own equality.
+  if ('equals' in a && typeof a.equals === 'function') return a.equals(b);
   if (a instanceof Date && b instanceof Date) return a.getTime() === b.getTime();
   if (a instanceof Duration && b instanceof Duration) return a.seconds === b.seconds && a.nanos === b.nanos;
   return a instanceof Uint8Array && b instanceof Uint8Array && sameBytes(a, b);

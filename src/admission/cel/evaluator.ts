@@ -1,7 +1,7 @@
 import { Environment, EvaluationError, ParseError, type ParseResult, serialize } from '@marcbachmann/cel-js';
 import { addConversions } from './conversions.ts';
 import { addFormatFunction } from './format-function.ts';
-import { createFunctionSet, type FunctionSet, libraryFunctionMatcher } from './function-set.ts';
+import { createFunctionSet, libraryFunctionMatcher } from './function-set.ts';
 import { addIpFunctions } from './ip-functions.ts';
 import { addListFunctions } from './list-functions.ts';
 import { CostLimitError, createCostMeter, MAX_EXPRESSION_LENGTH, type Meter } from './meter.ts';
@@ -26,12 +26,14 @@ export type CelResult =
   | { readonly state: 'error'; readonly message: string }
   | { readonly state: 'open'; readonly reason: string };
 
-export interface CelProgram {
+interface CelProgram {
   /** All identifiers in the expression, including loop variables. */
   readonly names: ReadonlySet<string>;
   readonly term: AstNode;
-  readonly run: (variables: ReadonlyMap<string, unknown>) => CelResult;
+  readonly run: (variables: Scope) => CelResult;
 }
+
+export type Scope = ReadonlyMap<string, unknown>;
 
 export type CelCompileResult =
   | { readonly ok: true; readonly program: CelProgram }
@@ -40,6 +42,7 @@ export type CelCompileResult =
 export interface CelEvaluator {
   /** @param names the variables that the expression may read */
   readonly compile: (expression: string, names: readonly string[]) => CelCompileResult;
+  readonly evaluate: (expression: string, names: readonly string[], variables: Scope) => CelResult;
   /** Called when an expression reads a value that only the API server knows. */
   readonly reportUnknown: (reason: UnknownOfflineError) => void;
   /** Adds one object's allowance to the cost budget. */
@@ -54,13 +57,7 @@ const LIMITS = {
   maxCallArguments: 16,
 };
 
-interface Base {
-  readonly environment: Environment;
-  readonly own: FunctionSet;
-  readonly isKnown: (call: Call) => boolean;
-}
-
-function createBase(meter: Meter): Base {
+function createBase(meter: Meter) {
   const environment = new Environment({
     homogeneousAggregateLiterals: false,
     enableOptionalTypes: true,
@@ -77,7 +74,7 @@ function createBase(meter: Meter): Base {
   addUrlFunctions(own, environment);
   addIpFunctions(own, environment);
   addSemverFunctions(own, environment);
-  return { environment, own, isKnown: (call) => own.has(call) || ofLibrary(call) };
+  return { environment, own, isKnown: (call: Call) => own.has(call) || ofLibrary(call) };
 }
 
 /** Drops the source excerpt that the library appends to its messages. */
@@ -98,7 +95,7 @@ function hasNonStringKeys({ op, args }: AstNode): boolean {
 }
 
 /** Returns a reason if the library lacks a feature of the expression or differs from Kubernetes on it. */
-function unsupportedFeature(term: AstNode, isKnown: Base['isKnown']): string | undefined {
+function unsupportedFeature(term: AstNode, isKnown: (call: Call) => boolean): string | undefined {
   if (namesOf(term).has(AUTHORIZER)) return 'authorization checks need an API server';
   if ([...allAstNodes(term)].some(hasNonStringKeys))
     return 'maps with non-string keys are not supported offline';
@@ -131,8 +128,8 @@ export function createCelEvaluator(): CelEvaluator {
   }
 
   function failed(error: unknown): CelResult {
-    if (error instanceof CostLimitError) return { state: 'open', reason: error.message };
-    if (error instanceof UnknownOfflineError) return { state: 'open', reason: error.message };
+    if (error instanceof CostLimitError || error instanceof UnknownOfflineError)
+      return { state: 'open', reason: error.message };
     // An error after reading an unknown value might not occur on the API server.
     if (unknownRead !== undefined) return { state: 'open', reason: unknownRead.message };
     if (error instanceof EvaluationError) return { state: 'error', message: messageOf(error) };
@@ -157,10 +154,8 @@ export function createCelEvaluator(): CelEvaluator {
       const parsed = scope.parse(serialize(rewriteForKubernetes(ast, own.has)));
       const { valid, error } = parsed.check();
       if (!valid) return { ok: false, reason: messageOf(error) };
-      return {
-        ok: true,
-        program: { names: namesOf(ast), term: ast, run: (variables) => run(parsed, variables) },
-      };
+      const program: CelProgram = { names: namesOf(ast), term: ast, run: (values) => run(parsed, values) };
+      return { ok: true, program };
     } catch (error) {
       // Deep nesting overflows the parser's stack with a RangeError.
       if (error instanceof ParseError || error instanceof RangeError)
@@ -169,7 +164,7 @@ export function createCelEvaluator(): CelEvaluator {
     }
   }
 
-  function run(parsed: ParseResult, variables: ReadonlyMap<string, unknown>): CelResult {
+  function run(parsed: ParseResult, variables: Scope): CelResult {
     // The cost of a variable is charged to the expression that reads it.
     if (depth++ === 0) meter.begin();
     const before = unknownRead;
@@ -186,6 +181,10 @@ export function createCelEvaluator(): CelEvaluator {
 
   return {
     compile,
+    evaluate: (expression, names, variables) => {
+      const made = compile(expression, names);
+      return made.ok ? made.program.run(variables) : { state: 'open', reason: made.reason };
+    },
     grant: meter.grant,
     reportUnknown: (reason) => {
       unknownRead = reason;

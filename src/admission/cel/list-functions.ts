@@ -5,6 +5,8 @@ import type { FunctionSet } from './function-set.ts';
 import type { Meter } from './meter.ts';
 import { celAdd } from './operators.ts';
 
+type List = readonly unknown[];
+
 function isNumber(value: unknown): value is number | bigint {
   return typeof value === 'number' || typeof value === 'bigint';
 }
@@ -24,42 +26,39 @@ function compare(a: unknown, b: unknown): number {
   return left < right ? -1 : Number(left > right);
 }
 
-function extreme(list: readonly unknown[], sign: 1 | -1): unknown {
+function extreme(list: List, sign: 1 | -1): unknown {
   if (list.length === 0) throw new EvaluationError('min and max need a non-empty list');
   return list.reduce((best, item) => (compare(item, best) * sign < 0 ? item : best));
 }
 
-function sum(list: readonly unknown[]): unknown {
+function sum(list: List): unknown {
   // An empty list has no element type here, so assume int.
   return list.length === 0 ? 0n : list.reduce((total, item) => celAdd(total, item));
 }
 
 export function addListFunctions({ add }: FunctionSet, { spend }: Meter): void {
   const isSame = (a: unknown, b: unknown): boolean => celEquals(a, b, () => spend(1));
-  const metered = (list: readonly unknown[]): readonly unknown[] => {
+  const metered = (list: List): List => {
     spend(list.length);
     return list;
   };
-  const contains = (list: readonly unknown[], part: readonly unknown[]): boolean =>
+  const contains = (list: List, part: List): boolean =>
     part.every((one) => list.some((item) => isSame(item, one)));
-  add('list.isSorted(): bool', (list: readonly unknown[]) =>
+  add('list.isSorted(): bool', (list: List) =>
     metered(list).every((item, index) => index === 0 || compare(list[index - 1], item) <= 0),
   );
-  add('list.sum(): dyn', (list: readonly unknown[]) => sum(metered(list)));
-  add('list.min(): dyn', (list: readonly unknown[]) => extreme(metered(list), 1));
-  add('list.max(): dyn', (list: readonly unknown[]) => extreme(metered(list), -1));
-  add('list.indexOf(dyn): int', (list: readonly unknown[], wanted: unknown) =>
+  add('list.sum(): dyn', (list: List) => sum(metered(list)));
+  add('list.min(): dyn', (list: List) => extreme(metered(list), 1));
+  add('list.max(): dyn', (list: List) => extreme(metered(list), -1));
+  add('list.indexOf(dyn): int', (list: List, wanted: unknown) =>
     BigInt(list.findIndex((item) => isSame(item, wanted))),
   );
-  add('list.lastIndexOf(dyn): int', (list: readonly unknown[], wanted: unknown) =>
+  add('list.lastIndexOf(dyn): int', (list: List, wanted: unknown) =>
     BigInt(list.findLastIndex((item) => isSame(item, wanted))),
   );
   add('sets_contains(list, list): bool', contains);
-  add(
-    'sets_equivalent(list, list): bool',
-    (a: readonly unknown[], b: readonly unknown[]) => contains(a, b) && contains(b, a),
-  );
-  add('sets_intersects(list, list): bool', (a: readonly unknown[], b: readonly unknown[]) =>
+  add('sets_equivalent(list, list): bool', (a: List, b: List) => contains(a, b) && contains(b, a));
+  add('sets_intersects(list, list): bool', (a: List, b: List) =>
     a.some((one) => b.some((item) => isSame(item, one))),
   );
 }

@@ -1,8 +1,8 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { Duration, UnsignedInt } from '@marcbachmann/cel-js/evaluator';
-import { asMap, celEquals, sameKeys } from './equality.ts';
+import { inRange } from './conversions.ts';
+import { asListType, asMap, celEquals, listTypeOf, sameKeys } from './equality.ts';
 import type { FunctionSet } from './function-set.ts';
-import { asListType, listTypeOf } from './list-type.ts';
 import type { Meter } from './meter.ts';
 
 function isSame(a: unknown, b: unknown): boolean {
@@ -19,12 +19,6 @@ function joined(a: readonly unknown[], b: readonly unknown[]): readonly unknown[
   return asListType([...kept, ...b.filter((other) => !a.some((one) => same(one, other)))], type);
 }
 
-function integerSum(a: bigint, b: bigint): bigint {
-  const total = a + b;
-  if (BigInt.asIntN(64, total) !== total) throw new EvaluationError('integer overflow');
-  return total;
-}
-
 function timeSum(a: unknown, b: unknown): unknown {
   if (a instanceof Duration && b instanceof Duration) return a.addDuration(b);
   if (a instanceof Date && b instanceof Duration) return b.extendTimestamp(a);
@@ -34,7 +28,7 @@ function timeSum(a: unknown, b: unknown): unknown {
 
 export function celAdd(a: unknown, b: unknown): unknown {
   if (typeof a === 'string' && typeof b === 'string') return a + b;
-  if (typeof a === 'bigint' && typeof b === 'bigint') return integerSum(a, b);
+  if (typeof a === 'bigint' && typeof b === 'bigint') return inRange(a + b);
   if (typeof a === 'number' && typeof b === 'number') return a + b;
   if (Array.isArray(a) && Array.isArray(b)) return joined(a, b);
   if (a instanceof UnsignedInt && b instanceof UnsignedInt) return new UnsignedInt(a.value + b.value);

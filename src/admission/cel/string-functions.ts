@@ -1,16 +1,52 @@
 import { EvaluationError } from '@marcbachmann/cel-js';
+import { RE2JS, RE2JSException } from 're2js';
 import type { FunctionSet } from './function-set.ts';
 import type { Meter } from './meter.ts';
-import { createRegexSearcher } from './regular-expressions.ts';
 
-function codePoints(text: string): number[] {
-  return Array.from(text, (letter) => letter.codePointAt(0) ?? 0);
+/** Longer patterns are rejected. */
+const MAX_LENGTH = 4096;
+/** Compilation cost per character. Case folding expands short classes into large tables. */
+const COMPILATION = 50;
+
+/** Offsets are in UTF-16 code units. */
+interface RegexMatch {
+  readonly start: number;
+  readonly end: number;
+  readonly text: string;
 }
 
-function textOf(points: readonly number[]): string {
-  let text = '';
-  for (const point of points) text += String.fromCodePoint(point);
-  return text;
+/** Returns the next match, or undefined after the last. */
+type RegexSearch = () => RegexMatch | undefined;
+
+function compiled(expression: string, spend: Meter['spend']): RE2JS {
+  if (expression.length > MAX_LENGTH)
+    throw new EvaluationError(`the regular expression has more than ${MAX_LENGTH} characters`);
+  spend(expression.length * COMPILATION);
+  try {
+    return RE2JS.compile(expression);
+  } catch (error) {
+    if (!(error instanceof RE2JSException)) throw error;
+    throw new EvaluationError(`invalid regular expression: ${error.message}`);
+  }
+}
+
+/** Caches compiled patterns. Each search is charged in advance for the whole remaining text. */
+export function createRegexSearcher({
+  spend,
+}: Pick<Meter, 'spend'>): (text: string, expression: string) => RegexSearch {
+  const known = new Map<string, RE2JS>();
+  return (text, expression) => {
+    const regex = known.get(expression) ?? compiled(expression, spend);
+    known.set(expression, regex);
+    const matcher = regex.matcher(text);
+    let from = 0;
+    return () => {
+      spend(regex.programSize() * (text.length - from + 1));
+      if (!matcher.find()) return undefined;
+      from = matcher.end();
+      return { start: matcher.start(), end: from, text: matcher.group() ?? '' };
+    };
+  };
 }
 
 function addRegexFunctions({ add }: FunctionSet, meter: Meter): void {
@@ -43,25 +79,25 @@ function addRegexFunctions({ add }: FunctionSet, meter: Meter): void {
 }
 
 /** Checks the bounds of an index in code points. */
-function indexIn(points: readonly number[], index: bigint, what: string): number {
+function indexIn(points: readonly string[], index: bigint, what: string): number {
   if (index >= 0n && index <= BigInt(points.length)) return Number(index);
   throw new EvaluationError(`${what}: index out of range: ${index}`);
 }
 
-function foundAt(points: readonly number[], part: readonly number[], at: number): boolean {
+function foundAt(points: readonly string[], part: readonly string[], at: number): boolean {
   return part.every((point, index) => points[at + index] === point);
 }
 
-function indexOf(text: string, part: string, from: bigint): bigint {
-  const [points, wanted] = [codePoints(text), codePoints(part)];
+function indexOf(text: string, part: string, from = 0n): bigint {
+  const [points, wanted] = [Array.from(text), Array.from(part)];
   if (part === '') return from;
   for (let at = indexIn(points, from, 'indexOf'); at + wanted.length <= points.length; at++)
     if (foundAt(points, wanted, at)) return BigInt(at);
   return -1n;
 }
 
-function lastIndexOf(text: string, part: string, from: bigint | undefined): bigint {
-  const [points, wanted] = [codePoints(text), codePoints(part)];
+function lastIndexOf(text: string, part: string, from?: bigint): bigint {
+  const [points, wanted] = [Array.from(text), Array.from(part)];
   if (part === '') return from ?? BigInt(points.length);
   const last = from === undefined ? points.length : indexIn(points, from, 'lastIndexOf');
   for (let at = Math.min(last, points.length - wanted.length); at >= 0; at--)
@@ -69,39 +105,30 @@ function lastIndexOf(text: string, part: string, from: bigint | undefined): bigi
   return -1n;
 }
 
-function substring(text: string, start: bigint, end: bigint | undefined): string {
-  const points = codePoints(text);
+function substring(text: string, start: bigint, end?: bigint): string {
+  const points = Array.from(text);
   const from = indexIn(points, start, 'substring');
   const to = end === undefined ? points.length : indexIn(points, end, 'substring');
   if (to < from) throw new EvaluationError('substring: end is before start');
-  return textOf(points.slice(from, to));
+  return points.slice(from, to).join('');
 }
 
 function addIndexFunctions({ add }: FunctionSet, { spend }: Meter): void {
-  // An upper bound on the cost of a search.
-  const pay = (text: string, part: string): void => spend(text.length * Math.min(part.length + 1, 64));
   add('string.charAt(int): string', (text: string, index: bigint) => {
-    const points = codePoints(text);
+    const points = Array.from(text);
     const at = indexIn(points, index, 'charAt');
-    return textOf(points.slice(at, at + 1));
+    return points[at] ?? '';
   });
-  add('string.indexOf(string): int', (text: string, part: string) => {
-    pay(text, part);
-    return indexOf(text, part, 0n);
-  });
-  add('string.indexOf(string, int): int', (text: string, part: string, from: bigint) => {
-    pay(text, part);
-    return indexOf(text, part, from);
-  });
-  add('string.lastIndexOf(string): int', (text: string, part: string) => {
-    pay(text, part);
-    return lastIndexOf(text, part, undefined);
-  });
-  add('string.lastIndexOf(string, int): int', (text: string, part: string, from: bigint) => {
-    pay(text, part);
-    return lastIndexOf(text, part, from);
-  });
-  add('string.substring(int): string', (text: string, start: bigint) => substring(text, start, undefined));
+  for (const [name, search] of Object.entries({ indexOf, lastIndexOf })) {
+    const metered = (text: string, part: string, from?: bigint): bigint => {
+      // An upper bound on the cost of a search.
+      spend(text.length * Math.min(part.length + 1, 64));
+      return search(text, part, from);
+    };
+    add(`string.${name}(string): int`, (text: string, part: string) => metered(text, part));
+    add(`string.${name}(string, int): int`, metered);
+  }
+  add('string.substring(int): string', (text: string, start: bigint) => substring(text, start));
   add('string.substring(int, int): string', substring);
 }
 
@@ -131,14 +158,12 @@ function addSplitFunctions({ add }: FunctionSet, { spend }: Meter): void {
     spend(text.length + parts.length * to.length);
     return parts.join(to);
   };
-  add('string.split(string): list<string>', (text: string, separator: string) => {
-    spend(text.length);
-    return split(text, separator, -1n);
-  });
-  add('string.split(string, int): list<string>', (text: string, separator: string, most: bigint) => {
+  const meteredSplit = (text: string, separator: string, most: bigint): string[] => {
     spend(text.length);
     return split(text, separator, most);
-  });
+  };
+  add('string.split(string): list<string>', (text: string, by: string) => meteredSplit(text, by, -1n));
+  add('string.split(string, int): list<string>', meteredSplit);
   add('string.replace(string, string): string', (text: string, from: string, to: string) =>
     replace(text, from, to, -1n),
   );

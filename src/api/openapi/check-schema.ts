@@ -7,11 +7,29 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { GITOPS_RULES } from './gitops-rules.ts';
 import { GITOPS_TYPES } from './gitops-types.ts';
 import { MAY_BE_OMITTED, POD_RULES } from './pod-rules.ts';
-import { required } from './rule.ts';
+import { forbidden, isSet, pattern, type Rule, required, when } from './rule.ts';
 import { elementType, KUBERNETES_VERSION, STRUCTS, type Struct } from './types.ts';
+
+function oneOf(first: string, second: string): readonly Rule[] {
+  return [
+    when((value) => !isSet(value[second]), required(first)),
+    when((value) => isSet(value[first]), forbidden(second, `may not be set together with ${first}`)),
+  ];
+}
+
+/** The rules of Flux's CRDs that go beyond the types of their fields. */
+export const GITOPS_RULES: Readonly<Record<string, readonly Rule[]>> = {
+  HelmReleaseSpec: [
+    ...oneOf('chart', 'chartRef'),
+    pattern('releaseName', /^.{1,53}$/, 'must have at most 53 characters'),
+  ],
+  KubeConfig: oneOf('secretRef', 'configMapRef'),
+  GitRepositorySpec: [pattern('url', /^(?:https?|ssh):\/\//, 'must start with https://, http:// or ssh://')],
+  HelmRepositorySpec: [pattern('url', /^(?:https?|oci):\/\//, 'must start with https://, http:// or oci://')],
+  OCIRepositorySpec: [pattern('url', /^oci:\/\//, 'must start with oci://')],
+};
 
 /** One of the structs on the path from the root of a manifest to a field. */
 interface Level {
@@ -70,15 +88,11 @@ const SCALARS: Readonly<Record<string, (value: Json) => FieldProblem | undefined
   int32: (value) => integerProblem(value, 32),
   int64: (value) => integerProblem(value, 64),
   IntOrString: (value) => (typeof value === 'string' ? undefined : integerProblem(value, 32)),
-  Duration: (value) =>
-    typeof value === 'string' && /^(?:\d+(?:\.\d+)?(?:ms|s|m|h))+$/.test(value)
-      ? undefined
-      : {
-          kind: 'invalid',
-          value,
-          detail: 'must be a duration',
-          fix: 'use the units ms, s, m and h, as in 1h30m',
-        },
+  Duration: (value) => {
+    if (typeof value === 'string' && /^(?:\d+(?:\.\d+)?(?:ms|s|m|h))+$/.test(value)) return undefined;
+    const fix = 'use the units ms, s, m and h, as in 1h30m';
+    return { kind: 'invalid', value, detail: 'must be a duration', fix };
+  },
   Quantity: (value) => {
     const detail = quantityProblem(value);
     return detail === undefined ? undefined : { kind: 'invalid', value, detail };
@@ -125,10 +139,7 @@ function checkStruct(field: ObjectField, type: string, walk: Walk): void {
 
 function checkList(field: FieldCursor, value: Json, type: string, walk: Walk): void {
   if (!isList(value)) {
-    report(field, [], {
-      ...wrongType(value, 'a list'),
-      fix: 'start each item with "- ", or write [a, b]',
-    });
+    report(field, [], { ...wrongType(value, 'a list'), fix: 'start each item with "- ", or write [a, b]' });
     return;
   }
   const empty = type in STRUCTS ? {} : null;

@@ -1,7 +1,8 @@
-import { isAbsent, isList, type ObjectField, report } from '#api/field.ts';
+import { isAbsent, isList, type ObjectField, report, reportInvalid } from '#api/field.ts';
 import { unsupported } from '#api/issue.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { elementType, STRUCTS } from './types.ts';
 
 /** A constraint on the values of one struct. It skips values of the wrong type, which the schema reports. */
@@ -49,10 +50,7 @@ export function choice(key: string, ...choices: readonly string[]): Rule {
 }
 
 export function range(key: string, min: number, max = 2_147_483_647, fix?: string): Rule {
-  const words = {
-    detail: `must be between ${min} and ${max}, inclusive`,
-    ...(fix === undefined ? {} : { fix }),
-  };
+  const words = omitUndefined({ detail: `must be between ${min} and ${max}, inclusive`, fix });
   return (field) => {
     for (const [path, value] of valuesOf(field, key)) {
       if (typeof value === 'number' && (value < min || value > max))
@@ -63,10 +61,8 @@ export function range(key: string, min: number, max = 2_147_483_647, fix?: strin
 
 export function format(key: string, problemOf: (text: string) => string | undefined): Rule {
   return (field) => {
-    for (const [path, value] of valuesOf(field, key)) {
-      const detail = typeof value === 'string' ? problemOf(value) : undefined;
-      if (detail !== undefined) report(field, path, { kind: 'invalid', value, detail });
-    }
+    for (const [path, value] of valuesOf(field, key))
+      if (typeof value === 'string') reportInvalid(field, path, value, problemOf(value));
   };
 }
 
@@ -112,12 +108,8 @@ export function union(type: string, count: 'exactly one' | 'at most one'): Rule 
     if (second !== undefined)
       report(field, [second], { kind: 'forbidden', detail: `may not be used together with ${first}` });
     // An unknown field is reported by itself, and may be an alternative from a newer release.
-    if (
-      first === undefined &&
-      count === 'exactly one' &&
-      Object.keys(field.value).every((key) => key in struct)
-    ) {
+    const isKnown = Object.keys(field.value).every((key) => key in struct);
+    if (first === undefined && count === 'exactly one' && isKnown)
       report(field, [], { kind: 'required', detail: `must specify one of ${members.join(', ')}` });
-    }
   };
 }

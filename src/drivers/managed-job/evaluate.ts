@@ -9,7 +9,7 @@ import { type JobSpec, readJobSpec } from './job-spec.ts';
 import { hasJobCondition, type JobPass, newJobPass, ownPods } from './pass.ts';
 import { type Backoff, backoffText } from './pods/backoff.ts';
 import type { Pod } from './pods/pod.ts';
-import { BACKOFF_ANNOTATION } from './resources.ts';
+import { BACKOFF_ANNOTATION, BUILT_IN_CONTROLLER } from './resources.ts';
 import { endEvents, podEvents, suspensionEvent, UNKNOWN_MODE_EVENT } from './status/events.ts';
 import { type JobStatus, readJobStatus, statusJson } from './status/job-status.ts';
 import { type NextStatus, nextStatus } from './status/next-status.ts';
@@ -152,10 +152,11 @@ function unreadableFields(job: KubeObject, problems: readonly Finding[]): readon
  * reaches the same counts.
  */
 export function evaluateJob(input: EvaluationInput): JobEvaluation {
-  const { job } = input;
+  const { job, managedBy = MANAGED_BY } = input;
   const problems: Finding[] = [];
   const read = { spec: readJobSpec(job, problems), status: readJobStatus(job, problems) };
-  if (textMember(job.spec, 'managedBy') !== MANAGED_BY) return resting(input, 'skipped');
+  if ((textMember(job.spec, 'managedBy') ?? BUILT_IN_CONTROLLER) !== managedBy)
+    return resting(input, 'skipped');
   if (problems.length > 0) return { ...resting(input, 'invalid'), findings: unreadableFields(job, problems) };
   if (isFinished(read.status)) return finishedJob(input, read);
   const rejections = validateJob(job);

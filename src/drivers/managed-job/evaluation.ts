@@ -11,6 +11,8 @@ export interface EvaluationInput {
    */
   readonly pods: readonly KubeObject[];
   readonly now: Instant;
+  /** Jobs with a different `spec.managedBy` are ignored. Defaults to Minutehand's value. */
+  readonly managedBy?: string;
   /** Returns the pods' problem. A failure that deletes the pods keeps it in its message. */
   readonly findCause?: () => string | undefined;
   /** Names of other pods in the namespace. */

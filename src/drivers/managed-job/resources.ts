@@ -4,6 +4,9 @@ export const DRIVER_ID = 'managed-jobs';
 export const MANAGED_LABEL = 'minutehand.dev/managed-job';
 export const MANAGED_LABEL_VALUE = 'true';
 
+/** The default of `spec.managedBy`. */
+export const BUILT_IN_CONTROLLER = 'kubernetes.io/job-controller';
+
 export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
 
 /** The key of both the annotation and the label that hold a pod's completion index. */

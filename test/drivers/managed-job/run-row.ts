@@ -17,7 +17,7 @@ export function at(time: string): Instant {
 export function evaluateRow(row: CaseRow, managedBy?: string): ByVerb {
   const settings = { managedBy: managedBy ?? 'kubernetes.io/job-controller' };
   const job = jobOf(row, managedBy);
-  return byVerb(evaluateJob({ job, pods: podsOf(row), now: at(row.now), settings }));
+  return byVerb(evaluateJob({ job, pods: podsOf(row), now: at(row.now), ...settings }));
 }
 
 /** The input for a pass at 08:00 over a managed Job that started at 07:30. */
