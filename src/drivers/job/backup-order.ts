@@ -36,18 +36,9 @@ export function evaluateBackupJob(source: SourcedObject, input: DriverInput): Or
   // An existing or recorded Job proves that this driver owns the order, regardless of the BackupClass.
   const job = findJob(order, input);
   if (job.state === 'own' && job.pinned) {
-    const { pinned } = job;
-    const all = [...facts, strategyFact(pinned), ...startedFacts(order)];
-    return (
-      planBlocked(order, input, all) ?? {
-        state: 'hasJob',
-        order,
-        job: job.job,
-        pinned,
-        backup: spec,
-        facts: all,
-      }
-    );
+    const all = [...facts, strategyFact(job.pinned), ...startedFacts(order)];
+    const running = { order, job: job.job, pinned: job.pinned, backup: spec, facts: all };
+    return planBlocked(order, input, all) ?? { state: 'hasJob', ...running };
   }
   const recorded = planRecordedResult(order);
   if (recorded !== undefined) return planBlocked(order, input, facts) ?? recorded;

@@ -51,6 +51,7 @@ function isObstructed({ status }: KubeObject): boolean {
 /** A BackupJob belongs to the Plan whose uid is its controller. A BackupJob without a slot is a manual run. */
 export function readRun(run: KubeObject, plan: KubeObject): Run | undefined {
   if (!isControlledBy(run, plan.metadata.uid)) return undefined;
+  // The name gives the slot only to the minute.
   const slot =
     parseInstant(slotMark(run, plan) ?? '') ?? slotFromMinuteName(run.metadata.name, plan.metadata.name);
   const finishedAt = timeOf(readTime(run.status, 'completedAt'));

@@ -76,6 +76,7 @@ function jobLabels({ metadata: { name, uid = '' } }: KubeObject): Readonly<Recor
   return {
     'batch.kubernetes.io/controller-uid': uid,
     'batch.kubernetes.io/job-name': name,
+    // Legacy labels that the API server still sets.
     'controller-uid': uid,
     'job-name': name,
   };
