@@ -20,7 +20,7 @@ function oneOf(first: string, second: string): readonly Rule[] {
 }
 
 /** The rules of Flux's CRDs that go beyond the types of their fields. */
-export const GITOPS_RULES: Readonly<Record<string, readonly Rule[]>> = {
+const GITOPS_RULES: Readonly<Record<string, readonly Rule[]>> = {
   HelmReleaseSpec: [
     ...oneOf('chart', 'chartRef'),
     pattern('releaseName', /^.{1,53}$/, 'must have at most 53 characters'),

@@ -43,7 +43,7 @@ function endsOf(runs: readonly Run[], wanted: Run['phase']): readonly Instant[] 
 }
 
 /** Adds finished runs to the recorded results. A run counts once, and still counts after it is pruned. */
-export function resultFields(plan: KubeObject, runs: readonly Run[]): JsonObject {
+function resultFields(plan: KubeObject, runs: readonly Run[]): JsonObject {
   const before = recordedResults(plan);
   const success = latestOf([...endsOf(runs, 'succeeded'), before.success]);
   const failed = endsOf(runs, 'failed');

@@ -22,7 +22,7 @@ const MAX_STEPS = 10_000;
 const MAX_WORK = 512 * 1024;
 
 /** Limits rendering by counting operations, because a timeout would not be deterministic. */
-export interface TemplateBudget {
+interface TemplateBudget {
   readonly step: () => void;
   readonly work: (amount: number) => void;
 }
@@ -36,7 +36,7 @@ function limit(most: number, problem: string): (amount: number) => void {
   };
 }
 
-export function newTemplateBudget(): TemplateBudget {
+function newTemplateBudget(): TemplateBudget {
   const step = limit(MAX_STEPS, `the templates take more than ${MAX_STEPS} steps`);
   return {
     step: () => step(1),
@@ -50,13 +50,13 @@ type Work = TemplateBudget['work'];
  * Charges the cost of stringifying or comparing a value, including nested lists.
  * @param depth the nesting level; each level stringifies the value again
  */
-export function chargeForValue(value: unknown, work: Work, depth = 1): void {
+function chargeForValue(value: unknown, work: Work, depth = 1): void {
   work(typeof value === 'string' ? value.length : depth);
   if (Array.isArray(value)) for (const item of value) chargeForValue(item, work, depth + 1);
 }
 
 /** Like `chargeForValue`, but includes object keys and values. */
-export function chargeForDeepValue(value: unknown, work: Work): void {
+function chargeForDeepValue(value: unknown, work: Work): void {
   work(typeof value === 'string' ? value.length : 1);
   if (Array.isArray(value)) for (const item of value) chargeForDeepValue(item, work);
   else if (isObject(value)) {
@@ -68,13 +68,13 @@ export function chargeForDeepValue(value: unknown, work: Work): void {
 }
 
 /** Charges for the top-level entries of a list or object. */
-export function chargeForEntries(value: unknown, work: Work): void {
+function chargeForEntries(value: unknown, work: Work): void {
   if (Array.isArray(value)) work(value.length);
   else if (typeof value === 'object' && value !== null) work(Object.keys(value).length);
   work(1);
 }
 
-export function lengthOf(value: unknown): number {
+function lengthOf(value: unknown): number {
   return typeof value === 'string' || Array.isArray(value) ? value.length : 1;
 }
 
