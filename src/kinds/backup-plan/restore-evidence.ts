@@ -7,6 +7,7 @@ import {
   backupsOfPlan,
   isOfSameApplication,
   planNameOf,
+  planOfRunName,
   type ReadyBackup,
 } from '#backups/plan-backups.ts';
 import { type PlanSettings, planSettingText } from '#backups/plan-settings.ts';
@@ -69,7 +70,7 @@ function failedRestore(
   const isOwn = (restore: KubeObject): boolean => {
     const backup = referents.find(BACKUP, namespace, backupNameOf(restore));
     if (backup.state === 'found') return planNameOf(backup.object) === name;
-    return backupNameOf(restore).replace(/-\d+$/, '') === name;
+    return planOfRunName(backupNameOf(restore)) === name;
   };
   const [last] = (restores.state === 'read' ? restores.objects : [])
     .filter((one) => ['succeeded', 'failed'].includes(orderPhase(one)) && isOwn(one))

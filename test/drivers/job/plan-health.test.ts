@@ -53,6 +53,15 @@ test('a failed restore is a failure for a day, and then a warning until a restor
   expect(await reasonAfter(site)).toBe('Succeeded');
 });
 
+test('a failed restore of a manual Backup that no longer exists is a failure of its Plan', async () => {
+  const site = await new BackupCluster().days(1);
+  site.restore('first');
+  const spec = { backupRef: { name: `${site.first('Plan').metadata.name}-29000000-manual` } };
+  const status = { phase: 'Failed', completedAt: formatInstant(site.now) };
+  site.store.edit(keyOf(site.first('RestoreJob')), (old) => ({ ...old, spec, status }));
+  expect(await site.health()).toMatchObject({ reason: 'RestoreFailed' });
+});
+
 test('the slots of a suspended Plan raise no alarm after it is resumed', async () => {
   const site = await new BackupCluster().days(1);
   site.annotate(site.first('Plan'), { suspend: 'true' });
