@@ -5,9 +5,10 @@ import { coverage } from '#app/coverage/coverage.ts';
 import { diff } from '#app/diff/diff.ts';
 import type { DiffOptions } from '#app/diff/request.ts';
 import type { SideSource } from '#app/diff/side.ts';
+import { EXIT, EXIT_BY_ERROR, EXIT_BY_STATUS } from '#app/exit-code.ts';
 import { type ImportOptions, importBackups } from '#app/import/import-backups.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
-import type { ClusterStoreRef, DirectoryStoreRef, StoreRef } from '#app/load/session.ts';
+import type { Call, ClusterStoreRef, DirectoryStoreRef, StoreRef } from '#app/load/session.ts';
 import { adopt, adoptMany } from '#app/manual/adopt.ts';
 import { type BackfillOptions, backfill } from '#app/manual/backfill.ts';
 import { type RestoreOptions, restore } from '#app/manual/restore.ts';
@@ -29,14 +30,16 @@ import {
   invalidOptions,
   MinutehandError,
   type Notice,
+  notice,
   type ResultStatus,
   type UseCaseResult,
 } from '#app/result.ts';
-import type { SinkPorts } from '#app/sinks/sink.ts';
+import { recordTick, type Sink, type SinkPorts, sendToSinks } from '#app/sinks/sink.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
+import { reconcileStore, type ReconcileOptions as TickOptions } from '#app/tick/reconcile.ts';
+import type { TickResult } from '#app/tick/run-tick.ts';
 import { type ValidateOptions, validate } from '#app/validate/validate.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { type ReconcileOptions, reconcileWithSinks } from './library-tick.ts';
 import { nodePorts } from './node-ports.ts';
 import { nodeProblem } from './node-version.ts';
 
@@ -65,7 +68,6 @@ export type {
   ManifestSource,
   NextOptions,
   PlanOptions,
-  ReconcileOptions,
   RestoreOptions,
   RunOptions,
   SideSource,
@@ -131,6 +133,25 @@ export function captureStore(file: string): Extract<StoreRef, { kind: 'capture' 
   return check('', schemas.store, { kind: 'capture', file });
 }
 
+export type ReconcileOptions = TickOptions & { readonly sinks?: readonly Sink[] | undefined };
+
+/** Runs a tick, and reports it to the sinks with the exit code that the command would have. */
+async function reconcileWithSinks(call: Call<ReconcileOptions, Ports & SinkPorts>): Promise<TickResult> {
+  const { ports } = call;
+  const { sinks = [], dryRun } = call.options;
+  if (sinks.length === 0 || dryRun !== undefined) return reconcileStore(call);
+  const { observer, finish } = recordTick(ports.clock);
+  const report = async (code: number = EXIT.failed) =>
+    (await sendToSinks(sinks, finish(code), ports)).map((note) => notice(note));
+  const result = await reconcileStore(call, observer).catch(async (error: unknown) => {
+    if (error instanceof MinutehandError) error.notices.push(...(await report(EXIT_BY_ERROR[error.code])));
+    else await report();
+    throw error;
+  });
+  const notes = await report(EXIT_BY_STATUS[result.status]);
+  return { ...result, notices: [...(result.notices ?? []), ...notes] };
+}
+
 export type Minutehand = ReturnType<typeof createMinutehand>;
 
 /** Returns one method per command. A call that cannot produce a result rejects with a `MinutehandError`. */
@@ -140,7 +161,7 @@ export function createMinutehand(options: MinutehandOptions = {}) {
   const { cwd = process.cwd(), env = process.env, ...rest } = check('options', schemas.hostOptions, options);
   const overrides = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
 
-  async function call<Data>(
+  async function withPorts<Data>(
     { signal: stop = new AbortController().signal }: Abortable,
     useCase: (ports: Ports & SinkPorts) => Promise<UseCaseResult<Data>>,
   ): Promise<Result<Data>> {
@@ -151,76 +172,78 @@ export function createMinutehand(options: MinutehandOptions = {}) {
     return { data: document(), status, diagnostics, notices };
   }
 
+  const onStore = <Options extends Abortable, Data>(
+    ref: StoreRef,
+    options: Options,
+    useCase: (call: Call<Options, Ports & SinkPorts>) => Promise<UseCaseResult<Data>>,
+  ) => withPorts(options, (ports) => useCase({ ports, ref, options }));
+
   const methods = {
     /** Decides one tick without writing. */
-    plan: (store: StoreRef, options: Abortable<PlanOptions> = {}) =>
-      call(options, (ports) => plan(ports, store, options)),
+    plan: (store: StoreRef, options: Abortable<PlanOptions> = {}) => onStore(store, options, plan),
     /** Decides and applies one tick. */
     reconcile: (store: StoreRef, options: Abortable<ReconcileOptions> = {}) =>
-      call(options, (ports) => reconcileWithSinks(ports, store, options)),
+      onStore(store, options, reconcileWithSinks),
     /** Shows how a change affects schedules. */
     diff: (base: SideSource, head: ManifestSource, options: Abortable<DiffOptions> = {}) =>
-      call(options, (ports) => diff(ports, base, head, options)),
+      withPorts(options, (ports) => diff(ports, base, head, options)),
     /** Checks manifests offline. */
     validate: (manifests: ManifestSource, options: Abortable<ValidateOptions> = {}) =>
-      call(options, (ports) => validate(ports, manifests, options)),
+      withPorts(options, (ports) => validate(ports, manifests, options)),
     /** Reports the health of every schedule, worst first. */
-    status: (store: StoreRef, options: Abortable<StatusOptions> = {}) =>
-      call(options, (ports) => status(ports, store, options)),
+    status: (store: StoreRef, options: Abortable<StatusOptions> = {}) => onStore(store, options, status),
     /** Lists claims and databases with their backups, worst first. */
     coverage: (store: StoreRef, options: Abortable<CommonOptions> = {}) =>
-      call(options, (ports) => coverage(ports, store, options)),
+      withPorts(options, (ports) => coverage(ports, store, options)),
     /** Forecasts upcoming slots. */
-    next: (store: StoreRef, options: Abortable<NextOptions> = {}) =>
-      call(options, (ports) => next(ports, store, options)),
+    next: (store: StoreRef, options: Abortable<NextOptions> = {}) => onStore(store, options, next),
     /** Lays out past and future slots on a calendar. */
     timeline: (store: StoreRef, options: Abortable<TimelineOptions> = {}) =>
-      call(options, (ports) => timeline(ports, store, options)),
+      onStore(store, options, timeline),
     /** Simulates ticks in memory. */
     simulate: (store: StoreRef, options: Abortable<SimulateOptions> = {}) =>
-      call(options, (ports) => simulateStore(ports, store, options)),
+      onStore(store, options, simulateStore),
     /** Explains a schedule, BackupJob, RestoreJob or managed Job. Here and below, `name` is `KIND/NAME`. */
     explain: (store: StoreRef, name: string, options: Abortable<CommonOptions> = {}) =>
-      call(options, (ports) => explainObject(ports, store, name, options)),
+      onStore(store, options, (call) => explainObject(call, name)),
     /** Lists Backups, newest first. */
     getBackups: (store: StoreRef, options: Abortable<BackupsOptions> = {}) =>
-      call(options, (ports) => listBackups(ports, store, options)),
+      onStore(store, options, listBackups),
     /** Lists the handed-over schedules. */
     getHandovers: (store: StoreRef, options: Abortable<CommonOptions> = {}) =>
-      call(options, (ports) => listHandovers(ports, store, options)),
+      onStore(store, options, listHandovers),
     /** Records a tick's input, for `captureStore`. */
-    capture: (store: StoreRef, options: Abortable<CommonOptions> = {}) =>
-      call(options, (ports) => capture(ports, store, options)),
+    capture: (store: StoreRef, options: Abortable<CommonOptions> = {}) => onStore(store, options, capture),
     /** Runs a schedule once, now. */
     run: (store: StoreRef, name: string, options: Abortable<RunOptions & WaitOptions> = {}) =>
-      call(options, (ports) => runSchedule(ports, store, name, options)),
+      onStore(store, options, (call) => runSchedule(call, name)),
     /** Creates a RestoreJob for the named Backup. */
     restore: (store: StoreRef, backup: string, options: Abortable<RestoreOptions> = {}) =>
-      call(options, (ports) => restore(ports, store, backup, options)),
+      onStore(store, options, (call) => restore(call, backup)),
     /** Requests a restore test of the named Backup. */
     verify: (store: StoreRef, backup: string, options: Abortable<VerifyOptions> = {}) =>
-      call(options, (ports) => verifyBackup(ports, store, backup, options)),
+      onStore(store, options, (call) => verifyBackup(call, backup)),
     /** Rebuilds Backups from the storage of the cluster's Plans. */
     importBackups: (store: StoreRef, options: Abortable<ImportOptions> = {}) =>
-      call(options, (ports) => importBackups(ports, store, options)),
+      onStore(store, options, importBackups),
     /** Creates runs for missed slots. */
     backfill: (store: StoreRef, name: string, options: Abortable<BackfillOptions>) =>
-      call(options, (ports) => backfill(ports, store, name, options)),
+      onStore(store, options, (call) => backfill(call, name)),
     suspend: (store: StoreRef, name: string, options: Abortable<WriteOptions> = {}) =>
-      call(options, (ports) => setSuspended(ports, store, name, true, options)),
+      onStore(store, options, (call) => setSuspended(call, name, true)),
     resume: (store: StoreRef, name: string, options: Abortable<WriteOptions> = {}) =>
-      call(options, (ports) => setSuspended(ports, store, name, false, options)),
+      onStore(store, options, (call) => setSuspended(call, name, false)),
     /** Takes over a schedule from another controller. */
     adopt: (store: StoreRef, name: string, options: Abortable<WriteOptions> = {}) =>
-      call(options, (ports) => adopt(ports, store, name, options)),
+      onStore(store, options, (call) => adopt(call, name)),
     adoptMany: (
       store: StoreRef,
-      which: Parameters<typeof adoptMany>[2],
+      which: Parameters<typeof adoptMany>[1],
       options: Abortable<WriteOptions> = {},
-    ) => call(options, (ports) => adoptMany(ports, store, which, options)),
+    ) => onStore(store, options, (call) => adoptMany(call, which)),
     /** Sends a test message to the notification sinks of `config`. */
     testNotifications: (options: Abortable<TestNotificationOptions> = {}) =>
-      call(options, (ports) => testNotifications(ports, options)),
+      withPorts(options, (ports) => testNotifications(ports, options)),
   };
   return checkMethods(methods, schemas.SIGNATURES);
 }

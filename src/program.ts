@@ -17,11 +17,7 @@ let outputFailed = false;
 function isStopped(): boolean {
   if (!listening) {
     listening = true;
-    for (const signal of ['SIGTERM', 'SIGINT'] as const) {
-      process.once(signal, () => {
-        stop.abort();
-      });
-    }
+    for (const signal of ['SIGTERM', 'SIGINT'] as const) process.once(signal, () => stop.abort());
   }
   return stop.signal.aborted;
 }
@@ -83,13 +79,7 @@ async function writeText(path: string, text: string): Promise<void> {
 function processIo(onLargeList: () => void): Io {
   const onPrompt = (text: string): boolean => process.stderr.write(`note: ${escapeText(text)}\n`);
   return {
-    ...nodePorts({
-      cwd: process.cwd(),
-      env: process.env,
-      stop: stop.signal,
-      onLargeList,
-      onPrompt,
-    }),
+    ...nodePorts({ cwd: process.cwd(), env: process.env, stop: stop.signal, onLargeList, onPrompt }),
     stdout: outputTo(process.stdout),
     stderr: outputTo(process.stderr),
     runtime: {
@@ -111,10 +101,8 @@ export async function runProgram(argv: readonly string[]): Promise<never> {
   // Only a simulation has a hot loop. Elsewhere, Turbofan costs more than it gains over Maglev, which Node 22 lacks.
   if (readsRepository && !argv.includes('simulate') && Number.parseInt(process.versions.node, 10) >= 24)
     process.getBuiltinModule('node:v8').setFlagsFromString('--no-turbofan');
-  const done = await runCli(
-    argv,
-    processIo(() => tuneV8(readsRepository)),
-  );
+  const io = processIo(() => tuneV8(readsRepository));
+  const done = await runCli(argv, io);
   await Promise.all([flush(process.stdout), flush(process.stderr)]);
   // Exit without waiting for heap teardown, keep-alive connections or DNS lookups.
   process.exit(outputFailed && done === 0 ? OUTPUT_FAILED_CODE : done);

@@ -58,8 +58,12 @@ export class MinutehandError extends Error {
   }
 }
 
-export function invalidOptions(message: string): MinutehandError {
-  return new MinutehandError('InvalidOptions', message);
+export function invalidOptions(message: string, details?: readonly string[]): MinutehandError {
+  return new MinutehandError('InvalidOptions', message, [], details);
+}
+
+export function rejected(message: string, diagnostics?: readonly Diagnostic[]): MinutehandError {
+  return new MinutehandError('Rejected', message, diagnostics);
 }
 
 export function diagnosticError(code: ErrorCode, diagnostics: readonly Diagnostic[]): MinutehandError {
@@ -86,9 +90,15 @@ export function didYouMean(name: string, known: readonly string[]): string {
   return nearest === undefined ? '' : `; did you mean ${nearest}?`;
 }
 
+/** Keeps one item per ID: the last, in the position of the first. */
+export function distinctBy<T>(items: readonly T[], idOf: (item: T) => string): T[] {
+  return [...new Map(items.map((item) => [idOf(item), item])).values()];
+}
+
 /** Joins the notices of several clusters or overlays. */
 export function distinctNotices(results: readonly Pick<UseCaseResult, 'notices'>[]): readonly Notice[] {
-  return [
-    ...new Map(results.flatMap(({ notices = [] }) => notices).map((one) => [one.message, one])).values(),
-  ];
+  return distinctBy(
+    results.flatMap(({ notices = [] }) => notices),
+    ({ message }) => message,
+  );
 }

@@ -4,7 +4,7 @@ import {
   type CommandContext,
   type TypedPositionalParameters,
 } from '@stricli/core';
-import type { ExitCode } from './exit-code.ts';
+import type { ExitCode } from '#app/exit-code.ts';
 import type { Io } from './io.ts';
 import { withErrorReporting } from './output/stderr.ts';
 /** A parsed command, ready to run. */
@@ -62,7 +62,9 @@ interface CommandDefinition<Flags> extends CommandHelp {
   readonly run: (flags: FlagValues<Flags>, io: Io, args: readonly string[]) => Promise<ExitCode>;
 }
 
-export function defineCommand<Flags extends object>(definition: CommandDefinition<Flags>): DefinedCommand {
+export function defineCommand<const Flags extends object>(
+  definition: CommandDefinition<Flags>,
+): DefinedCommand {
   const { brief, description, examples, exitCodes, positional, run } = definition;
   // The parser looks flags up by name. With a prototype, it would find `--constructor`.
   const flags = Object.setPrototypeOf({ ...definition.flags }, null);
@@ -81,3 +83,14 @@ export function defineCommand<Flags extends object>(definition: CommandDefinitio
   });
   return Object.assign(command, { examples, exitCodes });
 }
+
+export const INSPECTION_EXIT_CODES = {
+  1: 'no schedule could be read, or the named object was not found',
+  3: 'some files, lists or schedules could not be read',
+};
+
+export const SUSPENSION_EXIT_CODES = {
+  0: 'success, or no change was needed',
+  1: 'the schedule is defined in a manifest or was not found, or the state directory is locked',
+  3: 'nothing was written: the API server rejected the change, or the schedule changed after it was read',
+};

@@ -6,12 +6,11 @@ import {
   ExitCode as StricliCode,
   type StricliProcess,
 } from '@stricli/core';
-import { expandFlags, type FlagSyntax } from './args/argv.ts';
-import { commandFirst, SWITCHES, withOwnSpelling } from './args/habits.ts';
+import { EXIT, type ExitCode } from '#app/exit-code.ts';
+import { commandFirst, expandFlags, type FlagSyntax, SWITCHES, withOwnSpelling } from './args/argv.ts';
 import { usageText } from './args/usage-text.ts';
 import { loadCommands } from './commands.ts';
 import { type Context, type DefinedCommand, type Invocation, SHORT_FLAGS } from './define-command.ts';
-import { EXIT, type ExitCode } from './exit-code.ts';
 import type { Io } from './io.ts';
 import { startProgress } from './output/progress.ts';
 import { printNotice, retryReporter } from './output/stderr.ts';
@@ -36,7 +35,7 @@ function application(
           global: true,
           defaultForRouteMap: true,
           async run(_application, { result }) {
-            const { commandHelp, programHelp } = await import('./help/help-text.ts');
+            const { commandHelp, programHelp } = await import('./help-text.ts');
             const [program = '', asked = ''] = result.prefix;
             const target = commands.get(asked);
             this.process.stdout.write(
@@ -49,10 +48,7 @@ function application(
   );
 }
 
-const FORMS: FlagSyntax = {
-  switches: SWITCHES,
-  letters: new Map([...SHORT_FLAGS, ['h', 'help']]),
-};
+const FORMS: FlagSyntax = { switches: SWITCHES, letters: new Map([...SHORT_FLAGS, ['h', 'help']]) };
 
 /** Maps Stricli's exit code to ours. */
 function usageCode(code: number, io: Io, argv: readonly string[]): ExitCode {
@@ -103,7 +99,7 @@ function withTerminalFeedback(io: Io): Io {
 export async function runCli(argv: readonly string[], io: Io): Promise<number> {
   // The shell completion scripts call this hidden command.
   if (argv[0] === '__complete')
-    return (await import('./completion/answer.ts')).printCompletions(argv.slice(1), io);
+    return (await import('./completion/complete.ts')).printCompletions(argv.slice(1), io);
   const invocation = await readCommandLine(argv, io);
   return typeof invocation === 'function' ? invocation(withTerminalFeedback(io)) : invocation;
 }

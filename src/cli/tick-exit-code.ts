@@ -1,10 +1,10 @@
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import type { ResultStatus } from '#app/result.ts';
 import { type ChangeSet, hasChanges } from '#core/change/change-set.ts';
 import type { OrderState } from '#core/kind/driver.ts';
 import type { Diagnostic, DiagnosticCode } from '#core/model/diagnostic.ts';
 import type { failOnFlags } from './args/flags.ts';
 import type { FlagValues } from './define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from './exit-code.ts';
 
 /** Errors about the store. Every other error about an object means that it is invalid. */
 const NOT_INVALID: ReadonlySet<DiagnosticCode> = new Set([

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 
 /**
  * The import rules. A file may import from its own layer and from the prefixes listed for that layer.
- * The first matching row applies. The files directly in src/ wire the layers together and may import anything.
+ * The first matching row applies. The files directly in src/ wire the layers together and may import anything,
+ * except that only program.ts imports the command line.
  */
 const LAYERS = {
   '#core/': '',
@@ -58,7 +59,7 @@ const rowOf = (table: Record<string, string>, file: string) =>
   Object.entries(table).find(([pattern]) => prefixOf(file, pattern)) ?? ['', ''];
 
 function isAllowed(file: string, imported: string) {
-  if (!file.includes('/')) return true;
+  if (!file.includes('/')) return file === '#program.ts' || !imported.startsWith('#cli/');
   const [parent = '', order = ''] = rowOf(ORDER, file);
   const rank = (path: string) => order.split(' ').findIndex((name) => path.startsWith(`${parent}${name}/`));
   if (rank(file) >= 0 && rank(imported) > rank(file)) return false;
@@ -103,6 +104,7 @@ test.each([
   ['#store/directory/a.ts', '#store/cluster/b.ts'],
   ['#store/cluster/http/a.ts', '@kubernetes/client-node'],
   ['#app/a.ts', '#cli/run.ts'],
+  ['#index.ts', '#cli/run.ts'],
   ['#app/a.ts', '#store/cluster/b.ts'],
   ['#cli/a.ts', '#kinds/cron-job/index.ts'],
   ['#unlisted/a.ts', '#core/b.ts'],

@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { type BackupFields, newBackup } from '#backups/backup.ts';
 import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
+import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
@@ -88,7 +89,7 @@ export function planWorld(size: number, namespaces = 10): HistoryWorld {
   );
   const count = Math.ceil(540 * size);
   const runOf: HistoryWorld['runOf'] = (plan, slot) => {
-    const name = plans.runName(plan.metadata.name, slot);
+    const name = minuteRunName(plan.metadata.name, slot);
     const ready = {
       type: 'Ready',
       status: 'True',

@@ -3,9 +3,9 @@ import { diffJsonSchema } from '#analysis/diff/diff-schema.ts';
 import { statusJsonSchema } from '#analysis/health/status-schema.ts';
 import { notificationJsonSchema } from '#analysis/notify/notification-schema.ts';
 import { logLineJsonSchema } from '#analysis/telemetry/log-line-schema.ts';
-import { configJsonSchema } from '#app/config/config-schema.ts';
 import { changeSetJsonSchema } from '#core/change/change-set-schema.ts';
 import { REGISTRY } from '#test/support/registry.ts';
+import { configJsonSchema } from './config-schema.ts';
 import type { Generated } from './generated.ts';
 
 function schemaFile(path: string, make: () => object): Generated {

@@ -9,8 +9,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { isRunOfSlot } from '#core/run/ownership.ts';
 import type { WriteFailure } from '#store/port.ts';
-import { type Progress, recordChange } from './apply-progress.ts';
-import { createOnce } from './create-once.ts';
+import { createOnce, type Progress, recordChange } from './apply-progress.ts';
 
 const MAX_CLAIM_ATTEMPTS = 3;
 

@@ -1,7 +1,7 @@
 import type { AppliedOrder } from '#core/change/applied.ts';
 import type { OrderChanges } from '#core/change/change-set.ts';
 import { eventChange } from '#core/change/event.ts';
-import type { OrderEnd, OrderPlan, OrderStep, PartStep } from '#core/kind/driver.ts';
+import type { OrderEnd, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import {
   type EventChange,
   type OrderApply,
@@ -12,14 +12,21 @@ import {
   type Precondition,
   preconditionOf,
 } from '#core/model/change.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import type { WriteFailure } from '#store/port.ts';
-import { applyEvent } from './apply-event.ts';
+import { mapAt } from '#source/repository/fields.ts';
+import type { WriteFailure, WriteResult } from '#store/port.ts';
 import { applyPodBatch, type PodWrites, podBatchAt, removeFinalizersOrDelete } from './apply-pods.ts';
-import { failWrite, type Progress, recordChange, recordWrite } from './apply-progress.ts';
-import { createOnce } from './create-once.ts';
-import { writeStatus } from './write-status.ts';
+import {
+  applyEvent,
+  createOnce,
+  failWrite,
+  type Progress,
+  recordChange,
+  recordWrite,
+  skipIfStopped,
+  writeStatus,
+} from './apply-progress.ts';
 
 /** The state of applying one order's changes. */
 interface OrderProgress {
@@ -30,20 +37,17 @@ interface OrderProgress {
   /** The status fields of the latest status write. */
   written: JsonObject;
   /** The object that the latest create returned or found. */
-  made: KubeObject | undefined;
+  made?: KubeObject;
   readonly parts: PodWrites;
   /** Set if a rejected write ends the order early. It is recorded in place of the remaining writes. */
-  end: OrderEnd | undefined;
+  end?: OrderEnd | undefined;
 }
 
 /**
  * Applies an order's steps in sequence. A failed write leaves the remaining steps to the next tick. A
  * permanent rejection ends the order.
  */
-export async function applyOrder(
-  progress: Progress<OrderChanges>,
-  { work }: { readonly work: OrderPlan },
-): Promise<AppliedOrder> {
+export async function applyOrder(progress: Progress<OrderChanges>, work: OrderPlan): Promise<AppliedOrder> {
   const changes = progress.schedule;
   const { uid, resourceVersion } = changes;
   const order: OrderProgress = {
@@ -51,9 +55,7 @@ export async function applyOrder(
     work,
     version: { uid, resourceVersion },
     written: {},
-    made: undefined,
     parts: { versions: new Map(), missing: [] },
-    end: undefined,
   };
   await applySteps(order, changes);
   const { end } = order;
@@ -71,55 +73,38 @@ async function applySteps(order: OrderProgress, { changes }: OrderChanges): Prom
     if (change === undefined) break;
     const reason = halted ?? progress.stopReason();
     const batch = reason === undefined ? podBatchAt(work.steps, index) : [];
+    const write = () =>
+      batch.length > 0
+        ? applyPodBatch(progress, batch, order.parts)
+        : applyStep(order, change, work.steps[index]);
     if (reason !== undefined) recordChange(progress, change, 'skipped', reason);
-    else if (!(await applyNext(order, change, { batch, step: work.steps[index] }))) halted = haltOf(order);
+    else if (!(await write())) halted = order.end?.detail ?? 'an earlier write failed';
     index += Math.max(1, batch.length);
   }
-  if (halted === undefined) await emitCreateFailure(order);
-}
-
-interface Next {
-  readonly step: OrderStep | undefined;
-  /** The steps that can be written together with this one. */
-  readonly batch: readonly PartStep[];
-}
-
-/** @returns whether to continue */
-async function applyNext(order: OrderProgress, change: OrderChange, { step, batch }: Next): Promise<boolean> {
-  if (batch.length > 0) return applyPodBatch(order.progress, batch, order.parts);
-  if (change.verb !== 'event') return applyStep(order, change, step);
-  await emitEvent(order, change);
-  return true;
-}
-
-function haltOf({ end }: OrderProgress): string {
-  return end === undefined ? 'an earlier write failed' : end.detail;
+  // Only the first pod that could not be created gets an event.
+  const [first] = order.parts.missing;
+  if (first && halted === undefined && progress.stopReason() === undefined)
+    await emit(order, first.step.failed(first.message));
 }
 
 /** Skips the event if some pods could not be created, because it would report them as created. */
-async function emitEvent({ progress, parts }: OrderProgress, change: EventChange): Promise<void> {
+async function emitEvent({ progress, parts }: OrderProgress, change: EventChange): Promise<true> {
   if (parts.missing.length === 0) await applyEvent(progress, change);
   else recordChange(progress, change, 'skipped', 'some objects could not be created');
+  return true;
 }
 
-/** Emits one event, for the first pod that could not be created. */
-async function emitCreateFailure({ progress, work, parts }: OrderProgress): Promise<void> {
-  const [first] = parts.missing;
+/** Emits an event that the plan does not include. */
+async function emit({ progress, work }: OrderProgress, event: OrderEnd['event']): Promise<void> {
   const { emitsEvents, changeSet } = progress.reconciliation;
-  if (first === undefined || !emitsEvents || progress.stopReason() !== undefined) return;
-  await applyEvent(
-    progress,
-    eventChange(work.source.object, first.step.failed(first.message), changeSet.now),
-  );
+  if (emitsEvents) await applyEvent(progress, eventChange(work.source.object, event, changeSet.now));
 }
 
 /** @returns whether to continue */
-function applyStep(
-  order: OrderProgress,
-  change: Exclude<OrderChange, EventChange>,
-  step: OrderStep | undefined,
-): Promise<boolean> {
+function applyStep(order: OrderProgress, change: OrderChange, step: OrderStep | undefined): Promise<boolean> {
   switch (change.verb) {
+    case 'event':
+      return emitEvent(order, change);
     case 'create':
       return applyCreate(order, change, step);
     case 'apply':
@@ -180,39 +165,26 @@ async function applyAnnotation(
     if (read.state === 'found' && read.object.metadata.uid === precondition.uid && isStill(read.object))
       result = await store.annotate(type, key, preconditionOf(read.object), annotations);
   }
-  if (!result.ok) {
-    const what = `${Object.keys(annotations).join(', ')} was not written`;
-    return (
-      (optional && skipIfDenied(progress, change, result.failure, what)) ||
-      fail(progress, change, result.failure)
-    );
-  }
-  if (isOwn) order.version = preconditionOf(result.object);
-  recordChange(progress, change, 'done');
-  return true;
+  const what = `${Object.keys(annotations).join(', ')} was not written`;
+  if (optional && !result.ok && skipIfDenied(progress, change, result.failure, what)) return true;
+  if (result.ok && isOwn) order.version = preconditionOf(result.object);
+  return record(progress, change, result);
 }
 
 async function applyOwnStatus(order: OrderProgress, change: OrderApply, optional = false): Promise<boolean> {
   const { progress, work, version } = order;
-  const { type, key, fields, before } = change;
-  const result = await writeStatus(progress.store, {
-    type,
-    key,
-    precondition: version,
-    fields,
-    before,
-    read: work.source.object,
-    annotations: change.annotations,
-  });
+  const { type, key, fields, before, annotations } = change;
+  const write = { type, key, precondition: version, fields, before, annotations };
+  const result = await writeStatus(progress.store, { ...write, read: work.source.object });
   if (!result.ok && optional && result.failure.kind === 'gone') {
     recordChange(progress, change, 'unnecessary', 'no status subresource');
     return true;
   }
-  if (!result.ok) return fail(progress, change, result.failure);
-  order.version = preconditionOf(result.object);
-  order.written = fields;
-  recordChange(progress, change, 'done');
-  return true;
+  if (result.ok) {
+    order.version = preconditionOf(result.object);
+    order.written = fields;
+  }
+  return record(progress, change, result);
 }
 
 /** If the CRD has no status subresource, the create has already stored the status. */
@@ -221,20 +193,16 @@ async function applyCreatedStatus({ progress, made }: OrderProgress, change: Ord
     recordChange(progress, change, 'skipped', 'the object was not created');
     return false;
   }
-  const status = isObject(made.status) ? made.status : {};
-  if (Object.entries(change.fields).every(([field, value]) => sameValue(status[field], value))) {
+  const { type, key, fields } = change;
+  if (hasFields(mapAt(made.status), fields)) {
     recordChange(progress, change, 'unnecessary', 'already up to date');
     return true;
   }
-  const result = await progress.store.applyStatus(
-    change.type,
-    change.key,
-    preconditionOf(made),
-    change.fields,
-  );
-  if (!result.ok) return fail(progress, change, result.failure);
-  recordChange(progress, change, 'done');
-  return true;
+  return record(progress, change, await progress.store.applyStatus(type, key, preconditionOf(made), fields));
+}
+
+function hasFields(status: JsonObject, fields: JsonObject): boolean {
+  return Object.entries(fields).every(([field, value]) => sameValue(status[field], value));
 }
 
 async function applyEnd(
@@ -249,9 +217,11 @@ async function applyEnd(
   return recordWrite(progress, change, result) === undefined;
 }
 
-function fail(progress: Progress<OrderChanges>, change: OrderChange, failure: WriteFailure): boolean {
-  failWrite(progress, change, failure);
-  return false;
+/** Records the result of a write, and returns whether it succeeded. */
+function record(progress: Progress<OrderChanges>, change: OrderChange, result: WriteResult): boolean {
+  if (result.ok) recordChange(progress, change, 'done');
+  else failWrite(progress, change, result.failure);
+  return result.ok;
 }
 
 async function applyCreate(
@@ -275,9 +245,9 @@ async function applyCreate(
 async function endOrder(order: OrderProgress, changes: OrderChanges, end: OrderEnd): Promise<boolean> {
   const { progress, work, version, written } = order;
   const { object } = work.source;
-  const status = { ...(isObject(object.status) ? object.status : {}), ...written };
+
   // A repeated rejection is already recorded.
-  if (Object.entries(end.status).every(([field, value]) => sameValue(status[field], value))) return true;
+  if (hasFields({ ...mapAt(object.status), ...written }, end.status)) return true;
   const change: OrderApply = {
     verb: 'apply',
     type: changes.type,
@@ -287,12 +257,7 @@ async function endOrder(order: OrderProgress, changes: OrderChanges, end: OrderE
     fields: end.status,
     before: written,
   };
-  const stopped = progress.stopReason();
-  if (stopped !== undefined) recordChange(progress, change, 'skipped', stopped);
-  else if (await applyOwnStatus(order, change)) {
-    const { emitsEvents, changeSet } = progress.reconciliation;
-    if (emitsEvents) await applyEvent(progress, eventChange(object, end.event, changeSet.now));
-    return true;
-  }
-  return false;
+  if (skipIfStopped(progress, change) || !(await applyOwnStatus(order, change))) return false;
+  await emit(order, end.event);
+  return true;
 }

@@ -9,8 +9,7 @@ import {
 import { keyId } from '#core/object/key.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store, WriteResult } from '#store/port.ts';
-import { type Progress, recordChange, recordWrite } from './apply-progress.ts';
-import { createOnce } from './create-once.ts';
+import { createOnce, type Progress, recordChange, recordWrite } from './apply-progress.ts';
 
 type PodProgress = Progress<OrderChanges>;
 
@@ -107,10 +106,8 @@ async function releaseOrDeletePod(
   let result = await removeFinalizersOrDelete(store, change, precondition);
   if (!result.ok && result.failure.kind === 'conflict') {
     const read = await store.get(type, key);
-    if (
-      read.state === 'missing' ||
-      (read.state === 'found' && read.object.metadata.uid !== precondition.uid)
-    ) {
+    const isReplaced = read.state === 'found' && read.object.metadata.uid !== precondition.uid;
+    if (read.state === 'missing' || isReplaced) {
       recordChange(progress, change, 'unnecessary', 'already deleted');
       return undefined;
     }

@@ -1,19 +1,31 @@
 import type { Entry } from '#core/decide/settle.ts';
-import { allRunsExist } from '#core/decide/still-due.ts';
+import { allRunsExist, slotStillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import { fallbackAnnotations, withAnnotatedAnchor } from '#core/kind/annotated-anchor.ts';
 import { isHandedOver, writableFields } from '#core/kind/handover.ts';
 import type { ScheduleKind, SettledSlot } from '#core/kind/kind.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
-import { type ApplyChange, preconditionOf } from '#core/model/change.ts';
+import {
+  isUnrecorded,
+  leftoverUnrecordedRuns,
+  markRecordedChange,
+  markRecordedPatch,
+} from '#core/kind/unrecorded.ts';
+import { type AnnotateChange, type ApplyChange, type Change, preconditionOf } from '#core/model/change.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { controllerOf } from '#core/object/owner.ts';
 import type { CreateOutcome } from '#core/run/outcome.ts';
 import { baseCutoff } from '#core/slot/due-window.ts';
 import type { Store, WriteFailure, WriteResult } from '#store/port.ts';
-import { failWrite, type Progress, recordChange } from './apply-progress.ts';
-import { hasRunWithoutOwner, releaseRuns, runsToRelease } from './release-runs.ts';
-import { writeStatus } from './write-status.ts';
+import {
+  failWrite,
+  type Progress,
+  recordChange,
+  recordWrite,
+  skipIfStopped,
+  writeStatus,
+} from './apply-progress.ts';
 
 const MAX_RETRIES = 3;
 
@@ -58,36 +70,28 @@ async function writeSharedStatus(
   return result;
 }
 
-/** The status fields that were sent, and the object that the store returned. */
-interface WrittenStatus extends Pick<ApplyChange, 'type' | 'key'> {
-  readonly fields: JsonObject;
-  readonly object: KubeObject;
-}
-
-/** Where the anchor is stored, or why storing it failed. */
-type AnchorLocation =
-  | { readonly in: 'status' | 'annotation' }
-  | { readonly in: 'nowhere'; readonly failure: WriteFailure };
-
-/** Stores the anchor in an annotation if the installed CRD dropped its status field. Retries once after a conflict. */
+/**
+ * Stores the anchor in an annotation if the installed CRD dropped its status field. Retries once after a conflict.
+ * @param object the result of writing the status `fields`
+ * @returns where the anchor is stored, or why storing it failed
+ */
 async function holdAnchor(
   store: Store,
-  { type, key, fields, object }: WrittenStatus,
+  { type, key, fields }: ApplyChange,
+  object: KubeObject,
   rules: KindRules,
-): Promise<AnchorLocation> {
+): Promise<'status' | 'annotation' | WriteFailure> {
   const annotations = fallbackAnnotations(rules, fields, object);
-  if (annotations === undefined) return { in: 'status' };
-  const { uid = '', resourceVersion = '' } = object.metadata;
-  const result = await store.annotate(type, key, { uid, resourceVersion }, annotations);
-  if (result.ok) return { in: 'annotation' };
-  const { failure } = result;
-  const read = failure.kind === 'conflict' ? await store.get(type, key) : undefined;
-  if (read?.state !== 'found' || read.object.metadata.uid !== uid) return { in: 'nowhere', failure };
+  if (annotations === undefined) return 'status';
+  const precondition = preconditionOf(object);
+  const result = await store.annotate(type, key, precondition, annotations);
+  if (result.ok) return 'annotation';
+  const read = result.failure.kind === 'conflict' ? await store.get(type, key) : undefined;
+  if (read?.state !== 'found' || read.object.metadata.uid !== precondition.uid) return result.failure;
   const still = fallbackAnnotations(rules, fields, read.object);
-  if (still === undefined) return { in: 'annotation' };
-  const fresh = { uid, resourceVersion: read.object.metadata.resourceVersion ?? '' };
-  const again = await store.annotate(type, key, fresh, still);
-  return again.ok ? { in: 'annotation' } : { in: 'nowhere', failure: again.failure };
+  if (still === undefined) return 'annotation';
+  const again = await store.annotate(type, key, preconditionOf(read.object), still);
+  return again.ok ? 'annotation' : again.failure;
 }
 
 export const HANDED_BACK_MESSAGE = 'the schedule was handed back during the tick';
@@ -104,7 +108,8 @@ export async function applyStatus(
   const entry = decidedEntry(progress.reconciliation, progress.schedule.key);
   const releases = entry === undefined ? [] : runsToRelease(progress, entry, creates);
   const release = async (): Promise<boolean> => entry === undefined || releaseRuns(progress, entry, releases);
-  const active = hasRunWithoutOwner(releases) ? entry?.kind.rules.handover?.activeField : undefined;
+  const lacksOwner = releases.some(({ run }) => controllerOf(run) === undefined);
+  const active = lacksOwner ? entry?.kind.rules.handover?.activeField : undefined;
   if (change === undefined || active === undefined || progress.stopReason() !== undefined) {
     const isWritten = change === undefined || (await writeFullStatus(progress, change, creates));
     if (isWritten) await release();
@@ -120,11 +125,8 @@ export async function applyStatus(
   }
   const before = isObject(first.object.status) ? first.object.status : {};
   const fields = withFieldOf(before, change.fields, active);
-  return writeFullStatus(
-    progress,
-    { ...change, before, fields, precondition: preconditionOf(first.object) },
-    [],
-  );
+  const precondition = preconditionOf(first.object);
+  return writeFullStatus(progress, { ...change, before, fields, precondition }, []);
 }
 
 /** Copies the field `name` from `source` into `fields`, or removes it if `source` lacks it. */
@@ -144,11 +146,7 @@ async function writeFullStatus(
   creates: readonly CreateOutcome[],
   attempt?: WriteResult | 'handedBack',
 ): Promise<boolean> {
-  const stopped = progress.stopReason();
-  if (stopped !== undefined) {
-    recordChange(progress, change, 'skipped', stopped);
-    return false;
-  }
+  if (skipIfStopped(progress, change)) return false;
   const result = attempt ?? (await send(progress, change));
   if (result === 'handedBack') {
     recordChange(progress, change, 'unnecessary', HANDED_BACK_MESSAGE);
@@ -178,21 +176,12 @@ function send(
 /** @returns whether the anchor is stored where the next tick reads it */
 async function storeAnchor(progress: Progress, change: ApplyChange, object: KubeObject): Promise<boolean> {
   const rules = decidedEntry(progress.reconciliation, change.key)?.kind.rules;
-  const place =
-    rules === undefined
-      ? ({ in: 'status' } as const)
-      : await holdAnchor(progress.store, { ...change, object }, rules);
-  switch (place.in) {
-    case 'status':
-      recordChange(progress, change, 'done');
-      return true;
-    case 'annotation':
-      recordChange(progress, change, 'done', `${rules?.anchorAnnotation?.annotation ?? ''} records the slot`);
-      return true;
-    case 'nowhere':
-      failWrite(progress, change, place.failure);
-      return false;
-  }
+  const place = rules ? await holdAnchor(progress.store, change, object, rules) : 'status';
+  if (place === 'status') recordChange(progress, change, 'done');
+  else if (place === 'annotation')
+    recordChange(progress, change, 'done', `${rules?.anchorAnnotation?.annotation ?? ''} records the slot`);
+  else failWrite(progress, change, place);
+  return typeof place === 'string';
 }
 
 /** @returns the failure, if the anchor was not recorded */
@@ -211,15 +200,14 @@ async function recordAnchor(
   if (entry === undefined || moved === undefined) return changed;
   const read = await progress.store.get(type, key);
   if (read.state !== 'found' || read.object.metadata.uid !== precondition.uid) return changed;
-  const { resourceVersion = '' } = read.object.metadata;
-  const fresh = { uid: precondition.uid, resourceVersion };
+  const fresh = preconditionOf(read.object);
   const { kind, schedule } = entry;
   const fields = schedule.moveAnchor(withAnnotatedAnchor(kind.rules, read.object), moved);
   const force = isHandedOver(kind, read.object);
   const result = await progress.store.applyStatus(type, key, fresh, fields, undefined, force);
   if (!result.ok) return result.failure;
-  const place = await holdAnchor(progress.store, { type, key, fields, object: result.object }, kind.rules);
-  return place.in === 'nowhere' ? place.failure : undefined;
+  const place = await holdAnchor(progress.store, { ...change, fields }, result.object, kind.rules);
+  return typeof place === 'string' ? undefined : place;
 }
 
 /** The slot that fired, if all of its runs now exist. */
@@ -229,10 +217,55 @@ function settledSlot(
 ): SettledSlot | undefined {
   if (decision.state !== 'fire' || !allRunsExist(decision, creates)) return undefined;
   const { slot, next } = decision.owed;
-  return {
-    slot,
-    next,
-    plan: decision.plan,
-    basesAfter: baseCutoff(decision.timing, { anchor, pin, proved }, next),
-  };
+  const basesAfter = baseCutoff(decision.timing, { anchor, pin, proved }, next);
+  return { slot, next, plan: decision.plan, basesAfter };
+}
+
+/** A run whose owner reference or other fields are withheld until the status records its slot. */
+interface PendingRunRelease {
+  readonly run: KubeObject;
+  /** The planned change. Undefined for a run created in this tick, whose patch is reported with its create. */
+  readonly planned: AnnotateChange | undefined;
+}
+
+function isRelease(change: Change): change is AnnotateChange {
+  return change.verb === 'annotate' && change.reason === 'Recorded';
+}
+
+function runsToRelease(
+  { schedule }: Progress,
+  { runs, decision }: Entry,
+  creates: readonly CreateOutcome[],
+): readonly PendingRunRelease[] {
+  const changes: readonly Change[] = schedule.changes;
+  const due = slotStillDue(decision, creates);
+  const left = leftoverUnrecordedRuns(runs, due).flatMap((run) => {
+    const planned = changes.filter(isRelease).find(({ key }) => key.name === run.metadata.name);
+    return planned === undefined ? [] : [{ run, planned }];
+  });
+  const created = due === undefined ? creates.flatMap((one) => ('object' in one ? [one.object] : [])) : [];
+  return [...left, ...created.filter(isUnrecorded).map((run) => ({ run, planned: undefined }))];
+}
+
+/** @returns whether all runs were released. The next tick releases the others. */
+async function releaseRuns(
+  progress: Progress,
+  entry: Entry,
+  releases: readonly PendingRunRelease[],
+): Promise<boolean> {
+  const { store } = progress;
+  let isComplete = true;
+  for (const { run, planned } of releases) {
+    const change = planned ?? markRecordedChange(entry.kind, run);
+    if (skipIfStopped(progress, change)) {
+      isComplete = false;
+      continue;
+    }
+    const { type, key, precondition, annotations } = change;
+    const result = await (store.mergePatch?.(type, key, precondition.uid, markRecordedPatch(run, entry)) ??
+      store.annotate(type, key, precondition, annotations));
+    if (planned === undefined && (result.ok || result.failure.kind === 'gone')) continue;
+    if (recordWrite(progress, change, result) !== undefined) isComplete = false;
+  }
+  return isComplete;
 }

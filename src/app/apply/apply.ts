@@ -4,7 +4,7 @@ import { isOnlyRejected, isRejection, lacksJobPermission } from '#core/change/re
 import { slotStillDue } from '#core/decide/still-due.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Outcomes } from '#core/kind/kind.ts';
-import type { AnnotateChange, Change, DeleteChange } from '#core/model/change.ts';
+import type { Change, DeleteChange } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -14,14 +14,17 @@ import type { Waitlist } from '#core/reconcile/waitlist.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
-import { applyAnnotate } from './apply-annotate.ts';
 import { applyCreates, confirmHandover } from './apply-create.ts';
-import { applyDelete } from './apply-delete.ts';
-import { applyEvent } from './apply-event.ts';
+import { applyDelete, deleteReplacedRuns } from './apply-delete.ts';
 import { applyOrder } from './apply-order.ts';
-import { type Progress, type RunProtection, recordChange } from './apply-progress.ts';
+import {
+  applyAnnotate,
+  applyEvent,
+  type Progress,
+  type RunProtection,
+  recordChange,
+} from './apply-progress.ts';
 import { applyStatus, HANDED_BACK_MESSAGE } from './apply-status.ts';
-import { deleteReplacedRuns } from './replace-runs.ts';
 import { markAdmitted, refundUnusedBudget } from './reuse-budget.ts';
 
 export interface ApplyOptions {
@@ -29,7 +32,7 @@ export interface ApplyOptions {
   readonly isStopped?: () => boolean;
   /** Once true, history limits and retention are left to a later tick. That is not a failure. */
   readonly isOutOfTime?: () => boolean;
-  readonly onSchedule?: (done: number, total: number) => void;
+  readonly onSchedule?: ((done: number, total: number) => void) | undefined;
   /** If a write is rejected, spends its budget on a deferred write. If false, only the planned changes are applied. */
   readonly reuseBudget?: boolean;
   /** A write that is rejected because of its namespace or object is a warning, and not a failure. */
@@ -98,7 +101,7 @@ export async function applyChangeSet(
   const works: AppliedOrder[] = [];
   const applyOne = async (progress: Progress<OrderChanges>): Promise<void> => {
     const driven = reconciliation.works.get(keyId(progress.schedule.key));
-    if (driven !== undefined) works.push(await applyOrder(progress, driven));
+    if (driven !== undefined) works.push(await applyOrder(progress, driven.work));
     reportProgress();
   };
   const { first = [], claiming = [], cleanup = [] } = Object.groupBy(orders, phaseOf);
@@ -183,12 +186,7 @@ async function applySchedules(
         open.delete(progress);
         await refundUnusedBudget(progress, waitlist);
         const { schedule, applied, diagnostics: found } = progress;
-        results.push({
-          schedule,
-          verdict,
-          applied: isAdmitted ? applied.map(markAdmitted) : applied,
-          found,
-        });
+        results.push({ schedule, verdict, applied: isAdmitted ? applied.map(markAdmitted) : applied, found });
         reportProgress();
       });
     }
@@ -270,7 +268,8 @@ async function* applySchedule(progress: Progress, schedule: ScheduleChanges): As
   if (isUrgent) yield;
   yield;
   const removals = await applyRemovals(progress);
-  for (const change of schedule.changes.filter(isLeftoverMark)) await applyAnnotate(progress, change);
+  for (const change of schedule.changes)
+    if (change.reason === 'LeftoverMark') await applyAnnotate(progress, change);
   const settlement = reconciliation.settleWith(schedule, { ...firing, removals });
   for (const change of settlement?.events ?? [])
     if (reconciliation.isNewEvent?.(change) !== false) await applyEvent(progress, change);
@@ -278,10 +277,6 @@ async function* applySchedule(progress: Progress, schedule: ScheduleChanges): As
   return creates.some(({ state }) => state === 'skipped') && progress.halt.reason !== undefined
     ? { ...verdict, code: 'deferred', detail: progress.halt.reason }
     : verdict;
-}
-
-function isLeftoverMark(change: Change): change is AnnotateChange {
-  return change.reason === 'LeftoverMark';
 }
 
 /** Protects runs whose slot is not yet recorded in the status. */
@@ -311,7 +306,8 @@ async function applyRemovals(progress: Progress): Promise<readonly DeleteOutcome
     const why =
       whyKept(change, progress.protectedRuns.get(change.owner ?? progress.schedule.uid)) ??
       progress.cleanupStop();
-    outcomes.push(why === undefined ? await applyDelete(progress, change) : keep(progress, change, why));
+    if (why !== undefined) recordChange(progress, change, 'skipped', progress.stopReason() ?? why);
+    outcomes.push(why === undefined ? await applyDelete(progress, change) : { state: 'skipped' });
   }
   return outcomes;
 }
@@ -335,9 +331,4 @@ function skip(
   return changes.some(({ verb }) => verb === 'create')
     ? { ...verdict, code: 'deferred', detail: message }
     : verdict;
-}
-
-function keep(progress: Progress, change: DeleteChange, why: string): DeleteOutcome {
-  recordChange(progress, change, 'skipped', progress.stopReason() ?? why);
-  return { state: 'skipped' };
 }

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import { GUARD_NAMES } from '#analysis/diff/diff.ts';
-import { REJECTED_WRITES } from '#app/config/notifications.ts';
+import { REJECTED_WRITES } from '#app/config/parsers.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { strict } from './check.ts';
 

@@ -66,15 +66,14 @@ function listing<const Head extends z.core.$ZodShape>(head: Head) {
   ]);
 }
 
-function answer() {
-  const head = { ...type, namespace: z.string(), name: z.string() };
-  return z.discriminatedUnion('state', [
-    z.strictObject({ ...head, state: z.literal('found'), object: data }),
-    z.strictObject({ ...head, state: z.literal('missing') }),
-    z.strictObject({ ...head, state: z.literal('unserved') }),
-    z.strictObject({ ...head, state: z.literal('failed'), reason: z.string() }),
-  ]);
-}
+const key = { ...type, namespace: z.string(), name: z.string() };
+
+const answer = z.discriminatedUnion('state', [
+  z.strictObject({ ...key, state: z.literal('found'), object: data }),
+  z.strictObject({ ...key, state: z.literal('missing') }),
+  z.strictObject({ ...key, state: z.literal('unserved') }),
+  z.strictObject({ ...key, state: z.literal('failed'), reason: z.string() }),
+]);
 
 /** The shape of a capture. Its kind and version are checked separately. */
 export const CaptureFile = z.strictObject({
@@ -87,7 +86,7 @@ export const CaptureFile = z.strictObject({
   findings: z.strictObject({ input: z.array(diagnostic), store: z.array(diagnostic) }),
   failedReads: z.boolean(),
   lists: z.array(listing(type)),
-  found: z.array(answer()),
+  found: z.array(answer),
   labelled: z.array(listing({ ...type, namespace: z.string(), labels: texts })),
 });
 

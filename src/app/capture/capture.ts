@@ -1,12 +1,10 @@
 import { withOptions } from '#app/config/overrides.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { selectionOf } from '#app/load/select.ts';
-import { type StoreRef, withSession } from '#app/load/session.ts';
-import type { CommonOptions } from '#app/options.ts';
+import { type Call, withSession } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { notice, type UseCaseResult } from '#app/result.ts';
-import { evaluate, resultStatusOfReads } from '#app/tick/evaluate.ts';
-import { decideTick, wholeChangeSet } from '#app/tick/tick.ts';
+import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/tick/tick.ts';
 import { VERSION } from '#app/version.ts';
 import type { Capture } from '#core/capture/capture.ts';
 import { type RedactedCapture, toCaptureDocument } from '#core/capture/document.ts';
@@ -23,6 +21,9 @@ export interface CaptureResult extends UseCaseResult<RedactedCapture['document']
   readonly text: string;
 }
 
+const INEXACT =
+  'this capture gives a different plan than its source, because a masked value affects the result';
+
 /** Whether planning from the serialized capture gives the same change set. Masking a value can change it. */
 async function replaysTo(ports: Ports, text: string, expected: ChangeSet): Promise<boolean> {
   const { capture, config, store, input } = await openCapture(ports, 'the capture', text);
@@ -36,13 +37,11 @@ async function replaysTo(ports: Ports, text: string, expected: ChangeSet): Promi
 
 /** Records a tick's input and settings, with secrets masked. */
 export async function capture(
-  ports: Ports,
-  ref: StoreRef,
-  options: CommonOptions,
+  call: Call,
   serialize: (document: unknown) => string = canonicalJson,
 ): Promise<CaptureResult> {
-  return withSession({ ports, ref, options, scope: 'tick' }, async (session) => {
-    const { input, now, origin, kinds, drivers, notices, config, settings } = session;
+  return withSession({ ...call, scope: 'tick' }, async (session) => {
+    const { ports, options, input, now, origin, kinds, drivers, notices, config, settings } = session;
     const recorder = recordingStore(session.store);
     const evaluation = await evaluate({ ...session, store: recorder.store });
     const recording: Capture = {
@@ -60,26 +59,14 @@ export async function capture(
       findings: { input: input.diagnostics, store: evaluation.tick.diagnostics },
       failedReads: input.failedReads,
     };
-    const eventOwners = [
-      ...kinds.map(({ resource }) => resource),
-      ...drivers.flatMap(({ orders }) => orders),
-    ];
+    const eventOwners = [...kinds.map((kind) => kind.resource), ...drivers.flatMap(({ orders }) => orders)];
     const { document, masked } = toCaptureDocument(recording, new Set(eventOwners.map(typeId)));
     const text = serialize(document);
     const isExact = await replaysTo(ports, text, evaluation.changeSet);
     const values = masked === 0 ? 'no secrets detected' : `${plural(masked, 'value')} masked`;
-    notices.push(
-      notice(
-        `${values}; the file still contains names, labels, images and commands, so review it before sharing`,
-      ),
-    );
-    if (!isExact)
-      notices.push(
-        notice(
-          'this capture gives a different plan than its source, because a masked value affects the result',
-          'warning',
-        ),
-      );
+    const advice = 'the file still contains names, labels, images and commands, so review it before sharing';
+    notices.push(notice(`${values}; ${advice}`));
+    if (!isExact) notices.push(notice(INEXACT, 'warning'));
     return {
       status: isExact || evaluation.failedReads ? resultStatusOfReads(evaluation) : 'partial',
       diagnostics: evaluation.diagnostics.filter(

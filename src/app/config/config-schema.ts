@@ -3,17 +3,24 @@ import { dnsLabelProblem } from '#api/metadata.ts';
 import { quoted } from '#api/shown-value.ts';
 import type { Registry } from '#app/ports.ts';
 import { typeId } from '#core/model/observed.ts';
-import type { ResourceType } from '#core/object/resource.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { REQUIRED_SETTINGS, recordSchema } from '#operators/forecast/record.ts';
-import { REJECTED_WRITES, SINK_TYPES } from './notifications.ts';
-import { NAMESPACE_FIX, readDuration, readLeaseName, readReminder, readSelector } from './parsers.ts';
-import { LOG_FORMATS, urlProblem } from './telemetry.ts';
+import {
+  LOG_FORMATS,
+  MAX_COUNT,
+  NAMESPACE_FIX,
+  REJECTED_WRITES,
+  readDuration,
+  readLeaseName,
+  readReminder,
+  readSelector,
+  SINK_TYPES,
+  urlProblem,
+} from './parsers.ts';
 
 /** `manage` acts on objects, `observe` only forecasts, and `off` does not read them. */
-const MODES = ['manage', 'observe', 'off'] as const;
-const MAX_COUNT = 1_000_000;
+export const MODES = ['manage', 'observe', 'off'] as const;
 /** The notification state of all sinks must fit into one annotation. */
 const MAX_SINKS = 20;
 /** Longer waits make no sense for a tick that runs every minute. */
@@ -31,9 +38,7 @@ function problemOf(read: (text: string) => unknown): (text: string) => SettingPr
       read(text);
       return undefined;
     } catch (error) {
-      return {
-        what: ` is ${quoted(text)}, which ${error instanceof Error ? error.message : String(error)}`,
-      };
+      return { what: ` is ${quoted(text)}, which ${error instanceof Error ? error.message : error}` };
     }
   };
 }
@@ -49,6 +54,10 @@ function text(problem: (text: string) => SettingProblem | undefined, hints: z.co
       if (params !== undefined) context.issues.push({ code: 'custom', input: context.value, params });
     }),
   );
+}
+
+function described<Schema extends z.ZodMiniType>(schema: Schema, description: string) {
+  return z.optional(schema.check(z.describe(description)));
 }
 
 function duration(description: string, read: (text: string) => number = readDuration) {
@@ -72,19 +81,13 @@ function zoneProblem(name: string): SettingProblem | undefined {
 
 function namespaceProblem(name: string): SettingProblem | undefined {
   if (dnsLabelProblem(name) === undefined) return undefined;
-  return {
-    what: ` is ${quoted(name)}, which is not a valid namespace`,
-    fix: NAMESPACE_FIX,
-  };
+  return { what: ` is ${quoted(name)}, which is not a valid namespace`, fix: NAMESPACE_FIX };
 }
 
 function namespaces(description: string) {
   const name = text(namespaceProblem, { pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', maxLength: 63 });
   return z.array(name).check(
-    z.meta({
-      description,
-      minItems: 1,
-    }),
+    z.meta({ description, minItems: 1 }),
     z.check(({ value, issues }) => {
       const params = {
         what: ' is empty',
@@ -96,28 +99,11 @@ function namespaces(description: string) {
 }
 
 function texts(description: string) {
-  return z.optional(z.array(z.string()).check(z.describe(description)));
+  return described(z.array(z.string()), description);
 }
 
 function count(description: string) {
   return z.optional(z.int().check(z.minimum(0), z.maximum(MAX_COUNT), z.describe(description)));
-}
-
-function modeOf(kind: string) {
-  const description = `Whether to run (manage), only forecast (observe) or ignore (off) each ${kind}`;
-  return z.optional(z.enum(MODES).check(z.describe(description)));
-}
-
-function driverModeOf(orders: readonly ResourceType[]) {
-  const kinds = orders.map(({ kind }) => kind).join(', ');
-  const description = `Whether the built-in driver executes (manage), only forecasts (observe) or ignores (off) these kinds: ${kinds}`;
-  return z.optional(z.enum(MODES).check(z.describe(description)));
-}
-
-function retentionOf(run: string, owner: string) {
-  const description = `Whether to delete a ${run} that exceeds the retention of its ${owner}`;
-  const retention = z.optional(z.enum(['manage', 'observe']).check(z.describe(description)));
-  return z.optional(z.strictObject({ retention }));
 }
 
 function kindSection(kind: string, settings: Registry['kinds'][number]['settings'] = {}) {
@@ -134,38 +120,9 @@ function kindSection(kind: string, settings: Registry['kinds'][number]['settings
   return z.optional(z.strictObject({ startingDeadlineSeconds: seconds, ...Object.fromEntries(fields) }));
 }
 
-function sectionFields() {
-  const dst = z
-    .literal('safe')
-    .check(z.describe('Handle daylight saving changes like Vixie cron: no skipped or repeated runs'));
-  const zone = text(zoneProblem, {
-    description: 'Time zone for CronJobs that do not set one (default: UTC)',
-    examples: ['Europe/Berlin'],
-  });
-  return {
-    defaults: {
-      timeZone: z.optional(zone),
-      grace: duration('Allowance for a late tick (default: 90s)'),
-      dst: z.optional(dst),
-    },
-    budgets: {
-      maxCreates: count('Maximum runs to create per tick'),
-      maxCreatesPerLane: count('Maximum runs to create per tick for one repository, cluster or BackupClass'),
-      maxDeletes: count('Maximum runs to delete per tick'),
-      cleanupTime: duration(
-        'Time into a tick at which sweeps, history limits and retention stop (default: none)',
-        readWait(1),
-      ),
-      healthTime: duration(
-        'Time into a tick at which reading health and sending notifications stop (default: none)',
-        readWait(1),
-      ),
-    },
-    retries: {
-      budget: duration('Total time per tick for retries (default: 20s)', readWait(0)),
-      timeout: duration('Timeout for one API request (default: 10s)', readWait(1)),
-    },
-  };
+function retentionOf(run: string, owner: string) {
+  const description = `Whether to delete a ${run} that exceeds the retention of its ${owner}`;
+  return z.optional(z.strictObject({ retention: described(z.enum(['manage', 'observe']), description) }));
 }
 
 /** The error message leaves out the URL, which may be secret. */
@@ -194,46 +151,46 @@ function forecastKinds({ kinds, forecastRecords }: Registry) {
         });
     }),
   );
-  return z
-    .array(entry)
-    .check(z.describe('Additional forecast-only kinds, and overrides of the built-in ones'));
+  return described(z.array(entry), 'Additional forecast-only kinds, and overrides of the built-in ones');
 }
 
-function charts() {
-  const described = (description: string) => z.string().check(z.minLength(1), z.describe(description));
+function repositoryFields() {
+  const name = z.string().check(z.minLength(1));
   const release = z.strictObject({
-    path: described('Directory of the chart, relative to the root of the repository'),
+    path: name.check(z.describe('Directory of the chart, relative to the root of the repository')),
     values: texts('Values files, relative to the root of the repository. Later files take precedence.'),
     set: texts("Arguments for Helm's --set, such as image.tag=ci"),
-    releaseName: z.optional(described("Name of the release (default: the chart's name)")),
-    namespace: z.optional(described('Namespace of the release (default: default)')),
+    releaseName: described(name, "Name of the release (default: the chart's name)"),
+    namespace: described(name, 'Namespace of the release (default: default)'),
   });
-  return z
-    .array(release)
-    .check(
-      z.describe(
-        'Releases of local charts, each with path, values, set, releaseName and namespace (default: discovered)',
-      ),
-    );
+  return {
+    entries: texts('Entry points for --repo, relative to its root (default: discovered)'),
+    charts: described(
+      z.array(release),
+      'Releases of local charts, each with path, values, set, releaseName and namespace (default: discovered)',
+    ),
+    urls: texts('Additional URLs by which Flux and Argo CD objects refer to this repository'),
+    revisions: texts('Additional branches and tags that stand for the files being read'),
+    apiVersions: texts(
+      'API versions that charts see in addition to those in the repository, such as monitoring.coreos.com/v1',
+    ),
+    kubeVersion: described(z.string(), "Kubernetes version that charts see (default: Helm's)"),
+  };
 }
 
 function telemetryFields() {
-  const format = z
-    .enum(LOG_FORMATS)
-    .check(z.describe('Log format (default: auto, which is json in a pod and text elsewhere)'));
   return {
-    logFormat: z.optional(format),
-    health: z.optional(
-      z
-        .boolean()
-        .check(
-          z.describe('Also push the health of each schedule, and keep its run history (default: false)'),
-        ),
+    logFormat: described(
+      z.enum(LOG_FORMATS),
+      'Log format (default: auto, which is json in a pod and text elsewhere)',
     ),
-    tenantHistory: z.optional(
-      z
-        .boolean()
-        .check(z.describe('Copy the run history of each namespace into that namespace (default: false)')),
+    health: described(
+      z.boolean(),
+      'Also push the health of each schedule, and keep its run history (default: false)',
+    ),
+    tenantHistory: described(
+      z.boolean(),
+      'Copy the run history of each namespace into that namespace (default: false)',
     ),
     pushgateway: url('Pushgateway URL for tick metrics'),
     ping: url('URL to request after a tick that exits with 0'),
@@ -280,21 +237,53 @@ function notificationFields() {
   return {
     cluster: z.optional(matching(/^\w[-\w.]{0,62}$/, 'Name of the cluster in notifications', 'prod-eu')),
     remindAfter: remindAfter('Time between reminders of unhealthy schedules, or never (default: 24h)'),
-    sinks: z.optional(
-      z
-        .array(sink.check(hasNoSource))
-        .check(z.maxLength(MAX_SINKS), hasDuplicate, z.describe('Destinations for changes in health')),
+    sinks: described(
+      z.array(sink.check(hasNoSource)).check(z.maxLength(MAX_SINKS), hasDuplicate),
+      'Destinations for changes in health',
     ),
+  };
+}
+
+function defaultsFields() {
+  const zone = {
+    description: 'Time zone for CronJobs that do not set one (default: UTC)',
+    examples: ['Europe/Berlin'],
+  };
+  return {
+    timeZone: z.optional(text(zoneProblem, zone)),
+    grace: duration('Allowance for a late tick (default: 90s)'),
+    dst: described(
+      z.literal('safe'),
+      'Handle daylight saving changes like Vixie cron: no skipped or repeated runs',
+    ),
+  };
+}
+
+function budgetFields() {
+  const stopTime = (what: string) =>
+    duration(`Time into a tick at which ${what} stop (default: none)`, readWait(1));
+  return {
+    maxCreates: count('Maximum runs to create per tick'),
+    maxCreatesPerLane: count('Maximum runs to create per tick for one repository, cluster or BackupClass'),
+    maxDeletes: count('Maximum runs to delete per tick'),
+    cleanupTime: stopTime('sweeps, history limits and retention'),
+    healthTime: stopTime('reading health and sending notifications'),
   };
 }
 
 /** The schema of the configuration file. */
 export function configSchema(registry: Registry) {
   const { kinds, drivers } = registry;
-  const { defaults, budgets, retries } = sectionFields();
   const modes = [
-    ...kinds.map(({ id, resource }) => [configKeyOf(id), modeOf(resource.kind)] as const),
-    ...drivers.map(({ id, orders }) => [configKeyOf(id), driverModeOf(orders)] as const),
+    ...kinds.map(({ id, resource }) => {
+      const description = `Whether to run (manage), only forecast (observe) or ignore (off) each ${resource.kind}`;
+      return [configKeyOf(id), described(z.enum(MODES), description)] as const;
+    }),
+    ...drivers.map(({ id, orders }) => {
+      const names = orders.map(({ kind }) => kind).join(', ');
+      const description = `Whether the built-in driver executes (manage), only forecasts (observe) or ignores (off) these kinds: ${names}`;
+      return [configKeyOf(id), described(z.enum(MODES), description)] as const;
+    }),
   ];
   const retention = kinds.flatMap((kind) =>
     kind.retention === undefined
@@ -315,9 +304,7 @@ export function configSchema(registry: Registry) {
         examples: ['app=web,tier in (a,b)'],
       }),
     ),
-    events: z.optional(
-      z.enum(['on', 'off']).check(z.describe('Emit Kubernetes Events on state changes (default: on)')),
-    ),
+    events: described(z.enum(['on', 'off']), 'Emit Kubernetes Events on state changes (default: on)'),
     lease: z.optional(
       text(problemOf(readLeaseName), {
         description:
@@ -326,45 +313,21 @@ export function configSchema(registry: Registry) {
         examples: ['minutehand/minutehand'],
       }),
     ),
-    defaults: z.optional(z.strictObject(defaults)),
-    budgets: z.optional(z.strictObject(budgets)),
-    retries: z.optional(z.strictObject(retries)),
-    repository: z.optional(
+    defaults: z.optional(z.strictObject(defaultsFields())),
+    budgets: z.optional(z.strictObject(budgetFields())),
+    retries: z.optional(
       z.strictObject({
-        entries: texts('Entry points for --repo, relative to its root (default: discovered)'),
-        charts: z.optional(charts()),
-        urls: texts('Additional URLs by which Flux and Argo CD objects refer to this repository'),
-        revisions: texts('Additional branches and tags that stand for the files being read'),
-        apiVersions: texts(
-          'API versions that charts see in addition to those in the repository, such as monitoring.coreos.com/v1',
-        ),
-        kubeVersion: z.optional(
-          z.string().check(z.describe("Kubernetes version that charts see (default: Helm's)")),
-        ),
+        budget: duration('Total time per tick for retries (default: 20s)', readWait(0)),
+        timeout: duration('Timeout for one API request (default: 10s)', readWait(1)),
       }),
     ),
+    repository: z.optional(z.strictObject(repositoryFields())),
     telemetry: z.optional(z.strictObject(telemetryFields())),
     notifications: z.optional(z.strictObject(notificationFields())),
-    rejectedWrites: z.optional(
-      z
-        .enum(REJECTED_WRITES)
-        .check(
-          z.describe(
-            'Whether a write that a quota or admission rejects fails the tick, or is only reported (default: fail)',
-          ),
-        ),
+    rejectedWrites: described(
+      z.enum(REJECTED_WRITES),
+      'Whether a write that a quota or admission rejects fails the tick, or is only reported (default: fail)',
     ),
-    forecastKinds: z.optional(forecastKinds(registry)),
+    forecastKinds: forecastKinds(registry),
   });
-}
-
-/** The configuration rules as a JSON Schema, for editors. */
-export function configJsonSchema(registry: Registry): object {
-  const { $schema, ...schema } = z.toJSONSchema(configSchema(registry), { target: 'draft-2020-12' });
-  return {
-    $schema,
-    $id: 'https://minutehand.dev/schemas/config-v1.json',
-    title: 'Minutehand configuration',
-    ...schema,
-  };
 }

@@ -1,26 +1,36 @@
-import type * as z from 'zod/mini';
-import type { Optional } from '#app/options.ts';
+import * as z from 'zod/mini';
+import { pathText } from '#api/issue.ts';
+import { zodFindings } from '#api/zod-findings.ts';
 import type { Registry } from '#app/ports.ts';
 import { positionOfKey } from '#app/validate/key-place.ts';
-import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
+import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
+import { nearestName } from '#core/text/nearest-name.ts';
 import { parseDuration } from '#core/time/duration.ts';
-import type { RecordSettings } from '#operators/forecast/record.ts';
 import { parseData } from '#source/parse-data.ts';
-import type { ChartRelease } from '#source/repository/charts/chart-release.ts';
-import { type ConfigFinding, configFindings } from './config-findings.ts';
-import { configSchema } from './config-schema.ts';
-import type { NotificationSettings, RejectedWriteMode } from './notifications.ts';
+import { mapAt } from '#source/repository/fields.ts';
+import { configSchema, type MODES, type SettingProblem } from './config-schema.ts';
 import { type LabelPredicate, type LeaseName, readLeaseName, readSelector } from './parsers.ts';
-import type { TelemetryOptions } from './telemetry.ts';
 
-/** `manage` acts on objects, `observe` only forecasts, and `off` does not read them. */
-export type ManagementMode = 'manage' | 'observe' | 'off';
+/** The settings as the schema reads them. */
+type File = z.infer<ReturnType<typeof configSchema>>;
+/** The settings that need no conversion. */
+type Verbatim = Pick<
+  File,
+  'events' | 'forecastKinds' | 'rejectedWrites' | 'notifications' | 'telemetry' | 'repository'
+>;
+
+export type ManagementMode = (typeof MODES)[number];
+export type TelemetryOptions = NonNullable<File['telemetry']>;
+/** A destination. It names the source of its URL, and never holds the URL. */
+export type SinkSettings = NonNullable<NonNullable<File['notifications']>['sinks']>[number];
 
 /** The parsed configuration. */
-export interface Config {
+export interface Config extends Readonly<Verbatim> {
   /** The settings as written. */
   readonly data: JsonObject;
   /** By kind or driver ID. */
@@ -36,29 +46,16 @@ export interface Config {
   readonly selector?: LabelPredicate | undefined;
   /** Prevents concurrent ticks on a cluster. */
   readonly lease?: LeaseName | undefined;
-  readonly forecastKinds?: readonly RecordSettings[] | undefined;
   readonly timeZone?: string | undefined;
   readonly graceSeconds?: number | undefined;
   readonly dst?: 'safe' | undefined;
-  readonly events?: 'on' | 'off' | undefined;
   readonly maxCreates?: number | undefined;
   readonly maxCreatesPerLane?: number | undefined;
   readonly maxDeletes?: number | undefined;
   readonly cleanupTimeMs?: number | undefined;
   readonly healthTimeMs?: number | undefined;
-  readonly rejectedWrites?: RejectedWriteMode | undefined;
-  readonly notifications?: NotificationSettings | undefined;
   readonly retryBudgetMs?: number | undefined;
   readonly requestTimeoutMs?: number | undefined;
-  readonly repository?:
-    | Optional<
-        Record<'entries' | 'urls' | 'revisions' | 'apiVersions', readonly string[]> & {
-          kubeVersion: string;
-          charts: readonly ChartRelease[];
-        }
-      >
-    | undefined;
-  readonly telemetry?: (TelemetryOptions & Optional<{ tenantHistory: boolean }>) | undefined;
 }
 
 export type ReadConfig =
@@ -66,8 +63,6 @@ export type ReadConfig =
   | { readonly ok: false; readonly diagnostics: readonly Diagnostic[] };
 
 export const NO_CONFIG: Config = { data: {}, modes: {}, retention: {} };
-
-type File = z.infer<ReturnType<typeof configSchema>>;
 
 function modesOf(registry: Registry, value: JsonObject): Config['modes'] {
   const modes: Record<string, ManagementMode> = {};
@@ -82,29 +77,25 @@ function retentionOf(registry: Registry, value: JsonObject): Config['retention']
   const modes: Record<string, 'manage' | 'observe'> = {};
   for (const { retention } of registry.kinds) {
     if (retention === undefined) continue;
-    const section = value[configKeyOf(retention.id)];
-    const mode = isObject(section) ? section['retention'] : undefined;
+    const mode = memberAt(value[configKeyOf(retention.id)], 'retention');
     if (mode === 'manage' || mode === 'observe') modes[retention.id] = mode;
   }
   return modes;
 }
 
 function kindDefaultsOf(registry: Registry, value: JsonObject): Config['kindDefaults'] {
-  const entries = registry.kinds.flatMap(({ id, deadlineSection = '', settings = {} }) => {
-    const section = value[deadlineSection];
-    const given = Object.entries(isObject(section) ? section : {}).filter(([name]) => name in settings);
-    return given.length === 0
-      ? []
-      : [[id, Object.fromEntries(given.map(([name, one]) => [name, String(one)]))]];
-  });
-  return entries.length === 0 ? undefined : Object.fromEntries(entries);
+  const defaults: Record<string, Record<string, string>> = {};
+  for (const { id, deadlineSection = '', settings = {} } of registry.kinds) {
+    const given = Object.entries(mapAt(value[deadlineSection])).filter(([name]) => name in settings);
+    if (given.length > 0) defaults[id] = Object.fromEntries(given.map(([name, one]) => [name, String(one)]));
+  }
+  return Object.keys(defaults).length === 0 ? undefined : defaults;
 }
 
 function deadlinesOf(registry: Registry, value: JsonObject): Config['deadlines'] {
   const deadlines: Record<string, number> = {};
-  for (const { id, deadlineSection } of registry.kinds) {
-    const section = deadlineSection === undefined ? undefined : value[deadlineSection];
-    const seconds = isObject(section) ? section['startingDeadlineSeconds'] : undefined;
+  for (const { id, deadlineSection = '' } of registry.kinds) {
+    const seconds = memberAt(value[deadlineSection], 'startingDeadlineSeconds');
     if (typeof seconds === 'number') deadlines[id] = seconds;
   }
   return Object.keys(deadlines).length === 0 ? undefined : deadlines;
@@ -118,7 +109,7 @@ function idleRetention(registry: Registry, { modes, retention }: Config): readon
     const path = [configKeyOf(id), 'retention'];
     const what = `${path.join('.')} is "manage", but ${configKeyOf(kind.id)} is off`;
     const fix = `remove it, or set ${configKeyOf(kind.id)}: observe`;
-    return [{ code: 'InvalidConfig', severity: 'error', path, what, fix, atKey: false }];
+    return [{ path, what, fix }];
   });
 }
 
@@ -131,22 +122,19 @@ function millisecondsOf(duration: string | undefined): number | undefined {
   return seconds === undefined ? undefined : seconds * 1000;
 }
 
-function configOf(
-  registry: Registry,
-  value: JsonObject,
-  { namespaces, selector, lease, ...file }: File,
-): Config {
-  const { defaults = {}, budgets: { cleanupTime, healthTime, ...budgets } = {}, retries = {} } = file;
+function configOf(registry: Registry, value: JsonObject, file: File): Config {
+  const { namespaces, selector, lease, defaults = {}, retries = {} } = file;
+  const { events, forecastKinds, rejectedWrites, notifications, telemetry, repository } = file;
+  const { cleanupTime, healthTime, ...budgets } = file.budgets ?? {};
   return {
+    ...{ events, forecastKinds, rejectedWrites, notifications, telemetry, repository },
     data: value,
     modes: modesOf(registry, value),
     retention: retentionOf(registry, value),
     deadlines: deadlinesOf(registry, value),
     kindDefaults: kindDefaultsOf(registry, value),
-    namespaces: namespaces === undefined ? undefined : [...new Set(namespaces)],
+    namespaces: namespaces && [...new Set(namespaces)],
     selector: selector === undefined ? undefined : readSelector(selector),
-    events: file.events,
-    forecastKinds: file.forecastKinds,
     lease: lease === undefined ? undefined : readLeaseName(lease),
     timeZone: defaults.timeZone,
     graceSeconds: secondsOf(defaults.grace),
@@ -154,37 +142,51 @@ function configOf(
     ...budgets,
     cleanupTimeMs: millisecondsOf(cleanupTime),
     healthTimeMs: millisecondsOf(healthTime),
-    rejectedWrites: file.rejectedWrites,
-    notifications: file.notifications,
     retryBudgetMs: millisecondsOf(retries.budget),
     requestTimeoutMs: millisecondsOf(retries.timeout),
-    telemetry: file.telemetry,
-    repository: file.repository,
   };
 }
 
-function notAMapping(place: Place): Diagnostic {
-  const fix = 'use key-value settings, such as cronJob: manage';
-  return {
-    code: 'InvalidConfig',
-    severity: 'error',
-    place,
-    what: 'the configuration must be a mapping',
-    fix,
-  };
+interface ConfigFinding {
+  readonly path: FieldPath;
+  readonly what: string;
+  readonly fix?: string | undefined;
+  /** Points to the key instead of its value. */
+  readonly atKey?: true;
 }
 
-function readData(registry: Registry, value: JsonObject): Config | readonly ConfigFinding[] {
-  const schema = configSchema(registry);
-  const parsed = schema.safeParse(value);
-  if (!parsed.success) return configFindings(schema, parsed.error.issues, value);
-  const config = configOf(registry, value, parsed.data);
-  const idle = idleRetention(registry, config);
-  return idle.length > 0 ? idle : config;
+/** The setting names that are valid at `path`. */
+function settingsAt(schema: z.core.$ZodType, path: FieldPath): readonly string[] {
+  if (schema instanceof z.ZodMiniArray) return settingsAt(schema._zod.def.element, path.slice(1));
+  if (schema instanceof z.ZodMiniOptional || schema instanceof z.ZodMiniExactOptional)
+    return settingsAt(schema._zod.def.innerType, path);
+  if (!(schema instanceof z.ZodMiniObject)) return [];
+  const [key, ...rest] = path;
+  if (key === undefined) return Object.keys(schema.shape);
+  const member: z.core.$ZodType | undefined = schema.shape[key];
+  return member === undefined ? [] : settingsAt(member, rest);
 }
 
-function isFindings(read: Config | readonly ConfigFinding[]): read is readonly ConfigFinding[] {
-  return Array.isArray(read);
+/** An unknown setting is an error, because the user would assume that it takes effect. */
+function unknownSetting(path: FieldPath, known: readonly string[]): ConfigFinding {
+  const nearest = nearestName(String(path.at(-1) ?? ''), known);
+  const fix = nearest === undefined ? `use one of ${known.join(', ')}` : `did you mean "${nearest}"?`;
+  return { path, what: `unknown setting "${pathText(path)}"`, fix, atKey: true };
+}
+
+function configFindings(schema: z.core.$ZodType, issue: z.core.$ZodIssue, value: Json): ConfigFinding[] {
+  const path = issue.path.map((key) => (typeof key === 'symbol' ? String(key) : key));
+  if (issue.code === 'custom') {
+    const { what = '', fix }: Partial<SettingProblem> = issue.params ?? {};
+    return [{ path, what: `${pathText(path)}${what}`, fix }];
+  }
+  if (issue.code === 'unrecognized_keys')
+    return issue.keys.map((key) => unknownSetting([...path, key], settingsAt(schema, path)));
+  const [reported] = zodFindings([issue], value, []);
+  if (reported === undefined) return [];
+  const isSection = issue.code === 'invalid_type' && issue.expected === 'object';
+  const known = `valid settings under ${pathText(path)}: ${settingsAt(schema, path).join(', ')}`;
+  return [{ path, what: reported.what, fix: isSection ? known : reported.fix }];
 }
 
 /** Validates configuration data, and locates each error in the source. */
@@ -193,20 +195,33 @@ export function readConfigData(
   value: JsonObject,
   placeOf: (path: FieldPath) => Place,
 ): ReadConfig {
-  const read = readData(registry, value);
-  if (!isFindings(read)) return { ok: true, config: read, diagnostics: [] };
-  const located = read.map(({ atKey, ...finding }): Diagnostic => {
-    const place = atKey ? positionOfKey(placeOf, finding.path) : placeOf(finding.path);
-    return { ...finding, place };
+  const schema = configSchema(registry);
+  const { data, error } = schema.safeParse(value);
+  const config = data && configOf(registry, value, data);
+  const findings = config
+    ? idleRetention(registry, config)
+    : (error?.issues ?? []).flatMap((issue) => configFindings(schema, issue, value));
+  if (config && findings.length === 0) return { ok: true, config, diagnostics: [] };
+  const located = findings.map(({ path, what, fix, atKey }): Diagnostic => {
+    const place = atKey ? positionOfKey(placeOf, path) : placeOf(path);
+    return omitUndefined({ code: 'InvalidConfig', severity: 'error', path, what, fix, place });
   });
   return { ok: false, diagnostics: located.sort(compareDiagnostics) };
 }
 
+const NOT_A_MAPPING: Diagnostic = {
+  code: 'InvalidConfig',
+  severity: 'error',
+  what: 'the configuration must be a mapping',
+  fix: 'use key-value settings, such as cronJob: manage',
+};
+
 export function parseConfig(registry: Registry, file: string, text: string): ReadConfig {
   const { value: data, placeOf, diagnostics } = parseData(file, text);
   const value: Json = data ?? {};
-  if (!isObject(value)) return { ok: false, diagnostics: [...diagnostics, notAMapping(placeOf([]))] };
-  if (diagnostics.some(({ severity }) => severity === 'error')) return { ok: false, diagnostics };
+  if (!isObject(value))
+    return { ok: false, diagnostics: [...diagnostics, { ...NOT_A_MAPPING, place: placeOf([]) }] };
+  if (diagnostics.some(isError)) return { ok: false, diagnostics };
   const read = readConfigData(registry, value, placeOf);
   return { ...read, diagnostics: [...diagnostics, ...read.diagnostics] };
 }

@@ -14,6 +14,10 @@ function count(text: string): Json {
   return /^\d+$/.test(text) ? Number(text) : text;
 }
 
+function budget(flag: string, option: Extract<keyof CommonOptions, `max${string}`>): Override {
+  return { flag, option, setting: (text) => ({ budgets: { [option]: count(text) } }) };
+}
+
 /** The flags and library options that replace a setting. */
 const OVERRIDES: readonly Override[] = [
   { flag: 'namespace', short: 'n', option: 'namespace', setting: (name) => ({ namespaces: [name] }) },
@@ -27,21 +31,9 @@ const OVERRIDES: readonly Override[] = [
   { flag: 'events', option: 'events', setting: (events) => ({ events }) },
   { flag: 'lease', setting: (lease) => ({ lease }) },
   { flag: 'rejected-writes', setting: (rejectedWrites) => ({ rejectedWrites }) },
-  {
-    flag: 'max-creates',
-    option: 'maxCreates',
-    setting: (text) => ({ budgets: { maxCreates: count(text) } }),
-  },
-  {
-    flag: 'max-deletes',
-    option: 'maxDeletes',
-    setting: (text) => ({ budgets: { maxDeletes: count(text) } }),
-  },
-  {
-    flag: 'max-creates-per-lane',
-    option: 'maxCreatesPerLane',
-    setting: (text) => ({ budgets: { maxCreatesPerLane: count(text) } }),
-  },
+  budget('max-creates', 'maxCreates'),
+  budget('max-deletes', 'maxDeletes'),
+  budget('max-creates-per-lane', 'maxCreatesPerLane'),
 ];
 
 function withOverrides(

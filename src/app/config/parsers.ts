@@ -9,7 +9,7 @@ export type LabelPredicate = (labels: Readonly<Record<string, string>>) => boole
 
 /** Ten years. */
 const MAX_SECONDS = 315_360_000;
-const MAX_COUNT = 1_000_000;
+export const MAX_COUNT = 1_000_000;
 /** The number of shards is limited because each shard lists the whole cluster. */
 const MAX_SHARDS = 100;
 const DAY = 86_400;
@@ -35,23 +35,19 @@ export function readDuration(text: string): number {
 export function readLongDuration(text: string): number {
   const [, weeks = '0', days = '0', rest = ''] = /^(?:(\d{1,5})w)?(?:(\d{1,5})d)?(.*)$/.exec(text) ?? [];
   const isCalendar = /^\d{1,5}[wd]/.test(text);
-  if (isCalendar && rest === '') return withinTenYears(Number(weeks) * 7 * DAY + Number(days) * DAY);
-  const seconds = parseDuration(rest);
+  const seconds = isCalendar && rest === '' ? 0 : parseDuration(rest);
   if (seconds === undefined || (isCalendar && /^\d+$/.test(rest)))
     throw new Error('is not a duration such as 12h, 7d, 2w or 1d12h');
-  return withinTenYears(Number(weeks) * 7 * DAY + Number(days) * DAY + seconds);
+  const total = Number(weeks) * 7 * DAY + Number(days) * DAY + seconds;
+  if (total === 0) throw new Error('must be greater than zero, such as 7d');
+  if (total > MAX_SECONDS) throw new Error('is too long: the maximum is 3650d (ten years)');
+  return total;
 }
 
 /** The window of `diff` is limited because every firing in it is compared. */
 export function readWindow(text: string): number {
   const seconds = readLongDuration(text);
   if (seconds > MAX_WINDOW_SECONDS) throw new Error('is too long: the maximum is 92d');
-  return seconds;
-}
-
-function withinTenYears(seconds: number): number {
-  if (seconds === 0) throw new Error('must be greater than zero, such as 7d');
-  if (seconds > MAX_SECONDS) throw new Error('is too long: the maximum is 3650d (ten years)');
   return seconds;
 }
 
@@ -142,3 +138,15 @@ export function readReminder(text: string): number {
 
 /** The Lease of a default installation. In a state directory, it only names the stored state. */
 export const DEFAULT_LEASE: LeaseName = { namespace: 'minutehand', name: 'minutehand' };
+
+export const SINK_TYPES = ['alertmanager', 'slack', 'ntfy', 'webhook'] as const;
+export const REJECTED_WRITES = ['fail', 'report'] as const;
+export const LOG_FORMATS = ['auto', 'text', 'json'] as const;
+
+/** The error message leaves out the URL, which may be secret. */
+export function urlProblem(text: string): string | undefined {
+  if (!URL.canParse(text)) return 'is not a URL such as https://host/path';
+  const { protocol, hash } = new URL(text);
+  if (protocol !== 'http:' && protocol !== 'https:') return 'must be an http or https URL';
+  return hash === '' ? undefined : 'must not contain a fragment (#)';
+}

@@ -9,22 +9,15 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { forecastKindsOf } from '#operators/forecast/open-record.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
-import { type Config, type ManagementMode, NO_CONFIG, parseConfig, type ReadConfig } from './config.ts';
+import { type Config, type ManagementMode, NO_CONFIG, parseConfig } from './config.ts';
 
 /** One minute between ticks, plus time for the process to start. */
 const GRACE = 90;
 
-async function readConfig(
-  ports: Ports,
-  config: CommonOptions['config'],
-  fallback: Config,
-): Promise<ReadConfig> {
-  if (config === undefined) return { ok: true, config: fallback, diagnostics: [] };
-  if (typeof config !== 'string') return parseConfig(ports, 'config', JSON.stringify(config));
-  const text = await ports.readText(config).catch((error: unknown) => {
-    throw new MinutehandError('InvalidConfig', `the configuration ${unreadable(config, error).what}`);
+function readConfigFile(ports: Ports, path: string): Promise<string> {
+  return ports.readText(path).catch((error: unknown) => {
+    throw new MinutehandError('InvalidConfig', `the configuration ${unreadable(path, error).what}`);
   });
-  return parseConfig(ports, config, text);
 }
 
 export interface TickSettings {
@@ -72,7 +65,12 @@ export async function readSettings(
   fallback: Config = NO_CONFIG,
 ): Promise<TickSettings> {
   checkNumbers(options);
-  const read = await readConfig(ports, options.config, fallback);
+  const { config } = options;
+  if (config === undefined) return settingsOf(ports, options, origin, fallback);
+  const read =
+    typeof config === 'string'
+      ? parseConfig(ports, config, await readConfigFile(ports, config))
+      : parseConfig(ports, 'config', JSON.stringify(config));
   if (!read.ok) throw diagnosticError('InvalidConfig', read.diagnostics);
   return { ...settingsOf(ports, options, origin, read.config), configWarnings: read.diagnostics };
 }
@@ -83,11 +81,6 @@ export function settingsOf(
   origin: Origin,
   config: Config,
 ): TickSettings {
-  const dst = options.dst ?? config.dst;
-  const maxCreates = options.maxCreates ?? config.maxCreates;
-  const maxCreatesPerLane = options.maxCreatesPerLane ?? config.maxCreatesPerLane;
-  const maxDeletes = options.maxDeletes ?? config.maxDeletes;
-  const events = options.events ?? config.events;
   const modes = modesIn(config, origin, ports);
   const settings: Settings = omitUndefined({
     graceSeconds: options.graceSeconds ?? config.graceSeconds ?? GRACE,
@@ -96,11 +89,11 @@ export function settingsOf(
     retention: retentionOf(config, origin, ports),
     deadlines: config.deadlines,
     kindDefaults: config.kindDefaults,
-    dst,
-    maxCreates,
-    maxCreatesPerLane,
-    maxDeletes,
-    events,
+    dst: options.dst ?? config.dst,
+    maxCreates: options.maxCreates ?? config.maxCreates,
+    maxCreatesPerLane: options.maxCreatesPerLane ?? config.maxCreatesPerLane,
+    maxDeletes: options.maxDeletes ?? config.maxDeletes,
+    events: options.events ?? config.events,
   });
   const isOn = ({ id }: { readonly id: string }): boolean => modes[id] !== 'off';
   return {

@@ -1,7 +1,7 @@
 import { CRON_JOB } from '#analysis/coverage/annotations.ts';
 import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
 import { whyUnread } from '#analysis/coverage/links.ts';
-import { listTypes } from '#app/tick/staged-read.ts';
+import { listTypes } from '#app/load/list.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS } from '#core/kind/claim-storage.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
@@ -76,7 +76,7 @@ export async function listCoverageObjects(
 ): Promise<Observed> {
   const add = async (observed: Observed, types: readonly ResourceType[]): Promise<Observed> => {
     const lists = await listTypes(
-      store,
+      { store },
       types.filter((type) => !observed.has(typeId(type))),
       ({ kind }) => ({ optional: true, records: 'none', ...(kind === 'Pod' && { compact: compactPod }) }),
     );
@@ -99,7 +99,7 @@ export async function listCoverageObjects(
 export function listRuns(store: Store, kinds: readonly BaseKind[], known: Observed): Promise<Observed> {
   const used = kinds.filter(({ resource }) => objectsOf(known, resource).length > 0);
   const types = used.flatMap(({ backups }) => backups?.records?.type ?? []);
-  return listTypes(store, types, () => ({ optional: true, records: 'none' }));
+  return listTypes({ store }, types, () => ({ optional: true, records: 'none' }));
 }
 
 /** @param records the result of `listRuns` */

@@ -12,7 +12,7 @@ import { distinctDiagnostics } from '#app/load/repository.ts';
 import type { Ports } from '#app/ports.ts';
 import { MinutehandError, type UseCaseResult } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
-import { withObsoleteAsErrors } from '#app/validate/obsolete-version.ts';
+import { withObsoleteAsErrors } from '#app/validate/unknown-kind.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';

@@ -7,6 +7,7 @@ import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
 import { findInstallation } from '#app/load/cluster-installation.ts';
 import type { Installation } from '#app/load/installation.ts';
 import { usableFor } from '#app/load/installed-settings.ts';
+import { listTypes } from '#app/load/list.ts';
 import { type Selection, selectionOf } from '#app/load/select.ts';
 import {
   type ClusterStoreRef,
@@ -19,7 +20,6 @@ import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { diagnosticError, invalidOptions } from '#app/result.ts';
 import { observeForecastKinds } from '#app/tick/read-forecast-kinds.ts';
-import { listTypes } from '#app/tick/staged-read.ts';
 import type { ValidateOptions } from '#app/validate/validate.ts';
 import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
@@ -74,13 +74,13 @@ async function readCluster(
 ): Promise<Live> {
   const store = await connectCluster(ports, ref, options, config);
   try {
-    const observed = await listTypes(store, typesOf(kinds, drivers));
+    const observed = await listTypes({ store }, typesOf(kinds, drivers));
     if ([...observed.values()].every(({ state }) => state === 'unreadable'))
       throw diagnosticError('Unavailable', [
         ...store.diagnostics(),
         ...unreadLists(observed, kinds, drivers),
       ]);
-    const optional = await observeForecastKinds(store, forecastKinds, observed);
+    const optional = await observeForecastKinds({ store }, forecastKinds, observed);
     return {
       // A kind that is not installed yet is compared from its manifests.
       observed: new Map([...observed, ...[...optional].filter(([, { state }]) => state !== 'absent')]),
@@ -125,6 +125,6 @@ export async function loadDiffRequest(
     readLive: async () =>
       statuses?.kind === 'cluster'
         ? readCluster(ports, statuses, options, read)
-        : captured && { observed: await listTypes(captured.store, typesOf(read.kinds, read.drivers)) },
+        : captured && { observed: await listTypes(captured, typesOf(read.kinds, read.drivers)) },
   };
 }

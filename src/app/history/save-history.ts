@@ -2,6 +2,7 @@ import { packHistory, unpackHistory } from '#analysis/history/encoding.ts';
 import { mergeHistories } from '#analysis/history/merge.ts';
 import { choosePage, fitPage, MAX_PAGES, type Page, pageText } from '#analysis/history/page.ts';
 import type { ScheduleHistory } from '#analysis/history/records.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -103,8 +104,7 @@ async function savePage(
   index: number,
   updates: HistoryUpdates,
 ): Promise<WriteFailure | undefined> {
-  const [namespace, name] = [lease.namespace, pageName(lease, index)];
-  const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
+  const key = keyIn(LEASE, lease.namespace, pageName(lease, index));
   const read = pages?.get(index)?.lease;
   for (let [current, attempt] = [read, 1]; ; attempt++) {
     const text = updatedText(read, current, updates);

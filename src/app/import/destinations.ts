@@ -1,9 +1,11 @@
 import type { Session } from '#app/load/session.ts';
+import type { Environment } from '#app/sinks/sink.ts';
 import { resolveBackupClass } from '#backups/backup-class.ts';
 import { withFormatOf } from '#backups/formats.ts';
 import { withoutJobSettings } from '#backups/parameters.ts';
 import { applicationOf, looseReference, type TypedReference } from '#backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
@@ -100,11 +102,10 @@ async function readSecret(
   name: string,
 ): Promise<Record<string, string>> {
   const type = resourceType('', 'v1', 'Secret', 'secrets');
-  const read = await store.get(type, { group: '', kind: type.kind, namespace, name });
-  if (read.state !== 'found')
-    throw new Error(
-      read.state === 'missing' ? `Secret ${namespace}/${name} does not exist; create it first` : read.message,
-    );
+  const read = await store.get(type, keyIn(type, namespace, name));
+  if (read.state === 'missing')
+    throw new Error(`Secret ${namespace}/${name} does not exist; create it first`);
+  if (read.state === 'failed') throw new Error(read.message);
   const data = Object.entries(textMembers(read.object['data'] as Json));
   return Object.fromEntries(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]));
 }
@@ -116,10 +117,7 @@ async function readSecret(
 export async function readDestination(
   session: Session,
   { directory, namespace, secrets }: Destination,
-  {
-    source,
-    env,
-  }: { readonly source?: string | undefined; readonly env: Readonly<Record<string, string | undefined>> },
+  { source, env }: { readonly source?: string | undefined; readonly env: Environment },
 ): Promise<StoredFiles> {
   const { readBackupStorage: readStorage } = await import('#source/backup-storage.ts');
   const host = { cwd: session.ports.cwd, env };
@@ -128,9 +126,6 @@ export async function readDestination(
   if (!directory.startsWith('s3://'))
     throw new Error('it is not in S3; mount it, and pass its root with `source`');
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
-  return readStorage(
-    directory.replace('s3://', ':s3:').replace(/\/+/g, '/'),
-    Object.assign({}, ...values),
-    host,
-  );
+  const remote = directory.replace('s3://', ':s3:').replace(/\/+/g, '/');
+  return readStorage(remote, Object.assign({}, ...values), host);
 }

@@ -1,5 +1,6 @@
+import { objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
-import { type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { type Call, type Session, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
@@ -11,6 +12,7 @@ import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
+import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatOrNull } from '#core/time/instant.ts';
@@ -58,24 +60,16 @@ async function listAll(
   namespace?: string,
 ): Promise<readonly KubeObject[]> {
   const listing = await store.list(type, namespace === undefined ? {} : { namespaces: [namespace] });
-  const reason =
-    listing.state === 'read'
-      ? listing.incomplete?.values().next().value
-      : listing.state === 'absent'
-        ? 'the CRD is not installed'
-        : listing.reason;
-  if (listing.state !== 'read' || reason !== undefined)
-    throw new MinutehandError('Unavailable', `${type.plural} could not be read: ${reason}`);
-  return listing.objects.map(({ object }) => object);
+  const fail = (reason: string) =>
+    new MinutehandError('Unavailable', `${type.plural} could not be read: ${reason}`);
+  if (listing.state === 'absent') throw fail('the CRD is not installed');
+  const [reason] = listing.state === 'read' ? (listing.incomplete?.values() ?? []) : [listing.reason];
+  if (reason !== undefined) throw fail(reason);
+  return objectsIn(listing);
 }
 
-function describe({
-  key: { name },
-  application,
-  takenAt,
-  sizeBytes,
-  imported,
-}: RestorePoint): Omit<Outcome, 'state'> {
+function describe({ key, application, takenAt, sizeBytes, imported }: RestorePoint): Omit<Outcome, 'state'> {
+  const { name } = key;
   return { name, application, takenAt: formatOrNull(takenAt), sizeBytes: sizeBytes ?? null, imported };
 }
 
@@ -120,13 +114,8 @@ async function importOne(
   if (stored.state !== 'complete') return { ...found, state: stored.state };
   const { metadata } = stored.backup;
   const isTaken = known.names.has(metadata.name);
-  if (isTaken)
-    session.notices.push(
-      notice(
-        `two backups are named ${metadata.name}, so clusters may share this storage; check which one you restore`,
-        'warning',
-      ),
-    );
+  const clash = `two backups are named ${metadata.name}, so clusters may share this storage; check which one you restore`;
+  if (isTaken) session.notices.push(notice(clash, 'warning'));
   const { [IMPORTED_ANNOTATION]: _imported, ...annotations } = metadata.annotations ?? {};
   const backup = {
     ...stored.backup,
@@ -207,22 +196,19 @@ async function findDestinations(session: Session): Promise<readonly PlanDestinat
     const found = templates && backupDestinationOfPlan(plan, referents, templates.render);
     const selected = session.options.selector === undefined || isSelected(plan, session.selection);
     if (typeof found !== 'string') return found ? { ...found, selected } : [];
-    if (selected)
-      session.notices.push(
-        notice(`Plan ${plan.metadata.namespace}/${plan.metadata.name}: ${found}`, 'error'),
-      );
+    const { namespace, name } = plan.metadata;
+    if (selected) session.notices.push(notice(`Plan ${namespace}/${name}: ${found}`, 'error'));
     return [];
   });
 }
 
 /** Creates a Backup for each artifact in the storage of the cluster's Plans. It never writes to the storage. */
 export async function importBackups(
-  ports: Ports & Pick<SinkPorts, 'env'>,
-  ref: StoreRef,
-  options: ImportOptions,
+  call: Call<ImportOptions, Ports & SinkPorts>,
 ): Promise<UseCaseResult<ImportDocument>> {
+  const { ports, ref, options } = call;
   if (ref.kind !== 'cluster') throw invalidOptions('Backups can only be imported into a cluster');
-  return withSession({ ports, ref, options }, async (session): Promise<UseCaseResult<ImportDocument>> => {
+  return withSession(call, async (session): Promise<UseCaseResult<ImportDocument>> => {
     const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
     const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));
     if (groups.length === 0)
@@ -240,5 +226,24 @@ export async function importBackups(
       diagnostics: [],
       document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, complete, artifacts }),
     };
+  });
+}
+
+export interface RestoreCandidates {
+  readonly newest: ImportRow;
+  /** The newest Backup of more than twice that size. A new cluster may have backed up its empty application. */
+  readonly larger: ImportRow | undefined;
+}
+
+/** The imported Backups to offer for a restore, with one entry for each application. */
+export function restoreCandidates(rows: readonly ImportRow[]): readonly RestoreCandidates[] {
+  const newestFirst = rows
+    .filter(({ state, imported }) => state === 'imported' || (state === 'exists' && imported))
+    .sort((a, b) => compareText(b.takenAt ?? '', a.takenAt ?? ''));
+  const applications = Map.groupBy(newestFirst, (row) => JSON.stringify([row.namespace, row.application]));
+  return [...applications.values()].flatMap(([newest, ...older]) => {
+    if (newest === undefined) return [];
+    const larger = older.find(({ sizeBytes }) => (sizeBytes ?? 0) > 2 * (newest.sizeBytes ?? Infinity));
+    return [{ newest, larger }];
   });
 }

@@ -110,13 +110,8 @@ function storedBackup(
     annotations: { [IMPORTED_ANNOTATION]: formatInstant(now) },
   });
   const stem = file.slice(0, -destination.extension.length);
-  return {
-    uri,
-    state: 'complete',
-    backup,
-    stem,
-    ...(!sidecar && { message: 'it has no record; the Plan and time come from its name' }),
-  };
+  const remark = !sidecar && { message: 'it has no record; the Plan and time come from its name' };
+  return { uri, state: 'complete', backup, stem, ...remark };
 }
 
 /** @param destinations those that share the directory of `files` */

@@ -1,4 +1,5 @@
 import type { OpenedStore, Registry } from '#app/ports.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Listing } from '#core/model/observed.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -13,9 +14,9 @@ import {
   type Installation,
   mountedConfigMaps,
   POD_SPEC,
+  readCandidate,
   TICK_LABELS,
 } from './installation.ts';
-import { findTenantInstallation } from './tenant-installation.ts';
 
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const CLUSTER_ROLE_BINDING = {
@@ -30,7 +31,7 @@ export function listTickCronJobs(store: OpenedStore): Promise<Listing> {
 
 async function getConfigMap(store: OpenedStore, id: string): Promise<ReadResult> {
   const [namespace = '', name = ''] = id.split('/');
-  const read = await store.get(CONFIG_MAP, { group: '', kind: CONFIG_MAP.kind, namespace, name });
+  const read = await store.get(CONFIG_MAP, keyIn(CONFIG_MAP, namespace, name));
   return read.state === 'failed'
     ? { ...read, message: `the ConfigMap ${id} cannot be read: ${read.message}` }
     : read;
@@ -70,6 +71,43 @@ async function chooseTrusted(
     ? 'no ClusterRoleBinding shows'
     : 'you may not list the ClusterRoleBindings that show';
   return { ...chosen, isUnauthorized, doubt: `${evidence} that an administrator installed ${chosen.name}` };
+}
+
+const ROLE_BINDING = resourceType('rbac.authorization.k8s.io', 'v1', 'RoleBinding', 'rolebindings');
+/** Stands for `workloadNamespaces` without the tenant's. An empty list would mean all of them. */
+const OTHERS = ['(others)'];
+
+/**
+ * Reads the installation as it applies to one namespace. Undefined if none is published. With `tenants.enabled`, the
+ * chart publishes the settings that name no URL and no other namespace.
+ */
+async function findTenantInstallation(
+  registry: Registry,
+  store: OpenedStore,
+  namespace: string,
+): Promise<Installation | undefined> {
+  const read = await store.get(CONFIG_MAP, keyIn(CONFIG_MAP, 'kube-public', 'minutehand'));
+  if (read.state !== 'found') return undefined;
+  const field = (name: string) => textAt(read.object['data'] as Json, name);
+  const found = readCandidate(registry, read, undefined, field('args')?.split(' '))?.installation;
+  if (found?.state !== 'found') return found;
+  const isUnbound = async (binding: string | undefined) =>
+    binding && (await store.get(ROLE_BINDING, keyIn(ROLE_BINDING, namespace, binding))).state === 'missing';
+  const [isUnread, forbidsJobs] = await Promise.all([
+    isUnbound(field('namespacesBinding')),
+    isUnbound(field('workloadNamespacesBinding')),
+  ]);
+  const { config, permissions } = found;
+  return {
+    ...found,
+    config: { ...config, namespaces: isUnread ? [] : undefined },
+    permissions: permissions && { ...permissions, workloadNamespaces: forbidsJobs ? OTHERS : [] },
+    suspended: field('suspended') === 'true',
+    tenant: {
+      namespace,
+      tickLease: { namespace: config.lease?.namespace ?? '', name: field('tickLease') ?? '' },
+    },
+  };
 }
 
 /** @param namespace chooses among several installations */

@@ -1,6 +1,5 @@
 import type { Ports } from '#app/ports.ts';
-import { obsoleteVersionDiagnostic } from '#app/validate/obsolete-version.ts';
-import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
+import { misspelledKindDiagnostic, obsoleteVersionDiagnostic } from '#app/validate/unknown-kind.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -69,12 +68,6 @@ export interface InputOptions extends Pick<ReadOptions, 'exclude' | 'keepsTexts'
   readonly verbose?: boolean | undefined;
 }
 
-function readOptions(options: InputOptions, users: EnabledKinds): ReadOptions {
-  const { exclude, keepsTexts, checksOtherKinds = false } = options;
-  const kinds = [...new Set(typesOf(users.kinds, users.drivers).map(({ kind }) => kind))];
-  return { exclude, keepsTexts, relevance: { kinds, checksOtherKinds } };
-}
-
 function summarizeSkipped(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
   const { size } = new Set(
     diagnostics.filter(({ code }) => code === 'FileSkipped').map(({ place }) => place?.file),
@@ -116,12 +109,6 @@ function misnamedAsUnusable(source: SourcedObject, types: readonly ResourceType[
   return [{ key, hasNamespace: true, ...(place === undefined ? {} : { place }) }];
 }
 
-/** An unusable run can block its schedule indefinitely, so it must not be reported as success. */
-function isRun({ key }: UnusableObject, { kinds, drivers }: EnabledKinds): boolean {
-  const runs = [...kinds.map(({ run }) => run), ...drivers.flatMap(({ creates }) => creates)];
-  return runs.some((run) => run.group === key.group && run.kind === key.kind);
-}
-
 /** Object keys have no version, so a known kind in an unserved version must be filtered out. */
 function isOtherVersion({ object }: SourcedObject, types: readonly ResourceType[]): boolean {
   const { apiVersion, kind } = object;
@@ -135,8 +122,10 @@ export async function readInput(
   enabled: EnabledKinds,
   options: InputOptions = {},
 ): Promise<Input> {
-  const { state, mayBeAbsent = false } = options;
-  const common = { ...readOptions(options, enabled), cwd: ports.cwd, mayBeAbsent, stdin: ports.readStdin };
+  const { state, exclude, keepsTexts, mayBeAbsent = false, checksOtherKinds = false } = options;
+  const kinds = [...new Set(typesOf(enabled.kinds, enabled.drivers).map(({ kind }) => kind))];
+  const relevance = { kinds, checksOtherKinds };
+  const common = { exclude, keepsTexts, relevance, cwd: ports.cwd, mayBeAbsent, stdin: ports.readStdin };
   const plain =
     source.kind === 'repository'
       ? await loadOneTarget(ports, source, enabled, options, options.focus)
@@ -210,7 +199,7 @@ function misspelledForecasts(
 function inputOf(
   read: Manifests,
   enabled: EnabledKinds,
-  { verbose, checksOtherKinds }: InputOptions = {},
+  { verbose, checksOtherKinds }: InputOptions,
 ): Omit<Input, 'paths' | 'installations'> {
   const { kinds, drivers } = enabled;
   const types = typesOf(kinds, drivers);
@@ -218,6 +207,8 @@ function inputOf(
     (source) => obsoleteVersionDiagnostic(source, types) ?? misspelledKindDiagnostic(source, types) ?? [],
   );
   const aside = read.objects.flatMap((source) => misnamedAsUnusable(source, types));
+  // An unusable run can block its schedule indefinitely, so it must not be reported as success.
+  const runs = [...kinds.map(({ run }) => run), ...drivers.flatMap(({ creates }) => creates)];
   const forecasts = misspelledForecasts(checksOtherKinds ? read.objects : [], enabled);
   return {
     objects: read.objects.filter((source) => !isOtherVersion(source, types)),
@@ -229,8 +220,7 @@ function inputOf(
     ],
     // A misspelled object must not be pruned as if its manifest had been deleted.
     complete: read.complete && misnamed.length === 0,
-    failedReads: isFailed(read, types) || aside.some((one) => isRun(one, { kinds, drivers })),
-
+    failedReads: isFailed(read, types) || aside.some(({ key }) => isKnown(runs, key.group, key.kind)),
     absent: read.absent,
     texts: read.texts,
   };

@@ -124,11 +124,8 @@ export function readCandidate(
   }
   if (read.ok) {
     const ticks = { cronJob, suspended: isSuspended(cronJob), shards: shardsOf(cronJob) };
-    const permissions = permissionsOf(files);
-    return {
-      ...candidate,
-      installation: { state: 'found', name, configMap, config: read.config, permissions, ...ticks },
-    };
+    const found = { name, configMap, config: read.config, permissions: permissionsOf(files), ...ticks };
+    return { ...candidate, installation: { state: 'found', ...found } };
   }
   const place = configMap.placeOf?.(['data', file]);
   const errors = read.diagnostics.filter(isError).map(
@@ -139,11 +136,8 @@ export function readCandidate(
       what: `the ConfigMap ${name} is invalid, which stops every tick: ${one.what}`,
     }),
   );
-  return {
-    ...candidate,
-    errors,
-    installation: { state: 'unusable', problem: errors[0]?.what ?? '', isInvalid: true },
-  };
+  const problem = errors[0]?.what ?? '';
+  return { ...candidate, errors, installation: { state: 'unusable', problem, isInvalid: true } };
 }
 
 /** Finds the installations among the objects of a cluster or of manifests. */

@@ -82,9 +82,6 @@ export function sourceNotices(installation: Installation, scope: Scope): readonl
   const source = `using the configuration in the ConfigMap ${name}`;
   if (doubt) return [notice(`${source}, but ${doubt}; pass \`config\` to use another`, 'warning')];
   if (!withholdsDeletes(installation, scope)) return [notice(source)];
-  return [
-    notice(
-      `${source}; nothing is deleted, because its CronJob ${suspended ? 'is suspended' : 'was not found'}`,
-    ),
-  ];
+  const why = suspended ? 'is suspended' : 'was not found';
+  return [notice(`${source}; nothing is deleted, because its CronJob ${why}`)];
 }

@@ -2,7 +2,7 @@ import { whyIgnored } from '#analysis/merge/controllers.ts';
 import type { TickSettings } from '#app/config/settings.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { diagnosticError, MinutehandError } from '#app/result.ts';
+import { diagnosticError, distinctBy, invalidOptions, MinutehandError } from '#app/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import {
@@ -16,6 +16,7 @@ import {
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { plural } from '#core/text/plural.ts';
 import { shortTargetName } from '#core/text/target-name.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
@@ -62,13 +63,8 @@ function selectTargets(repositories: readonly Repository[], wanted: string): rea
       matching((name) => words(name).includes(words(wanted))),
       matching((name) => shortTargetName(name) === wanted),
     ].find(({ length }) => length > 0) ?? [];
-  if (selected.length === 0)
-    throw new MinutehandError(
-      'InvalidOptions',
-      `\`target\` ${wanted} matches none of the clusters and overlays:`,
-      [],
-      names,
-    );
+  const problem = `\`target\` ${wanted} matches none of the clusters and overlays:`;
+  if (selected.length === 0) throw invalidOptions(problem, names);
   return repositories.map((one) => ({
     ...one,
     targets: one.targets.filter(({ name }) => selected.includes(name)),
@@ -85,21 +81,14 @@ function withoutIgnored(target: Target): Target {
   });
   if (notes.length === 0) return target;
   const ids = new Set(notes.map(({ object }) => keyId(object)));
+  const skipped = notes.map(({ place, what }) =>
+    omitUndefined({ code: 'FileSkipped', severity: 'note', what, place }),
+  );
   return {
     ...target,
     objects: target.objects.filter(({ rendered }) => !ids.has(keyId(rendered.key))),
     collected: () => target.collected().filter(({ key }) => !ids.has(keyId(key))),
-    diagnostics: [
-      ...target.diagnostics,
-      ...notes.map(
-        ({ place, what }): Diagnostic => ({
-          code: 'FileSkipped',
-          severity: 'note',
-          what,
-          ...(place && { place }),
-        }),
-      ),
-    ],
+    diagnostics: [...target.diagnostics, ...skipped],
   };
 }
 
@@ -112,14 +101,7 @@ export async function renderRepositories(
   base?: RepositorySource,
 ): Promise<readonly Repository[]> {
   const { readRepositories } = await import('#source/repository/repository.ts');
-  const {
-    entries = [],
-    charts,
-    urls = [],
-    revisions = [],
-    apiVersions,
-    kubeVersion,
-  } = config?.repository ?? {};
+  const { entries = [], charts, urls = [], revisions = [], ...versions } = config?.repository ?? {};
   const progress = ports.renderProgress?.();
   const result = await readRepositories(base === undefined ? [head] : [base, head], {
     cwd: ports.cwd,
@@ -128,8 +110,7 @@ export async function renderRepositories(
     ...(head.entries?.length ? { entries: head.entries } : { entries, charts }),
     urls,
     revisions,
-    apiVersions,
-    kubeVersion,
+    ...versions,
     exclude,
     collect,
     checkouts: head.checkouts,
@@ -161,11 +142,7 @@ export function buildErrors(unresolved: readonly Unresolved[]): readonly Diagnos
 
 /** Removes duplicates, which arise when several overlays share a base. */
 export function distinctDiagnostics(diagnostics: readonly Diagnostic[]): Diagnostic[] {
-  return [
-    ...new Map(
-      diagnostics.map((one) => [JSON.stringify([one.code, one.place, one.object?.name, one.what]), one]),
-    ).values(),
-  ];
+  return distinctBy(diagnostics, (one) => JSON.stringify([one.code, one.place, one.object?.name, one.what]));
 }
 
 function unresolvedNotes(
@@ -282,12 +259,8 @@ function asUnresolved({ name, objects, unresolved }: Target): Target {
 /** Joins targets for a command that looks at one cluster. Throws if they cannot be the same cluster. */
 export function mergeTargets(targets: readonly Target[]): Target {
   if (targets.length < 2) return targets[0] ?? EMPTY_TARGET;
-  const copies = [
-    ...Map.groupBy(
-      targets.flatMap(({ objects }) => objects),
-      ({ object }) => keyId(keyOf(object)),
-    ).values(),
-  ];
+  const all = targets.flatMap(({ objects }) => objects);
+  const copies = [...Map.groupBy(all, ({ object }) => keyId(keyOf(object))).values()];
   const collide = copies.some(([first, ...others]) =>
     others.some((one) => one.isSchedule || !sameValue(one.object.spec, first?.object.spec)),
   );
@@ -296,10 +269,8 @@ export function mergeTargets(targets: readonly Target[]): Target {
   if (collide && charts && others?.some(({ objects }) => objects.some(({ isSchedule }) => isSchedule)))
     return mergeTargets([...others, ...charts.map(asUnresolved)]);
   if (collide)
-    throw new MinutehandError(
-      'InvalidOptions',
+    throw invalidOptions(
       'several clusters or overlays define the same object; select one with `target`:',
-      [],
       targets.map(({ name }) => name),
     );
   return {

@@ -12,6 +12,7 @@ import {
   type UseCaseResult,
 } from '#app/result.ts';
 import type { Origin } from '#core/capture/capture.ts';
+import type { SavedPlan } from '#core/change/saved-plan.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { findInstallation } from './cluster-installation.ts';
@@ -24,6 +25,7 @@ import {
   sourceNotices,
   usableFor,
 } from './installed-settings.ts';
+import type { Reader } from './list.ts';
 import type { ManifestSource } from './manifest-source.ts';
 import { namespacesToRead, selectionOf } from './select.ts';
 
@@ -45,10 +47,10 @@ export type StoreRef =
   | { readonly kind: 'capture'; readonly file: string };
 
 /** One command or library call. */
-export interface Call {
-  readonly ports: Ports;
+export interface Call<Options = WriteOptions, Host = Ports> {
+  readonly ports: Host;
   readonly ref: StoreRef;
-  readonly options: WriteOptions;
+  readonly options: Options;
   /** Default: `all`. */
   readonly scope?: Scope | undefined;
   /** The call starts runs or takes over schedules, so it must not guess the configuration. */
@@ -56,9 +58,7 @@ export interface Call {
   /** The name of the object that the call is about. It selects among the targets of a repository. */
   readonly focus?: string | undefined;
   /** Runs before the store is opened, and so before a cluster's configuration is known. */
-  readonly beforeOpen?: (
-    loaded: Loaded,
-  ) => Promise<Partial<Pick<Loaded, 'now' | 'prune' | 'contextFallback'>>>;
+  readonly beforeOpen?: (loaded: Loaded) => Promise<Partial<Loaded>>;
 }
 
 /** The settings, manifests and current time of a call. */
@@ -73,9 +73,11 @@ export interface Loaded extends Call, ScopedSettings {
   readonly contextFallback: boolean;
   readonly captured?: OpenedCapture | undefined;
   readonly prune?: OrphanRemoval | undefined;
+  /** The plan that a tick must match. */
+  readonly saved?: (SavedPlan & { readonly file: string }) | undefined;
 }
 
-export interface Session extends Loaded {
+export interface Session extends Loaded, Reader {
   readonly store: OpenedStore;
   /** Added to the result of the use case, or to its error. */
   readonly notices: Notice[];
@@ -121,21 +123,8 @@ export async function loadCall(call: Call): Promise<Loaded> {
   const installation = chooseInstallation(input.installations, options.namespace);
   const hasConfig = isConfigGiven(options, settings.config);
   const contextFallback = !options.allNamespaces;
-  return withInstallation(
-    {
-      ...call,
-      ...settings,
-      origin,
-      input,
-      now,
-      selection,
-      captured,
-      installation,
-      hasConfig,
-      contextFallback,
-    },
-    installation,
-  );
+  const read = { origin, input, now, selection, captured, installation, hasConfig, contextFallback };
+  return withInstallation({ ...call, ...settings, ...read }, installation);
 }
 
 export async function connectCluster(
@@ -159,17 +148,8 @@ export async function connectCluster(
     : new MinutehandError('InvalidConfig', opened.message);
 }
 
-async function openStore({
-  ports,
-  ref,
-  options,
-  config,
-  input,
-  now,
-  prune,
-  captured,
-  contextFallback,
-}: Loaded): Promise<OpenedStore> {
+async function openStore(loaded: Loaded): Promise<OpenedStore> {
+  const { ports, ref, options, config, input, now, prune, captured, contextFallback } = loaded;
   if (captured !== undefined) return captured.store;
   if (ref.kind === 'cluster') return connectCluster(ports, ref, options, config, contextFallback);
   const { objects: manifests, paths: sources, complete, unusable } = input;
@@ -184,14 +164,8 @@ function fallbackWarning(store: OpenedStore, reported: readonly Diagnostic[]): r
 }
 
 /** The cluster's installation is only read on demand if the caller gave a configuration, as each tick does. */
-export async function installationOf({
-  ports,
-  ref,
-  store,
-  options,
-  hasConfig,
-  installation,
-}: Session): Promise<Installation> {
+export async function installationOf(session: Session): Promise<Installation> {
+  const { ports, ref, store, options, hasConfig, installation } = session;
   return ref.kind === 'cluster' && hasConfig
     ? findInstallation(ports, store, options.namespace)
     : installation;
@@ -202,15 +176,11 @@ export function assertConfigIsCertain({ startsRuns, hasConfig, installation }: L
   if (!startsRuns || hasConfig || installation.state !== 'unusable') return;
   const summary = `nothing was written, because ${installation.problem}`;
   if (installation.isOutage) throw new MinutehandError('Unavailable', summary);
-  throw new MinutehandError(
-    'InvalidConfig',
-    summary,
-    [],
-    [
-      'fix: save the configuration that you want, correct it if necessary, and pass --config config.yaml:',
-      "kubectl get configmap NAME -n NAMESPACE -o jsonpath='{.data.config\\.yaml}' > config.yaml",
-    ],
-  );
+  const fix = [
+    'fix: save the configuration that you want, correct it if necessary, and pass --config config.yaml:',
+    "kubectl get configmap NAME -n NAMESPACE -o jsonpath='{.data.config\\.yaml}' > config.yaml",
+  ];
+  throw new MinutehandError('InvalidConfig', summary, [], fix);
 }
 
 async function withClusterInstallation(loaded: Loaded, store: OpenedStore): Promise<Loaded> {
@@ -234,6 +204,10 @@ export async function withSession<R extends UseCaseResult>(
   const store = await openStore(loaded);
   const notices: Notice[] = [];
   let source: readonly Notice[] = [];
+  const warningsFor = (reported: readonly Diagnostic[]) => [
+    ...loaded.configWarnings,
+    ...fallbackWarning(store, reported),
+  ];
   try {
     const session = { ...(await withClusterInstallation(loaded, store)), store, notices };
     // A script that is a cluster's only scheduler stays quiet.
@@ -241,19 +215,13 @@ export async function withSession<R extends UseCaseResult>(
     if (!session.hasConfig && !isOnlyScheduler)
       source = sourceNotices(session.installation, call.scope ?? 'all');
     const result = await use(session);
-    const diagnostics = [
-      ...loaded.configWarnings,
-      ...fallbackWarning(store, result.diagnostics),
-      ...result.diagnostics,
-    ];
+    const diagnostics = [...warningsFor(result.diagnostics), ...result.diagnostics];
     return { ...result, diagnostics, notices: [...source, ...(result.notices ?? []), ...notices] };
   } catch (error) {
     if (error instanceof MinutehandError && error.code !== 'InvalidOptions') {
-      error.diagnostics.unshift(...loaded.configWarnings, ...fallbackWarning(store, error.diagnostics));
-      error.notices.push(
-        ...(['Unavailable', 'InvalidConfig', 'Stopped'].includes(error.code) ? [] : source),
-        ...notices,
-      );
+      error.diagnostics.unshift(...warningsFor(error.diagnostics));
+      const namesSource = !['Unavailable', 'InvalidConfig', 'Stopped'].includes(error.code);
+      error.notices.push(...(namesSource ? source : []), ...notices);
     }
     throw error;
   } finally {

@@ -1,10 +1,8 @@
-import type { StoreRef } from '#app/load/session.ts';
-import type { WriteOptions } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
+import type { Call } from '#app/load/session.ts';
 import { findSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
-import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
+import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/tick.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { ObjectDocument } from '#core/change/schema-parts.ts';
@@ -33,14 +31,9 @@ export interface AdoptResult extends UseCaseResult<AdoptDocument> {
 }
 
 /** Takes ownership of a schedule's status fields from another field manager. */
-export async function adopt(
-  ports: Ports,
-  store: StoreRef,
-  name: string,
-  options: WriteOptions,
-): Promise<AdoptResult> {
-  const ref = parseScheduleRef(ports, name);
-  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (evaluation) => {
+export async function adopt(call: Call, name: string): Promise<AdoptResult> {
+  const ref = parseScheduleRef(call.ports, name);
+  return withEvaluation({ ...call, startsRuns: true }, async (evaluation) => {
     const schedule = findSchedule(evaluation, ref);
     const entry = adoptable(evaluation, schedule);
     const document = await takeOwnership(evaluation, entry);
@@ -58,14 +51,13 @@ export interface AdoptManyDocument {
  * If a name is unknown or invalid, nothing is written.
  */
 export async function adoptMany(
-  ports: Ports,
-  store: StoreRef,
+  call: Call,
   which: readonly string[] | { readonly all: true; readonly kind?: string | undefined },
-  options: WriteOptions,
 ): Promise<UseCaseResult<AdoptManyDocument>> {
+  const { ports } = call;
   const refs = 'all' in which ? undefined : which.map((name) => parseScheduleRef(ports, name));
   const types = 'all' in which && which.kind !== undefined ? parseScheduleKind(ports, which.kind) : undefined;
-  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (evaluation) => {
+  return withEvaluation({ ...call, startsRuns: true }, async (evaluation) => {
     const { reconciliation, settings } = evaluation.tick;
     const isCandidate = ({ kind, schedule }: Entry): boolean => {
       const writer = writerOf(kind, schedule.object, settings);
@@ -80,10 +72,8 @@ export async function adoptMany(
     const schedules = await mapLimited(entries, evaluation.store.writesAtOnce, (entry) =>
       takeOwnership(evaluation, entry),
     );
-    return {
-      ...conclude(evaluation, entries, schedules),
-      document: (): AdoptManyDocument => ({ formatVersion: 1, schedules }),
-    };
+    const document: AdoptManyDocument = { formatVersion: 1, schedules };
+    return { ...conclude(evaluation, entries, schedules), document: () => document };
   });
 }
 
@@ -99,10 +89,8 @@ function adoptable({ tick, diagnostics }: Evaluation, { key, verdict }: Schedule
   const writer = writerOf(kind, schedule.object, tick.settings);
   if (writer.state === 'ours' || writer.since === 'record') return entry;
   const handover = handoverAdvice(kind);
-  throw new MinutehandError(
-    'InvalidOptions',
+  throw invalidOptions(
     `this ${key.kind} is managed by ${writer.actor}; to adopt it, configure ${configKeyOf(kind.id)}: manage`,
-    [],
     handover === undefined
       ? []
       : [`if that controller keeps running, hand over ${keyText(key)} instead: ${handover}`],

@@ -1,11 +1,10 @@
 import { applyChangeSet } from '#app/apply/apply.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
+import type { Call, Loaded } from '#app/load/session.ts';
 import { toInstant } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
 import { type ObjectRef, parseScheduleRef } from '#app/query/object-ref.ts';
-import { diagnosticError, invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
+import { diagnosticError, invalidOptions, rejected, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, withEvaluation } from '#app/tick/tick.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
@@ -59,15 +58,10 @@ function rangeOf({ now, settings }: Loaded, { despiteRunning = false, ...options
 }
 
 /** Creates runs for the slots in a range that have none. */
-export async function backfill(
-  ports: Ports,
-  store: StoreRef,
-  name: string,
-  options: BackfillOptions,
-): Promise<AppliedBackfill> {
-  const ref = parseScheduleRef(ports, name);
-  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (unlocked) => {
-    const range = rangeOf(unlocked, options);
+export async function backfill(call: Call<BackfillOptions>, name: string): Promise<AppliedBackfill> {
+  const ref = parseScheduleRef(call.ports, name);
+  return withEvaluation({ ...call, startsRuns: true }, async (unlocked) => {
+    const range = rangeOf(unlocked, call.options);
     const planned = decide(unlocked, ref, range);
     const evaluation =
       planned.reconciliation.changeSet.counts.creates > 0 ? await lockForWriting(unlocked) : unlocked;
@@ -81,8 +75,7 @@ function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Backfill 
   const { key, verdict } = changes;
   if (verdict.code === 'observed') {
     const actor = verdict.actor ?? 'another controller';
-    throw new MinutehandError(
-      'Rejected',
+    throw rejected(
       `${keyText(key)} is managed by ${actor}; only managed schedules can be backfilled`,
       diagnosticsAbout(diagnostics, key),
     );
@@ -97,7 +90,7 @@ function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Backfill 
   });
   switch (result.state) {
     case 'badTiming':
-      throw new MinutehandError('Rejected', `${keyText(key)}: ${result.what}`);
+      throw rejected(`${keyText(key)}: ${result.what}`);
     case 'tooMany':
       throw invalidOptions(
         `the range has more than ${MAX_BACKFILL_SLOTS} slots: narrow it with \`from\` and \`to\``,
@@ -117,14 +110,10 @@ async function apply(
   const { reconciliation, slots, settled, left, unmet } = planned;
   const { changeSet } = reconciliation;
   // All runs of one schedule target the same application, so checking one is enough.
-  const create = changeSet.schedules
-    .flatMap(({ changes }) => changes)
-    .find((change) => change.verb === 'create');
+  const create = changeSet.schedules.flatMap(({ changes }) => changes).find((one) => one.verb === 'create');
   if (create !== undefined && !range.despiteRunning) await assertNoConflictingOrder(store, create.object);
-  const problems = checkChangeSet(changeSet, {
-    ...tick,
-    settings: { ...tick.settings, maxCreates: range.maxCreates },
-  });
+  const settings = { ...tick.settings, maxCreates: range.maxCreates };
+  const problems = checkChangeSet(changeSet, { ...tick, settings });
   if (problems.length > 0) throw diagnosticError('SelfCheckFailed', problems);
   const report =
     options.dryRun === 'client'

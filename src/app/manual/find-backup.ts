@@ -1,11 +1,12 @@
 import { dnsSubdomainProblem } from '#api/metadata.ts';
+import { objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
-import { preferContextNamespace } from '#app/query/context-namespace.ts';
-import { ambiguousName } from '#app/query/object-ref.ts';
-import { didYouMean, MinutehandError, notice } from '#app/result.ts';
+import { ambiguousName, preferContextNamespace } from '#app/query/object-ref.ts';
+import { didYouMean, MinutehandError, notice, rejected } from '#app/result.ts';
 import { recoveryAdvice } from '#backups/backup-status.ts';
-import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { overrideProblem, type Parameters } from '#backups/parameters.ts';
+import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
@@ -32,28 +33,21 @@ function selectReadyBackup(points: readonly RestorePoint[], name: string, sessio
   const isRecoverable = backup.phase === '' && backup.strategy.group === JOB_DRIVER_GROUP;
   const advice = isRecoverable ? `; ${recoveryAdvice(backup.key.namespace, name)}` : '';
   const phase = backup.phase === '' ? 'no phase yet' : `the phase ${backup.phase}`;
-  throw new MinutehandError(
-    'Rejected',
-    `${name} has ${phase}: only a Backup that is Ready can be restored${advice}`,
-  );
+  throw rejected(`${name} has ${phase}: only a Backup that is Ready can be restored${advice}`);
 }
 
 /** Finds a Ready Backup by name. Other Backups are listed only if it is missing, to suggest a name or namespace. */
 export async function findReadyBackup(session: Session, name: string): Promise<RestorePoint> {
-  const {
-    store,
-    options: { namespace },
-  } = session;
+  const { store } = session;
+  const { namespace } = session.options;
   const bounds = namespace === undefined ? {} : { namespaces: [namespace] };
   let points = dnsSubdomainProblem(name) ? [] : await readRestorePoints(store, { ...bounds, name });
   if (!points.some(({ key }) => key.name === name))
     points = await readRestorePoints(store, {
       records: 'none',
       reduce: (page) => {
-        const near = nearestName(
-          name,
-          page.map(({ metadata }) => metadata.name),
-        );
+        const names = page.map(({ metadata }) => metadata.name);
+        const near = nearestName(name, names);
         return page.filter(({ metadata }) => metadata.name === name || metadata.name === near);
       },
     });
@@ -79,4 +73,31 @@ export async function warnIfDriverIsDisabled(session: Session, { strategy }: Res
   if (!isKnown || settings.writers[driver.id] === 'manage') return;
   const fix = `set ${configKeyOf(driver.id)}: manage in their configuration`;
   session.notices.push(notice(`the ticks will not run this request until you ${fix}`, 'warning'));
+}
+
+export interface OverrideOptions {
+  /** Overrides parameters that the Backup has recorded, for this request only. */
+  parameters: Readonly<Record<string, string>>;
+}
+
+/** Rejects invalid overrides early. If the user cannot read the strategy or classes, the check is left to the tick. */
+export async function assertOverridable(
+  { store }: Session,
+  backup: RestorePoint,
+  overrides: Parameters,
+): Promise<void> {
+  if (Object.keys(overrides).length === 0) return;
+  if (backup.strategy.group !== JOB_DRIVER_GROUP)
+    throw rejected(
+      `${backup.key.name} belongs to the driver ${backup.strategy.group}: only the Job driver takes parameters`,
+    );
+  const strategy = await store.get(JOB_BACKUP_STRATEGY, { ...backup.strategy, namespace: '' });
+  const listed = await store.list(BACKUP_CLASS, {});
+  if (strategy.state !== 'found' || listed.state !== 'read') return;
+  const classes = objectsIn(listed);
+  const problem = overrideProblem(
+    { backup: backup.object, strategy: strategy.object, classes, plan: undefined },
+    overrides,
+  );
+  if (problem !== undefined) throw rejected(problem);
 }

@@ -1,12 +1,11 @@
 import { rehearsingDriver } from '#analysis/next-run/next-run.ts';
-import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
+import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleRef } from '#app/query/object-ref.ts';
-import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, evaluate, withEvaluation } from '#app/tick/evaluate.ts';
+import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, evaluate, withEvaluation } from '#app/tick/tick.ts';
 import { toMaskedJson } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { newMask } from '#core/change/mask.ts';
@@ -36,11 +35,7 @@ export function startableEntry({ tick, diagnostics }: Evaluation, { key, verdict
   const entry = decidedEntry(tick.reconciliation, key);
   if (entry !== undefined && verdict.code !== 'deleting') return entry;
   const state = entry === undefined ? verdict.code : 'being deleted';
-  throw new MinutehandError(
-    'Rejected',
-    `${keyText(key)} is ${state}: no run was started`,
-    diagnosticsAbout(diagnostics, key),
-  );
+  throw rejected(`${keyText(key)} is ${state}: no run was started`, diagnosticsAbout(diagnostics, key));
 }
 
 export function blockedByRunsError({ schedule, kind }: Entry, runs: readonly Run[]): MinutehandError {
@@ -68,42 +63,30 @@ async function assertCanStart(evaluation: Evaluation, entry: Entry): Promise<voi
   const fatal = problems.filter(({ effect }) => effect === 'fails');
   const isDriven = rehearsingDriver(entry.kind, ports.drivers) !== undefined;
   if (isDriven && fatal.length > 0)
-    throw new MinutehandError(
-      'Rejected',
-      `no run of ${keyText(key)} was started: ${startProblemText(fatal)}`,
-    );
+    throw rejected(`no run of ${keyText(key)} was started: ${startProblemText(fatal)}`);
   for (const one of isDriven ? problems : fatal) notices.push(notice(startProblemText([one]), 'warning'));
 }
 
 /** Creates a schedule's runs once, outside any slot. */
-export async function runSchedule(
-  ports: Ports,
-  store: StoreRef,
-  name: string,
-  options: RunOptions & WaitOptions,
-): Promise<RunResult> {
-  assertCanWait(store, options);
+export async function runSchedule(call: Call<RunOptions & WaitOptions>, name: string): Promise<RunResult> {
+  const { ports, options } = call;
+  assertCanWait(call);
   const ref = parseScheduleRef(ports, name);
   const { despiteRunning = false } = options;
   const find = (evaluation: Evaluation): Entry =>
     startableEntry(evaluation, findStoredSchedule(evaluation, ref).changes);
-  return withEvaluation({ ports, ref: store, options, startsRuns: true }, async (unlocked) => {
+  return withEvaluation({ ...call, startsRuns: true }, async (unlocked) => {
     // Fail before a state directory is created.
     find(unlocked);
     const evaluation = await lockForWriting(unlocked);
     const entry = find(evaluation);
-    const decision = decideManualRun(entry, evaluation.tick.observed, {
-      now: evaluation.now,
-      despiteRunning,
-    });
+    const { tick, now, store, notices } = evaluation;
+    const decision = decideManualRun(entry, tick.observed, { now, despiteRunning });
     if (decision.state === 'held') throw blockedByRunsError(entry, decision.by);
-    if (!despiteRunning)
-      for (const run of decision.runs) await assertNoConflictingOrder(evaluation.store, run.build());
+    if (!despiteRunning) for (const run of decision.runs) await assertNoConflictingOrder(store, run.build());
     if (decision.runs.length > 0) await assertCanStart(evaluation, entry);
     if (entry.schedule.suspended)
-      evaluation.notices.push(
-        notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`),
-      );
+      notices.push(notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`));
     return createRuns(evaluation, entry, decision, options);
   });
 }
@@ -136,14 +119,10 @@ async function createRuns(
   { waitSeconds }: WaitOptions,
 ): Promise<RunResult> {
   const reasons = [...blocked, ...omitted].map(({ what }) => what);
-  if (runs.length === 0)
-    throw new MinutehandError('Rejected', `there is nothing to start: ${reasons.join('; ')}`);
+  if (runs.length === 0) throw rejected(`there is nothing to start: ${reasons.join('; ')}`);
   session.notices.push(...reasons.map((reason) => notice(reason, 'warning')));
-  const created = await createEach(
-    session,
-    entry,
-    runs.map((run) => run.build()),
-  );
+  const objects = runs.map((run) => run.build());
+  const created = await createEach(session, entry, objects);
   const { run, phaseOf } = entry.kind;
   const isOpen = (object: KubeObject): boolean => !['succeeded', 'failed'].includes(phaseOf(object));
   const latest = await awaitObjects(session, run, created, waitSeconds ?? 0, isOpen);

@@ -1,10 +1,9 @@
-import { prepareStore, type Session, type StoreRef } from '#app/load/session.ts';
+import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import { type FoundSchedule, findStoredSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleRef } from '#app/query/object-ref.ts';
-import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
+import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, withEvaluation } from '#app/tick/tick.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
@@ -13,6 +12,7 @@ import { gitOwnerOf } from '#core/kind/git-owner.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { decideAsResumed } from '#core/manual/as-resumed.ts';
+import { preconditionOf } from '#core/model/change.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { Suspension } from '#core/model/suspension.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
@@ -45,14 +45,12 @@ export type SuspendOptions = WriteOptions &
 
 /** Suspends or resumes one schedule. */
 export async function setSuspended(
-  ports: Ports,
-  store: StoreRef,
+  call: Call<SuspendOptions>,
   name: string,
   suspended: boolean,
-  options: SuspendOptions,
 ): Promise<SuspendResult> {
-  const ref = parseScheduleRef(ports, name);
-  return withEvaluation({ ports, ref: store, options }, async (evaluation): Promise<SuspendResult> => {
+  const ref = parseScheduleRef(call.ports, name);
+  return withEvaluation(call, async (evaluation): Promise<SuspendResult> => {
     const schedule = findStoredSchedule(evaluation, ref);
     const { kind, changes } = schedule;
     const { object } = schedule.source;
@@ -62,8 +60,12 @@ export async function setSuspended(
       throw new MinutehandError('Blocked', `nothing was written: ${error.what}`, [], [`fix: ${error.fix}`]);
     const change = { ...schedule, suspended, suspension: suspensionOf(kind, object) };
     const outcome = decideOutcome(evaluation, change);
-    const effect = suspended || outcome === 'unchanged' ? undefined : previewResume(evaluation, schedule);
-    if (effect !== undefined) options.onPreview?.(effect);
+    const { tick, settings, now } = evaluation;
+    const effect =
+      suspended || outcome === 'unchanged'
+        ? undefined
+        : decideAsResumed({ observed: tick.observed, settings, now }, kind, schedule.source);
+    if (effect !== undefined) call.options.onPreview?.(effect);
     const ignoredBy = suspended ? await warnIfIgnored(evaluation, schedule) : undefined;
     const undoneBy = await warnIfUndone(evaluation, change, outcome);
     if (outcome === 'done' || outcome === 'server') await write(evaluation, change);
@@ -161,16 +163,9 @@ function decideOutcome(
   const where = place === undefined ? 'a manifest' : `${place.file}:${place.line}`;
   const fix = manifestFix(suspension, suspended);
   const message = `${keyText(keyOf(manifest.object))} is defined in ${where}: ${fix}`;
-  if (suspended || dryRun !== 'client') throw new MinutehandError('Rejected', message);
+  if (suspended || dryRun !== 'client') throw rejected(message);
   evaluation.notices.push(notice(message, 'error'));
   return 'refused';
-}
-
-function previewResume(
-  { tick: { observed }, settings, now }: Evaluation,
-  { kind, source }: FoundSchedule,
-): Reconciliation {
-  return decideAsResumed({ observed, settings, now }, kind, source);
 }
 
 async function write(
@@ -178,29 +173,15 @@ async function write(
   { kind: { resource }, suspension, source: { object }, suspended }: SpecChange,
 ): Promise<void> {
   await prepareStore(session);
-  const { uid = '', resourceVersion = '' } = object.metadata;
+  const { store } = session;
+  const [key, version] = [keyOf(object), preconditionOf(object)];
   const written =
     suspension.field === undefined
-      ? await session.store.annotate(
-          resource,
-          keyOf(object),
-          { uid, resourceVersion },
-          { [suspension.annotation]: suspended ? 'true' : null },
-        )
-      : await session.store.setSpecField(
-          resource,
-          keyOf(object),
-          { uid, resourceVersion },
-          suspension.field,
-          suspended,
-        );
+      ? await store.annotate(resource, key, version, { [suspension.annotation]: suspended ? 'true' : null })
+      : await store.setSpecField(resource, key, version, suspension.field, suspended);
   if (written.ok) return;
   const { kind, message } = written.failure;
   const fix = `fix: request permission to patch ${resource.plural}; the roles in policies/rbac do not grant it`;
-  throw new MinutehandError(
-    'Blocked',
-    `nothing was written: ${message}`,
-    [],
-    kind === 'forbidden' ? [fix] : [],
-  );
+  const details = kind === 'forbidden' ? [fix] : [];
+  throw new MinutehandError('Blocked', `nothing was written: ${message}`, [], details);
 }

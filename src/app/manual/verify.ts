@@ -1,8 +1,7 @@
-import { prepareStore, type Session, type StoreRef, withSession } from '#app/load/session.ts';
+import { type Call, prepareStore, type Session, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
-import { warnOutsideContext } from '#app/query/context-namespace.ts';
-import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { warnOutsideContext } from '#app/query/object-ref.ts';
+import { notice, rejected, type UseCaseResult } from '#app/result.ts';
 import {
   VERIFY_HINT_ANNOTATION,
   VERIFY_PARAMETERS_ANNOTATION,
@@ -17,9 +16,14 @@ import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { findReadyBackup, warnIfDriverIsDisabled } from './find-backup.ts';
-import { assertOverridable, type OverrideOptions } from './overrides.ts';
+import {
+  assertOverridable,
+  findReadyBackup,
+  type OverrideOptions,
+  warnIfDriverIsDisabled,
+} from './find-backup.ts';
 import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';
 
 export type VerifyOptions = WriteOptions & WaitOptions & Optional<OverrideOptions>;
@@ -31,14 +35,12 @@ export interface VerifyResult extends UseCaseResult<object> {
 /** Rejects a Backup that cannot be tested. If the user cannot read the strategy, the check is left to the tick. */
 async function assertTestable({ store }: Session, { key, strategy }: RestorePoint): Promise<void> {
   if (strategy.group !== JOB_DRIVER_GROUP)
-    throw new MinutehandError(
-      'Rejected',
+    throw rejected(
       `${key.name} belongs to the driver ${strategy.group}: only Backups of the Job driver can be tested`,
     );
   const read = await store.get(JOB_BACKUP_STRATEGY, { ...strategy, namespace: '' });
   if (read.state === 'found' && !(isObject(read.object.spec) && read.object.spec.verifyTemplate))
-    throw new MinutehandError(
-      'Rejected',
+    throw rejected(
       `JobBackupStrategy ${strategy.name} has no spec.verifyTemplate: add one, and apply the current CRDs first`,
     );
 }
@@ -50,7 +52,7 @@ async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: R
   const typo = planSettings(read.object, settings).findings.find(({ path }) =>
     /verif|check/i.test(`${path.at(-1)}`),
   );
-  if (typo) throw new MinutehandError('Rejected', `Plan ${plan}: ${typo.what}; ${typo.fix}`);
+  if (typo) throw rejected(`Plan ${plan}: ${typo.what}; ${typo.fix}`);
 }
 
 async function request(
@@ -61,11 +63,7 @@ async function request(
 ): Promise<void> {
   const { store } = session;
   await prepareStore(session);
-  const annotate = async (
-    type: typeof PLAN,
-    name: string,
-    annotations: Record<string, string>,
-  ): Promise<string | undefined> => {
+  const annotate = async (type: ResourceType, name: string, annotations: Record<string, string>) => {
     const target = { ...key, kind: type.kind, name };
     const read = await store.get(type, target);
     if (read.state !== 'found')
@@ -80,8 +78,7 @@ async function request(
       [VERIFY_PARAMETERS_ANNOTATION]: canonicalJson({ requestedAt, parameters }),
     }),
   });
-  if (problem !== undefined)
-    throw new MinutehandError('Rejected', `the restore test was not requested: ${problem}`);
+  if (problem !== undefined) throw rejected(`the restore test was not requested: ${problem}`);
   if (session.origin !== 'cluster') return;
   const unhinted = plan
     ? await annotate(PLAN, plan, { [VERIFY_HINT_ANNOTATION]: key.name })
@@ -100,36 +97,23 @@ async function awaitResult(
   const pointOf = (object: KubeObject): RestorePoint =>
     object === requested.object ? requested : restorePointOf(object);
   const isOpen = (object: KubeObject): boolean => pointOf(object).verifyingSince !== undefined;
-  const [latest = requested.object] = await awaitObjects(
-    session,
-    BACKUP,
-    [requested.object],
-    seconds,
-    isOpen,
-  );
+  const { object } = requested;
+  const [latest = object] = await awaitObjects(session, BACKUP, [object], seconds, isOpen);
   return pointOf(latest);
 }
 
 /** Requests a restore test of a Backup, unless one is in progress. The next tick starts it. */
-export async function verifyBackup(
-  ports: Ports,
-  ref: StoreRef,
-  name: string,
-  options: VerifyOptions,
-): Promise<VerifyResult> {
-  const { waitSeconds, dryRun, parameters = {} } = options;
-  assertCanWait(ref, options);
-  return withSession({ ports, ref, options }, async (session): Promise<VerifyResult> => {
+export async function verifyBackup(call: Call<VerifyOptions>, name: string): Promise<VerifyResult> {
+  const { waitSeconds, dryRun, parameters = {} } = call.options;
+  assertCanWait(call);
+  return withSession(call, async (session): Promise<VerifyResult> => {
     const found = await findReadyBackup(session, name);
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);
     await assertCheckIsKnown(session, found);
     await assertOverridable(session, found, parameters);
     if (found.verifyingSince && !sameValue(testParameters(found.object, found.verifyingSince), parameters))
-      throw new MinutehandError(
-        'Rejected',
-        `a test of ${name} with other parameters is in progress: wait for its result`,
-      );
+      throw rejected(`a test of ${name} with other parameters is in progress: wait for its result`);
     await warnIfDriverIsDisabled(session, found);
     const at =
       found.verifyingSince ?? instant(Math.max(session.now, (found.verification?.requestedAt ?? 0) + 1));

@@ -1,10 +1,19 @@
-import type { Session, StoreRef } from '#app/load/session.ts';
+import { latestWarning, statusMessage } from '#analysis/health/causes.ts';
+import { hasRunningContainer } from '#api/job-trouble.ts';
+import { POD } from '#api/resources.ts';
+import { objectsIn } from '#app/load/list.ts';
+import type { Call, Session } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import { invalidOptions, MinutehandError } from '#app/result.ts';
-import { keyOf } from '#core/object/key.ts';
+import { listWarnings } from '#app/query/read-health.ts';
+import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
+import { testJobName, verificationOf } from '#backups/verification.ts';
+import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
+import { textMember } from '#core/object/canonical.ts';
+import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { progressReporter } from './progress.ts';
+import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */
@@ -13,8 +22,8 @@ export type WaitOptions = Optional<{
 
 const POLL_MS = 1000;
 
-export function assertCanWait(ref: StoreRef, { waitSeconds, dryRun }: WaitOptions & WriteOptions): void {
-  if (waitSeconds !== undefined && (dryRun !== undefined || ref.kind !== 'cluster'))
+export function assertCanWait({ ref, options }: Call<WaitOptions & WriteOptions>): void {
+  if (options.waitSeconds !== undefined && (options.dryRun !== undefined || ref.kind !== 'cluster'))
     throw invalidOptions('waiting for the result needs a cluster and cannot be used with `dryRun`');
 }
 
@@ -52,4 +61,88 @@ export async function awaitObjects(
     latest = await Promise.all(latest.map((object) => (isOpen(object) ? reread(object) : object)));
   }
   return latest;
+}
+
+/** How often pods and events are listed while the awaited object does not change. */
+const INSPECTION_MS = 5000;
+/** Ticks run every minute. */
+const PICKUP_MS = 150_000;
+const UNTOUCHED = 'waiting for a tick or its controller';
+
+function jobNameOf({ ports }: Session, object: KubeObject): string {
+  const { verifyingSince } = verificationOf(object);
+  if (verifyingSince !== undefined) return testJobName(object, verifyingSince);
+  if (object.kind === RESTORE_JOB.kind) return `${object.metadata.name}-restore`;
+  return object.metadata.name + (ports.kinds.find(({ run }) => run.kind === object.kind)?.jobSuffix ?? '');
+}
+
+/** A pod is still Pending while an init container writes the dump. */
+function podPhase(pod: KubeObject): string {
+  return `pod ${hasRunningContainer(pod) ? 'Running' : textMember(pod.status, 'phase')}`;
+}
+
+function whyUntouched(
+  { installation }: Session,
+  { apiVersion }: KubeObject,
+  waitedMs: number,
+): string | undefined {
+  if (apiVersion.startsWith(BACKUP.group)) {
+    if (installation.state === 'none')
+      return 'Minutehand is not installed, so it needs another controller or minutehand reconcile';
+    if (installation.state === 'found' && installation.suspended)
+      return "Minutehand's CronJob is suspended or only previews changes, so it needs another controller or minutehand reconcile";
+  }
+  return waitedMs > PICKUP_MS ? 'nothing has started it; check the ticks with minutehand status' : undefined;
+}
+
+/** Reads the pods and events of a run, a restore or a Backup's test, and finds the cause as `status` does. */
+async function inspect(
+  session: Session,
+  object: KubeObject,
+  waitedMs: number,
+): Promise<{ phase: string; cause: string | undefined }> {
+  const { namespace = '' } = object.metadata;
+  const job = jobNameOf(session, object);
+  const anyOf = { label: JOB_NAME_LABEL, values: [job] };
+  const listing = await session.store.list(POD, {
+    namespaces: [namespace],
+    anyOf,
+    optional: true,
+    records: 'none',
+  });
+  const pods = objectsIn(listing);
+  const events = objectsIn(await listWarnings(session, namespace));
+  // A Backup's status says nothing about its test.
+  const own = object.kind === BACKUP.kind ? undefined : textMember(object.status, 'phase');
+  const ofPods = [...new Set(pods.map(podPhase))].sort();
+  const phase =
+    [own ?? [], ofPods].flat().join(', ') ||
+    (listing.state === 'read' ? UNTOUCHED : 'unfinished; its pods cannot be read');
+  const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
+  if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
+  const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
+  // The Job driver's message is a cause only after this opening.
+  const message =
+    own && statusMessage(object).replace(/.*Job \S+ was created(, but has no ready pod: |$)/, '');
+  return {
+    phase,
+    cause: message || warning || (phase === UNTOUCHED ? whyUntouched(session, object, waitedMs) : undefined),
+  };
+}
+
+/** Returns a function that announces each new phase and cause of an unfinished object. */
+function progressReporter(session: Session): (object: KubeObject) => Promise<void> {
+  const { announce, clock } = session.ports;
+  const started = clock();
+  const seen = new Set<string>();
+  const isNew = (...parts: unknown[]): boolean => seen.size < seen.add(parts.join()).size;
+  return async (object) => {
+    const name = `${object.kind === BACKUP.kind ? 'the test of ' : ''}${keyText(keyOf(object))}`;
+    const waited = clock() - started;
+    if (!announce || !isNew(name, object.metadata.resourceVersion, Math.floor(waited / INSPECTION_MS)))
+      return;
+    const { phase, cause } = await inspect(session, object, waited);
+    if (isNew(name, phase)) announce(notice(`${name}: ${phase}`));
+    if (cause && isNew(name, normalizedCause(cause))) announce(notice(`${name}: ${cause}`, 'warning'));
+  };
 }

@@ -50,12 +50,9 @@ export function indexDeclared(sources: readonly SourcedObject[]): Declared {
     similar: (key) => {
       // Names that differ in a number or a short suffix, such as db-ro and db-rw, usually both exist.
       const stem = (name: string): string => name.replace(/\d+|-\w{1,2}$/g, '');
-      const names = siblings(key).map((one) => one.key.name);
-      return nearestName(
-        key.name,
-        names.filter((name) => stem(name) !== stem(key.name)),
-        8,
-      );
+      const others = siblings(key).filter((one) => stem(one.key.name) !== stem(key.name));
+      const names = others.map((one) => one.key.name);
+      return nearestName(key.name, names, 8);
     },
   };
 }
@@ -96,21 +93,14 @@ export async function declaredNextRuns(
       applicationGroup(textAt(spec, 'applicationRef', 'apiGroup')) !== APPLICATION_GROUP;
     if (!(missing.namespace === '' ? isOfChart : meant)) return [];
     const what = `${missing.kind} ${missing.name} is not in the manifests`;
-    return {
-      ...problem,
-      effect: 'doubt',
-      code: 'CannotStart',
-      what,
-      fix: isOfChart ? fix : `did you mean ${meant}?`,
-    };
+    const advice = isOfChart ? fix : `did you mean ${meant}?`;
+    return { ...problem, effect: 'doubt', code: 'CannotStart', what, fix: advice };
   };
   return new Map(
     open.map((one) => {
       const { object } = one.schedule;
-      return [
-        keyId(keyOf(object)),
-        nextRun(one, input).problems.flatMap((problem) => withEvidence(problem, object)),
-      ];
+      const problems = nextRun(one, input).problems.flatMap((problem) => withEvidence(problem, object));
+      return [keyId(keyOf(object)), problems];
     }),
   );
 }

@@ -82,13 +82,8 @@ export async function readNextRuns(
   entries: readonly OpenSchedule[],
   { ownScheduler, depthOf }: NextRunOptions = {},
 ): Promise<NextRunReading> {
-  const {
-    store,
-    now,
-    origin,
-    ref,
-    ports: { drivers },
-  } = session;
+  const { store, now, origin, ref } = session;
+  const { drivers } = session.ports;
   const problems = new Map<string, readonly StartProblem[]>();
   let open = entries.filter((entry) => mayRun(entry, { drivers, settings }));
   if (open.length === 0) return { problems, diagnostics: [] };
@@ -116,13 +111,8 @@ export async function readNextRuns(
       return reader.wanted.length > asked;
     });
     await reader.read();
-    inputs.job = {
-      ...withApplication,
-      ...(await loadTemplatesFor(
-        open.filter((one) => depth(one) === 'job'),
-        drivers,
-      )),
-    };
+    const rendered = open.filter((one) => depth(one) === 'job');
+    inputs.job = { ...withApplication, ...(await loadTemplatesFor(rendered, drivers)) };
   }
   const kinds = input.findNeeded ? [...reader.unreadKinds].sort() : [];
   const what = `the next runs were checked without the objects of these kinds, which could not be read: ${kinds.join(', ')}`;

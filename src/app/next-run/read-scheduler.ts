@@ -4,13 +4,17 @@ import type { Scheduler } from '#analysis/next-run/scheduler.ts';
 import { POD } from '#api/resources.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { listTickCronJobs } from '#app/load/cluster-installation.ts';
-import type { Installation } from '#app/load/installation.ts';
-import { CONFIG_MAP, isSuspended, permissionsOf, TICK_LABELS } from '#app/load/installation.ts';
+import {
+  CONFIG_MAP,
+  type Installation,
+  isSuspended,
+  permissionsOf,
+  TICK_LABELS,
+} from '#app/load/installation.ts';
+import { objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
-import type { Session } from '#app/load/session.ts';
-import { installationOf } from '#app/load/session.ts';
+import { installationOf, type Session } from '#app/load/session.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
-import type { Listing } from '#core/model/observed.ts';
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { LEASE } from '#core/object/resource.ts';
@@ -23,10 +27,6 @@ import { type Instant, parseInstant } from '#core/time/instant.ts';
 const MAX_TICK_AGE = 300;
 /** The exit code of a tick that started the runs that it could, and failed in part. */
 const PARTIAL_EXIT_CODE = 3;
-
-function objectsIn(listing: Listing): readonly KubeObject[] {
-  return listing.state === 'read' ? listing.objects.map(({ object }) => object) : [];
-}
 
 function pauseOf(cronJob: KubeObject | undefined): Scheduler['outage'] {
   if (!isSuspended(cronJob)) return undefined;
@@ -83,10 +83,8 @@ export async function readScheduler(session: Session): Promise<Scheduler> {
     return { configError: installation.problem };
   if (installation.state === 'found' && installation.tenant && !hasConfig) {
     const { suspended, tenant } = installation;
-    return {
-      ...installed,
-      outage: suspended ? 'suspended' : await readLeaseOutage(session, tenant.tickLease),
-    };
+    const outage = suspended ? 'suspended' : await readLeaseOutage(session, tenant.tickLease);
+    return { ...installed, outage };
   }
   const listing = await listTickCronJobs(store);
   const outages = await Promise.all(objectsIn(listing).map((cronJob) => readOutage(session, cronJob)));

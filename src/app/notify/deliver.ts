@@ -1,5 +1,5 @@
-import type { SinkSettings } from '#app/config/notifications.ts';
-import { urlProblem } from '#app/config/telemetry.ts';
+import type { SinkSettings } from '#app/config/config.ts';
+import { urlProblem } from '#app/config/parsers.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { PushRequest } from '#core/model/push.ts';
 import { alertmanagerRequest } from '#render/notify/alertmanager.ts';

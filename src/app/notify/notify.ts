@@ -3,7 +3,7 @@ import type { View } from '#analysis/notify/alerts.ts';
 import { rejectedWrites, toHealthObservations } from '#analysis/notify/observation.ts';
 import { type Outbox, planOutbox, type SinkState } from '#analysis/notify/outbox.ts';
 import type { SinkReport, TickOutcome } from '#analysis/telemetry/tick-record.ts';
-import type { SinkSettings } from '#app/config/notifications.ts';
+import type { SinkSettings } from '#app/config/config.ts';
 import { type LeaseName, readReminder, readSelector } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
@@ -46,11 +46,8 @@ function problem(what: string, isError: boolean, fix?: string): Diagnostic {
 
 function stateProblem({ description }: StateFile, { message }: WriteFailure): Diagnostic {
   const fix = `allow this account to get, create and patch the ${description}; the Helm chart does that`;
-  return problem(
-    `the notification state cannot be used: ${message}`,
-    true,
-    /forbidden/.test(message) ? fix : undefined,
-  );
+  const what = `the notification state cannot be used: ${message}`;
+  return problem(what, true, /forbidden/.test(message) ? fix : undefined);
 }
 
 function routeOf({ namespaces, selector }: SinkSettings): View['isRouted'] {
@@ -93,14 +90,9 @@ interface SendResult {
 
 async function send(
   { session: { now, config }, ports, shard, leftMs, elapsedMs }: NotifyRequest,
-  {
-    sink,
-    repeats,
-    unsent,
-    message,
-    sent,
-  }: Outbox & { readonly sink: SinkSettings; readonly repeats: boolean },
+  outbox: Outbox & { readonly sink: SinkSettings; readonly repeats: boolean },
 ): Promise<SendResult> {
+  const { sink, repeats, unsent, message, sent } = outbox;
   const { retryAt = now, failingSince = now } = unsent;
   const result = { name: sink.name, events: message?.events.length ?? 0 };
   if (message !== undefined && now < retryAt && retryAt <= now + MAX_RETRY_SECONDS)

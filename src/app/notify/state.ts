@@ -3,6 +3,7 @@ import { HEALTH_STATES } from '#analysis/health/health.ts';
 import { ALERT_DELIVERY_STATES, type Alert, ENDINGS } from '#analysis/notify/alerts.ts';
 import type { SinkState } from '#analysis/notify/outbox.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { keyText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
@@ -95,7 +96,7 @@ function decode(text: string): NotificationState | undefined {
 
 /** Reads the notification state from an annotation of a dedicated Lease. Ticks may already create Leases. */
 export async function openState(store: Store, { namespace, name }: LeaseName): Promise<StateFile> {
-  const key = { group: LEASE.group, kind: LEASE.kind, namespace, name };
+  const key = keyIn(LEASE, namespace, name);
   const description = keyText(key);
   const read = await store.get(LEASE, key);
   if (read.state === 'failed') {

@@ -1,6 +1,6 @@
-import { type StoreRef, withSession } from '#app/load/session.ts';
+import { hasGaps, objectsIn } from '#app/load/list.ts';
+import { type Call, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import { APPLICATION_KIND_LABEL, APPLICATION_NAME_LABEL, PLAN_LABEL } from '#backups/provenance.ts';
 import { BACKUP, PLAN } from '#backups/resources.ts';
@@ -17,7 +17,7 @@ import { referentsOf } from '#core/model/referents.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { type ApplicationRef, parseApplicationRef } from './application-ref.ts';
+import { type ApplicationRef, parseApplicationRef } from './object-ref.ts';
 
 interface BackupFilter {
   readonly namespace: string | undefined;
@@ -25,13 +25,8 @@ interface BackupFilter {
   readonly plan: string | undefined;
 }
 
-interface Candidate {
-  readonly point: RestorePoint;
-  readonly labels: Readonly<Record<string, string>>;
-}
-
-function isOfPlan({ point, labels }: Candidate, plan: string): boolean {
-  return point.plan === plan || labels[PLAN_LABEL] === labelValue(plan);
+function isOfPlan(point: RestorePoint, plan: string): boolean {
+  return point.plan === plan || point.object.metadata.labels?.[PLAN_LABEL] === labelValue(plan);
 }
 
 function isSameKind(kind: string | undefined, wanted: string): boolean {
@@ -39,8 +34,9 @@ function isSameKind(kind: string | undefined, wanted: string): boolean {
 }
 
 /** Labels do not include the group, so it is matched against the spec. */
-function isOfApplication({ point, labels }: Candidate, { kind, group, name }: ApplicationRef): boolean {
+function isOfApplication(point: RestorePoint, { kind, group, name }: ApplicationRef): boolean {
   const { application } = point;
+  const { labels = {} } = point.object.metadata;
   if (group !== undefined && group !== application.group) return false;
   return (
     (isSameKind(application.kind, kind) && application.name === name) ||
@@ -48,34 +44,30 @@ function isOfApplication({ point, labels }: Candidate, { kind, group, name }: Ap
   );
 }
 
-function isInNamespace({ point }: Candidate, { namespace }: BackupFilter): boolean {
+function isInNamespace(point: RestorePoint, { namespace }: BackupFilter): boolean {
   return namespace === undefined || point.key.namespace === namespace;
 }
 
 /** Matches the spec or the labels. Labels shorten long names, and other drivers may omit them. */
-function isWanted(candidate: Candidate, filter: BackupFilter): boolean {
+function isWanted(point: RestorePoint, filter: BackupFilter): boolean {
   const { application, plan } = filter;
   return (
-    isInNamespace(candidate, filter) &&
-    (plan === undefined || isOfPlan(candidate, plan)) &&
-    (application === undefined || isOfApplication(candidate, application))
+    isInNamespace(point, filter) &&
+    (plan === undefined || isOfPlan(point, plan)) &&
+    (application === undefined || isOfApplication(point, application))
   );
-}
-
-function candidateOf(object: KubeObject): Candidate {
-  return { point: restorePointOf(object), labels: object.metadata.labels ?? {} };
 }
 
 /** Keeps the matching Backups of a page, plus one per Plan and application for "did you mean" suggestions. */
 function pageFilter(filter: BackupFilter): (page: readonly KubeObject[]) => readonly KubeObject[] {
   return (page) => {
     const groups = Map.groupBy(
-      page.map(candidateOf),
-      ({ point }) => `${point.plan} ${point.application.name}`,
+      page.map(restorePointOf),
+      ({ plan, application }) => `${plan} ${application.name}`,
     );
     return [...groups.values()]
       .flatMap((group) => group.filter((one, index) => index === 0 || isWanted(one, filter)))
-      .map(({ point }) => point.object);
+      .map((point) => point.object);
   };
 }
 
@@ -84,20 +76,22 @@ function noBackupMessage(what: string, wanted: string, known: readonly string[])
 }
 
 /** Describes the filters that match no Backup, since they may be typos. */
-function unmatchedFilters(candidates: readonly Candidate[], filter: BackupFilter): readonly string[] {
+function unmatchedFilters(points: readonly RestorePoint[], filter: BackupFilter): readonly string[] {
   const { namespace, application, plan } = filter;
-  const near = candidates.filter((one) => isInNamespace(one, filter));
+  const near = points.filter((one) => isInNamespace(one, filter));
   if (namespace !== undefined && near.length === 0) {
-    const spaces = candidates.map(({ point }) => point.key.namespace);
+    const spaces = points.map((point) => point.key.namespace);
     return [noBackupMessage('found in namespace', namespace, spaces)];
   }
   const notes: string[] = [];
   if (plan !== undefined && !near.some((one) => isOfPlan(one, plan))) {
-    const plans = near.flatMap(({ point }) => point.plan ?? []);
+    const plans = near.flatMap((point) => point.plan ?? []);
     notes.push(noBackupMessage('found for Plan', plan, plans));
   }
   if (application !== undefined && !near.some((one) => isOfApplication(one, application))) {
-    const known = applicationsOf(near, application);
+    const known = near.map(({ application: one }) =>
+      applicationText({ ...one, group: application.group === undefined ? undefined : one.group }),
+    );
     notes.push(noBackupMessage('found for application', applicationText(application), known));
   }
   return notes;
@@ -105,12 +99,6 @@ function unmatchedFilters(candidates: readonly Candidate[], filter: BackupFilter
 
 function applicationText({ kind, group, name }: ApplicationRef): string {
   return `${kind}${group === undefined ? '' : `.${group}`}/${name}`;
-}
-
-function applicationsOf(candidates: readonly Candidate[], { group }: ApplicationRef): readonly string[] {
-  return candidates.map(({ point: { application } }) =>
-    applicationText({ ...application, group: group === undefined ? undefined : application.group }),
-  );
 }
 
 /** Warns about Backups whose Plan was deleted. In a large cluster, ticks skip namespaces that have no Plan. */
@@ -138,41 +126,32 @@ export interface BackupsResult extends UseCaseResult<BackupsDocument> {
 }
 
 /** Lists Backups, newest first. */
-export async function listBackups(
-  ports: Ports,
-  ref: StoreRef,
-  options: BackupsOptions,
-): Promise<BackupsResult> {
+export async function listBackups(call: Call<BackupsOptions>): Promise<BackupsResult> {
+  const { ref, options } = call;
   const { namespace, plan } = options;
   const filter = { namespace, plan, application: parseApplicationRef('application', options.application) };
   const bounds = ref.kind === 'cluster' && namespace !== undefined ? { namespaces: [namespace] } : {};
-  return withSession(
-    { ports, ref, options },
-    async ({ store, input, now, origin }): Promise<BackupsResult> => {
-      const listing = await store.list(BACKUP, { ...bounds, records: 'none', reduce: pageFilter(filter) });
-      const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);
-      if (listing.state !== 'read') {
-        const reason = listing.state === 'absent' ? 'the Backup CRD is not installed' : listing.reason;
-        throw new MinutehandError('Unavailable', `backups could not be read: ${reason}`, diagnostics);
-      }
-      const candidates = listing.objects.map(({ object }) => candidateOf(object));
-      const backups = candidates
-        .filter((candidate) => isWanted(candidate, filter))
-        .map(({ point }) => point)
-        .sort(compareRestorePoints);
-      const hasGaps = Boolean(listing.incomplete?.size || listing.unreadable?.length);
-      return {
-        status: hasGaps || input.failedReads || diagnostics.length > 0 ? 'partial' : 'complete',
-        diagnostics,
-        // An unreadable Backup may be the one that the filter asks for.
-        notices: [
-          ...(hasGaps ? [] : unmatchedFilters(candidates, filter).map((message) => notice(message))),
-          ...(origin === 'cluster' ? orphanNotices(await store.list(PLAN, bounds), backups) : []),
-        ],
-        backups,
-        now,
-        document: () => ({ formatVersion: 1, backups: backups.map(toRestorePointDocument) }),
-      };
-    },
-  );
+  return withSession<BackupsResult>(call, async ({ store, input, now, origin }) => {
+    const listing = await store.list(BACKUP, { ...bounds, records: 'none', reduce: pageFilter(filter) });
+    const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);
+    if (listing.state !== 'read') {
+      const reason = listing.state === 'absent' ? 'the Backup CRD is not installed' : listing.reason;
+      throw new MinutehandError('Unavailable', `backups could not be read: ${reason}`, diagnostics);
+    }
+    const points = objectsIn(listing).map(restorePointOf);
+    const backups = points.filter((point) => isWanted(point, filter)).sort(compareRestorePoints);
+
+    return {
+      status: hasGaps(listing) || input.failedReads || diagnostics.length > 0 ? 'partial' : 'complete',
+      diagnostics,
+      // An unreadable Backup may be the one that the filter asks for.
+      notices: [
+        ...(hasGaps(listing) ? [] : unmatchedFilters(points, filter).map((message) => notice(message))),
+        ...(origin === 'cluster' ? orphanNotices(await store.list(PLAN, bounds), backups) : []),
+      ],
+      backups,
+      now,
+      document: () => ({ formatVersion: 1, backups: backups.map(toRestorePointDocument) }),
+    };
+  });
 }

@@ -12,15 +12,17 @@ import type { HealthDocument } from '#analysis/health/status-schema.ts';
 import { toHistoryDocument } from '#analysis/history/history-document.ts';
 import type { HistoryDocument } from '#analysis/history/history-schema.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
+import { jobPhase } from '#api/job-phase.ts';
+import { JOB } from '#api/resources.ts';
 import { historyState, withStoredHistory } from '#app/history/command-history.ts';
+import { listTypes, objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
-import type { CommonOptions } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
+import type { Call, Loaded, Session } from '#app/load/session.ts';
 import { didYouMean, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
-import { listTypes } from '#app/tick/staged-read.ts';
-import { PLAN } from '#backups/resources.ts';
+import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/tick.ts';
+import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import { type RestorePoint, toRestorePointDocument } from '#backups/restore-point.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
@@ -37,14 +39,13 @@ import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { narrowSessionToBackupObject } from './backup-scope.ts';
-import { preferContextNamespace } from './context-namespace.ts';
+import type { Store } from '#store/port.ts';
 import { explainPlan } from './explain-plan.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
 import {
@@ -54,31 +55,33 @@ import {
   type ObjectRef,
   parseOrderRef,
   parseScheduleRef,
+  preferContextNamespace,
 } from './object-ref.ts';
-import { readEvents } from './read-events.ts';
-import { readHealth } from './read-health.ts';
+import { readEvents, readHealth } from './read-health.ts';
 
 const MAX_ORDERS = 5;
 
 type OrderJson = ReturnType<typeof toOrderDocument>;
 
+interface Assessment {
+  readonly health?: HealthDocument;
+  readonly history?: HistoryDocument;
+  readonly historyState?: HistoryState;
+}
+
 export type ExplainDocument =
   | OrderJson
-  | (ReturnType<typeof toExplanationDocument> & {
-      readonly health?: HealthDocument;
-      readonly history?: HistoryDocument;
-      readonly historyState?: HistoryState;
-      /** Set for a Plan. `latest` has the format of `get backups`. */
-      readonly backup?: PlanExplanation<object>;
-      readonly orders?: readonly OrderJson[];
-      readonly verification?: VerificationDocument;
-      readonly warnings?: readonly string[];
-    })
+  | (ReturnType<typeof toExplanationDocument> &
+      Assessment & {
+        /** Set for a Plan. `latest` has the format of `get backups`. */
+        readonly backup?: PlanExplanation<object>;
+        readonly orders?: readonly OrderJson[];
+        readonly verification?: VerificationDocument;
+        readonly warnings?: readonly string[];
+      })
   | (ObjectDocument &
-      Partial<ForecastOnlyDocument> & {
-        readonly health?: HealthDocument;
-        readonly history?: HistoryDocument;
-        readonly historyState?: HistoryState;
+      Partial<ForecastOnlyDocument> &
+      Assessment & {
         readonly verdict: VerdictDocument;
         readonly diagnostics: readonly DiagnosticDocument[];
       });
@@ -95,23 +98,56 @@ export interface ExplainResult extends UseCaseResult<ExplainDocument> {
 }
 
 /** Explains the decision for a schedule, or the state of an order. `name` is `KIND/NAME`. */
-export async function explainObject(
-  ports: Ports,
-  store: StoreRef,
-  name: string,
-  options: CommonOptions,
-): Promise<ExplainResult> {
+export async function explainObject(call: Call, name: string): Promise<ExplainResult> {
+  const { ports } = call;
   const order = parseOrderRef(ports, name);
   const refIn = ({ forecastKinds }: Loaded): ObjectRef =>
     order ?? parseScheduleRef({ ...ports, forecastKinds }, name, true);
   return withEvaluation(
-    { ports, ref: store, options, focus: name.split('/')[1] },
+    { ...call, focus: name.split('/')[1] },
     (evaluation) => (order ? explainOrder : explainSchedule)(evaluation, refIn(evaluation)),
     async (session) => [
       await narrowSessionToBackupObject(order ? session : await withStoredHistory(session), refIn(session)),
       kindsFor(session, refIn(session)),
     ],
   );
+}
+
+/** The names of runs and Jobs keep at least this much of their owner's name. */
+const KEPT_PREFIX = 25;
+
+/** On a cluster, limits a session to one backup object's namespace, and drops the history of other Plans as it is read. */
+async function narrowSessionToBackupObject(session: Session, { types, name }: ObjectRef): Promise<Session> {
+  const { store } = session;
+  const { namespaces } = session.selection;
+  if (session.ref.kind !== 'cluster' || types.some(({ group }) => group !== PLAN.group)) return session;
+  const bounds = namespaces && { namespaces };
+  const drivers = session.drivers.filter(({ orders }) => orders.includes(BACKUP));
+  const restores = drivers.length > 0 ? objectsIn(await store.list(RESTORE_JOB, bounds)) : [];
+  const restored = new Set(restores.map(backupNameOf));
+  const isPlan = types.includes(PLAN);
+  const isRelated = (object: KubeObject): boolean => {
+    const own = object.metadata.name;
+    if (object.kind === JOB.kind)
+      return jobPhase(object) !== 'succeeded' || own.startsWith(`${name}-`.slice(0, KEPT_PREFIX));
+    if (own === name || (planNameOf(object) ?? name) === name) return true;
+    return object.kind === BACKUP.kind ? !isPlan || restored.has(own) : isOpenOrder(object);
+  };
+  const list: Store['list'] = (type, narrowing) =>
+    store.list(type, {
+      ...bounds,
+      ...narrowing,
+      ...([JOB, BACKUP, BACKUP_JOB].includes(type) && {
+        records: 'status',
+        reduce: (page) => page.filter(isRelated),
+      }),
+    });
+  return {
+    ...session,
+    drivers,
+    kinds: session.kinds.filter(({ resource }) => resource === PLAN),
+    store: { ...store, list },
+  };
 }
 
 /** The schedule's unfinished orders, or its latest one if all have finished. */
@@ -134,15 +170,11 @@ async function readPlan(
 ): Promise<PlanExplanation<RestorePoint> | undefined> {
   if (kind.resource !== PLAN) return undefined;
   const unread = (kind.healthTypes ?? []).filter((type) => !tick.observed.has(typeId(type)));
-  const listed = await listTypes(store, unread, () => ({ optional: true }));
+  const listed = await listTypes({ store }, unread, () => ({ optional: true }));
   const hasDriver =
     tick.settings.writers['job-driver'] === 'manage' || !(hasConfig || installation.state === 'found');
-  return explainPlan(
-    schedule.object,
-    referentsOf(new Map([...tick.observed, ...listed])),
-    tick.settings,
-    hasDriver,
-  );
+  const referents = referentsOf(new Map([...tick.observed, ...listed]));
+  return explainPlan(schedule.object, referents, tick.settings, hasDriver);
 }
 
 async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {
@@ -150,12 +182,8 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const schedule = findSchedule(evaluation, ref);
   const { type, key, verdict } = schedule;
   const entry = tick.reconciliation.entries.get(keyId(key));
-  const reading = await readHealth(
-    evaluation,
-    tick,
-    { ...changeSet, schedules: [schedule] },
-    { startsHistory: 'forecastOnly' },
-  );
+  const named = { ...changeSet, schedules: [schedule] };
+  const reading = await readHealth(evaluation, tick, named, { startsHistory: 'forecastOnly' });
   const [health] = reading.rows;
   const state = historyState(evaluation.history, reading.rows);
   const assessed = health && {
@@ -164,7 +192,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     ...(state && { historyState: state }),
   };
   const diagnostics = [...diagnosticsForObject(evaluation.diagnostics, key), ...reading.diagnostics];
-  const status = resultStatusOfReads(evaluation);
+  const result = { status: resultStatusOfReads(evaluation), diagnostics, health, historyState: state };
   if (entry?.decision === undefined) {
     const document = {
       formatVersion: 1,
@@ -174,24 +202,14 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
       ...assessed,
       diagnostics: diagnostics.map(toDiagnosticDocument),
     };
-    if (entry !== undefined && verdict.code === 'observed')
-      return {
-        status,
-        diagnostics,
-        health,
-        historyState: state,
-        external: { schedule: entry, now },
-        orders: [],
-        document: () => ({ ...document, ...toForecastOnlyDocument(entry, now) }),
-      };
+    if (entry === undefined || verdict.code !== 'observed')
+      return { ...result, undecided: schedule, orders: [], document: () => document };
+    const external = { schedule: entry, now };
     return {
-      status,
-      diagnostics,
-      undecided: schedule,
-      health,
-      historyState: state,
+      ...result,
+      external,
       orders: [],
-      document: () => document,
+      document: () => ({ ...document, ...toForecastOnlyDocument(entry, now) }),
     };
   }
   if (health?.unscheduled === undefined && !isSelected(entry.schedule.object, evaluation.config))
@@ -231,7 +249,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     ...(health?.warnings?.length ? { warnings: health.warnings } : {}),
     ...(orders.length === 0 ? {} : { orders: orders.map((order) => toOrderDocument(order, now)) }),
   });
-  return { status, diagnostics, explanation, orders, health, historyState: state, document };
+  return { ...result, explanation, orders, document };
 }
 
 function orderNotFoundMessage(

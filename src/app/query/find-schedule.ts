@@ -1,12 +1,9 @@
 import { JOB } from '#api/resources.ts';
 import { withStoredHistory } from '#app/history/command-history.ts';
-import type { Scope } from '#app/load/installed-settings.ts';
-import type { Loaded, StoreRef } from '#app/load/session.ts';
-import type { CommonOptions } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
-import { didYouMean, MinutehandError, type UseCaseResult } from '#app/result.ts';
-import { type EvaluateOptions, type Evaluation, withEvaluation } from '#app/tick/evaluate.ts';
-import type { TickRequest } from '#app/tick/tick.ts';
+import type { Call, Loaded } from '#app/load/session.ts';
+import type { CommonOptions, Optional } from '#app/options.ts';
+import { didYouMean, MinutehandError, rejected, type UseCaseResult } from '#app/result.ts';
+import { type EvaluateOptions, type Evaluation, type TickRequest, withEvaluation } from '#app/tick/tick.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { diagnosticsForName, isError } from '#core/model/diagnostic.ts';
@@ -15,8 +12,15 @@ import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { plural } from '#core/text/plural.ts';
-import { preferContextNamespace, warnOutsideContext } from './context-namespace.ts';
-import { ambiguousName, kindNames, matchesRef, type ObjectRef, parseScheduleFilter } from './object-ref.ts';
+import {
+  ambiguousName,
+  kindNames,
+  matchesRef,
+  type ObjectRef,
+  parseScheduleFilter,
+  preferContextNamespace,
+  warnOutsideContext,
+} from './object-ref.ts';
 
 export interface FoundSchedule {
   readonly kind: ScheduleKind;
@@ -79,32 +83,29 @@ export function findStoredSchedule(evaluation: Evaluation, ref: ObjectRef): Foun
     kind &&
     objectsOf(tick.observed, kind.resource).find(({ object }) => keyId(keyOf(object)) === keyId(changes.key));
   if (kind !== undefined && source !== undefined) return { kind, source, changes };
-  throw new MinutehandError(
-    'Rejected',
-    'the stored state of the schedule cannot be read',
-    diagnostics.filter(isError),
-  );
+  throw rejected('the stored state of the schedule cannot be read', diagnostics.filter(isError));
 }
 
-/** Evaluates a store with its forecast-only kinds. `schedule` is `KIND/NAME`, and limits which of them are read. */
+interface ListingCall extends Call {
+  /** `schedule` is `KIND/NAME`, and limits which forecast-only kinds are read. */
+  readonly options: CommonOptions & Optional<{ schedule: string }>;
+  readonly overrides?: (loaded: Loaded) => EvaluateOptions;
+  /** Also reads the run history. */
+  readonly readsHistory?: true;
+}
+
+/** Evaluates a store with its forecast-only kinds. The default scope is `forecast`. */
 export async function withAllSchedules<R extends UseCaseResult>(
-  ports: Ports,
-  store: StoreRef,
-  { schedule, ...options }: CommonOptions & { readonly schedule?: string | undefined },
-  use: (evaluation: Evaluation, ref: ObjectRef | undefined) => R | Promise<R>,
-  {
-    overrides,
-    scope = 'forecast',
-    history,
-  }: { overrides?: (loaded: Loaded) => EvaluateOptions; scope?: Scope; history?: true } = {},
+  { options: { schedule, ...options }, overrides, readsHistory, ...call }: ListingCall,
+  use: (evaluation: Evaluation, changeSet: ChangeSet) => R | Promise<R>,
 ): Promise<R> {
-  const refIn = ({ forecastKinds }: Loaded): ObjectRef | undefined =>
+  const refIn = ({ ports, forecastKinds }: Loaded): ObjectRef | undefined =>
     schedule === undefined ? undefined : parseScheduleFilter({ ...ports, forecastKinds }, schedule);
   return withEvaluation(
-    { ports, ref: store, options, scope, focus: schedule?.split('/')[1] },
-    (evaluation) => use(evaluation, refIn(evaluation)),
+    { scope: 'forecast', ...call, options, focus: schedule?.split('/')[1] },
+    (evaluation) => use(evaluation, findSchedules(evaluation, refIn(evaluation))),
     async (session) => [
-      history ? await withStoredHistory(session) : session,
+      readsHistory ? await withStoredHistory(session) : session,
       { ...kindsFor(session, refIn(session)), ...overrides?.(session) },
     ],
   );

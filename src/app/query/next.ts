@@ -1,17 +1,16 @@
 import { readSettings } from '#app/config/settings.ts';
 import type { RepositorySource } from '#app/load/manifest-source.ts';
 import { distinctDiagnostics, loadRepository, targetsWith, toSource } from '#app/load/repository.ts';
-import { resolveNow, type StoreRef } from '#app/load/session.ts';
+import { type Call, resolveNow } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import { distinctNotices, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
+import { resultStatusOfReads } from '#app/tick/tick.ts';
 import { forecastSchedules } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
 import { keyOf } from '#core/object/key.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
-import { matchesRef, type ObjectRef, parseScheduleFilter } from './object-ref.ts';
+import { scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
+import { matchesRef, parseScheduleFilter } from './object-ref.ts';
 
 /** One week of a schedule that fires every minute. */
 export const MAX_SLOTS_IN_WINDOW = 10_080;
@@ -32,10 +31,8 @@ export interface NextResult extends UseCaseResult<ReturnType<typeof toForecastDo
 
 /** Forecasts each cluster or overlay by itself, and lists them together. */
 async function nextInRepository(
-  ports: Ports,
+  { ports, options }: Call<NextOptions>,
   source: RepositorySource,
-
-  options: NextOptions,
 ): Promise<NextResult> {
   const settings = await readSettings(ports, options, 'manifests');
   const registry = { ...ports, forecastKinds: settings.forecastKinds };
@@ -45,14 +42,11 @@ async function nextInRepository(
   const named = targets.filter(
     ({ objects }) => ref && objects.some(({ object }) => matchesRef(keyOf(object), ref)),
   );
+  const atOneTime = { ...options, now: new Date(now * 1000) };
   const results: NextResult[] = [];
   for (const target of targetsWith(named.length > 0 ? named : targets, ref?.name || undefined, options)) {
     const manifests = toSource(target, results.length === 0 ? diagnostics : [], true);
-    const result = await next(
-      ports,
-      { kind: 'directory', manifests },
-      { ...options, now: new Date(now * 1000) },
-    );
+    const result = await next({ ports, ref: { kind: 'directory', manifests }, options: atOneTime });
     results.push({ ...result, forecasts: result.forecasts.map((one) => ({ ...one, target: target.name })) });
   }
   const forecasts = results.flatMap((result) => result.forecasts);
@@ -73,14 +67,13 @@ async function nextInRepository(
 }
 
 /** Forecasts upcoming slots. */
-export async function next(ports: Ports, store: StoreRef, options: NextOptions): Promise<NextResult> {
+export async function next(call: Call<NextOptions>): Promise<NextResult> {
+  const { ref: store, options } = call;
   const { windowSeconds, count = windowSeconds === undefined ? 5 : MAX_SLOTS_IN_WINDOW } = options;
-
   if (store.kind === 'directory' && store.manifests.kind === 'repository' && store.state === undefined)
-    return nextInRepository(ports, store.manifests, options);
-  const report = (evaluation: Evaluation, ref: ObjectRef | undefined): NextResult => {
+    return nextInRepository(call, store.manifests);
+  return withAllSchedules({ ...call, overrides: scheduleOnlyTickOptions }, (evaluation, changeSet) => {
     const { tick, now } = evaluation;
-    const changeSet = findSchedules(evaluation, ref);
     const window = windowSeconds === undefined ? { count } : { count, upTo: instant(now + windowSeconds) };
     const forecasts = forecastSchedules({ ...tick.reconciliation, changeSet }, window);
     return {
@@ -90,6 +83,5 @@ export async function next(ports: Ports, store: StoreRef, options: NextOptions):
       now,
       document: () => toForecastDocument(forecasts, now),
     };
-  };
-  return withAllSchedules(ports, store, options, report, { overrides: scheduleOnlyTickOptions });
+  });
 }

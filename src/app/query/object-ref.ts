@@ -1,5 +1,8 @@
+import { dnsSubdomainProblem } from '#api/metadata.ts';
+import { quoted } from '#api/shown-value.ts';
+import type { Session } from '#app/load/session.ts';
 import type { Registry } from '#app/ports.ts';
-import { invalidOptions, MinutehandError } from '#app/result.ts';
+import { invalidOptions, type MinutehandError } from '#app/result.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
@@ -122,5 +125,60 @@ export function ambiguousName(
 ): MinutehandError {
   const candidates = matches.map(({ key }) => keyText(key));
   const message = `several ${noun} have this name; choose one with \`namespace\` or KIND.GROUP/NAME:`;
-  return new MinutehandError('InvalidOptions', message, [], candidates);
+  return invalidOptions(message, candidates);
+}
+
+/** The namespace of the kubeconfig context, unless the caller chose a namespace or all of them. */
+function impliedNamespace({ store, options }: Session): string | undefined {
+  return options.namespace === undefined && !options.allNamespaces ? store.contextNamespace : undefined;
+}
+
+/** Narrows objects of the same name to those in the context's namespace, if there are any. */
+export function preferContextNamespace<T extends { readonly key: ObjectKey }>(
+  session: Session,
+  matches: readonly T[],
+): readonly T[] {
+  const local = matches.filter(({ key }) => key.namespace === impliedNamespace(session));
+  return local.length > 0 ? local : matches;
+}
+
+/** Warns that a name resolved to an object that kubectl would not have found. */
+export function warnOutsideContext(session: Session, key: ObjectKey): void {
+  const namespace = impliedNamespace(session);
+  if (namespace === undefined || namespace === key.namespace) return;
+  const message = `using ${keyText(key)}, which is outside the context's namespace ${namespace}`;
+  if (!session.notices.some((notice) => notice.message === message))
+    session.notices.push({ severity: 'warning', message });
+}
+
+/** A reference to an application. The group is optional. */
+export interface ApplicationRef {
+  readonly kind: string;
+  readonly group: string | undefined;
+  readonly name: string;
+}
+
+/** A DNS label in any letter case. */
+const KIND = /^[A-Za-z](?:[-A-Za-z0-9]{0,61}[A-Za-z0-9])?$/;
+const NAME_FIX = 'use lower-case letters, digits, - and ., with a letter or digit at both ends';
+
+function problemOf({ kind, group, name }: ApplicationRef): string | undefined {
+  if (!KIND.test(kind)) return `${quoted(kind)} is not a valid kind: use letters and digits, such as Redis`;
+  if (group !== undefined && dnsSubdomainProblem(group) !== undefined)
+    return `${quoted(group)} is not a valid API group: ${NAME_FIX}`;
+  if (dnsSubdomainProblem(name) !== undefined)
+    return `${quoted(name)} is not a valid application name: ${NAME_FIX}`;
+  return undefined;
+}
+
+/** Parses the value of `option`: `KIND/NAME` or `KIND.GROUP/NAME`. */
+export function parseApplicationRef(option: string, text: string | undefined): ApplicationRef | undefined {
+  if (text === undefined) return undefined;
+  const [, kind = '', group, name = ''] = /^([^./]+)(?:\.([^/]+))?\/([^/]+)$/.exec(text) ?? [];
+  const problem =
+    kind === ''
+      ? `${quoted(text)} is not an application reference: use KIND/NAME, such as Redis/sessions`
+      : problemOf({ kind, group, name });
+  if (problem !== undefined) throw invalidOptions(`\`${option}\`: ${problem}`);
+  return { kind, group, name };
 }

@@ -1,26 +1,28 @@
+import { mayAwaitStaging, storageJudge } from '#analysis/coverage/storage-problems.ts';
 import { assessSchedule, type HealthInput, worstFirst } from '#analysis/health/assess.ts';
 import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
 import type { StartProblems } from '#analysis/next-run/next-run.ts';
+import { type EventIndex, indexEvents } from '#analysis/past/events.ts';
 import { POD } from '#api/resources.ts';
+import { listType, listTypes, objectsIn, type Reader } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
-import type { NextRunOptions } from '#app/next-run/read-next-runs.ts';
-import { readNextRuns } from '#app/next-run/read-next-runs.ts';
-import { listTypes } from '#app/tick/staged-read.ts';
-import type { Tick } from '#app/tick/tick.ts';
-import type { ChangeSet } from '#core/change/change-set.ts';
+import { type NextRunOptions, readNextRuns } from '#app/next-run/read-next-runs.ts';
+import type { Evaluation, Tick } from '#app/tick/tick.ts';
+import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { incompleteReason, type Listing, type Observed, typeId } from '#core/model/observed.ts';
+import { incompleteReason, type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { CORE_WARNING_EVENT, WARNING_EVENT } from '#core/object/resource.ts';
+import { CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import type { PodSelector } from '#core/run/phase.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
-import type { Store } from '#store/port.ts';
-import { withStorageProblems } from './storage-health.ts';
+import type { ListOptions } from '#store/port.ts';
 
 const LISTS_AT_ONCE = 8;
+/** With more namespaces than this, one cluster-wide list is cheaper. */
+const MAX_NAMESPACES = 8;
 /** Label values per list request, limited to keep the URL short. */
 const VALUES_PER_LIST = 60;
 const LABEL_VALUE = /^\w([\w.-]{0,61}\w)?$/;
@@ -37,7 +39,7 @@ export interface HealthReadResult {
 
 /** Lists the runs of the forecast-only schedules. */
 function observeOperatorRuns(
-  store: Store,
+  reader: Reader,
   { reconciliation }: Tick,
   { schedules }: ChangeSet,
 ): Promise<Observed> {
@@ -50,27 +52,21 @@ function observeOperatorRuns(
     );
   });
   const byType = Map.groupBy(sources, ({ type }) => typeId(type));
-  return listTypes(
-    store,
-    sources.map(({ type }) => type),
-    (type) => {
-      const users = byType.get(typeId(type)) ?? [];
-      const namespaces = [...new Set(users.map(({ namespace }) => namespace))];
-      const compact = users[0]?.compact;
-      return {
-        optional: true,
-        records: 'none',
-        ...(compact && { compact }),
-        ...(namespaces.length <= LISTS_AT_ONCE && { namespaces }),
-      };
-    },
-  );
+  const types = sources.map(({ type }) => type);
+  return listTypes(reader, types, (type) => {
+    const users = byType.get(typeId(type)) ?? [];
+    const compact = users[0]?.compact;
+    return { ...inNamespacesOf(users), ...(compact && { compact }) };
+  });
 }
 
-function objectsIn(listing: Listing | undefined, namespace: string): readonly KubeObject[] | undefined {
-  return listing?.state === 'read' && !incompleteReason(listing, namespace)
-    ? listing.objects.map(({ object }) => object)
-    : undefined;
+function inNamespacesOf(users: readonly { readonly namespace: string }[]): ListOptions {
+  const namespaces = [...new Set(users.map(({ namespace }) => namespace))];
+  return { optional: true, records: 'none', ...(namespaces.length <= MAX_NAMESPACES && { namespaces }) };
+}
+
+function completeObjects(listing: Listing, namespace: string): readonly KubeObject[] | undefined {
+  return listing.state === 'read' && !incompleteReason(listing, namespace) ? objectsIn(listing) : undefined;
 }
 
 function compactPod({ apiVersion, kind, metadata, spec, status = null }: KubeObject): KubeObject {
@@ -79,16 +75,12 @@ function compactPod({ apiVersion, kind, metadata, spec, status = null }: KubeObj
   return { apiVersion, kind, metadata: kept, spec: { nodeName, schedulerName }, status };
 }
 
-function inNamespace(namespace: string) {
-  return { namespaces: [namespace], optional: true, records: 'none' } as const;
-}
-
 /** Lists a namespace's Warning events from whichever of the two API groups can be read, or is in the files. */
-export async function listWarnings(store: Store, namespace: string, isExcerpt = false): Promise<Listing> {
-  const listing = await store.list(WARNING_EVENT, inNamespace(namespace));
-  if (listing.state !== 'unreadable' && !(isExcerpt && !objectsIn(listing, namespace)?.length))
+export async function listWarnings(reader: Reader, namespace: string, isExcerpt = false): Promise<Listing> {
+  const listing = await listType(reader, WARNING_EVENT, inNamespacesOf([{ namespace }]));
+  if (listing.state !== 'unreadable' && !(isExcerpt && !completeObjects(listing, namespace)?.length))
     return listing;
-  const core = await store.list(CORE_WARNING_EVENT, inNamespace(namespace));
+  const core = await listType(reader, CORE_WARNING_EVENT, inNamespacesOf([{ namespace }]));
   if (core.state !== 'read') return listing;
   const objects = core.objects.map(({ object }) => {
     const { involvedObject: regarding, message: note, lastTimestamp: deprecatedLastTimestamp } = object;
@@ -97,9 +89,23 @@ export async function listWarnings(store: Store, namespace: string, isExcerpt = 
   return { ...core, objects };
 }
 
+/** Reads the events that may explain the past slots of these schedules. */
+export async function readEvents(
+  { store, origin, tick }: Evaluation,
+  schedules: readonly ScheduleChanges[],
+): Promise<EventIndex> {
+  const namespaces = [...new Set(schedules.map(({ key }) => key.namespace))];
+  const warnings = await Promise.all(
+    namespaces.length > MAX_NAMESPACES
+      ? [store.list(WARNING_EVENT, { optional: true, records: 'none' })]
+      : namespaces.map((namespace) => listWarnings({ store }, namespace, origin === 'manifests')),
+  );
+  return indexEvents([listingOf(tick.observed, EVENT), ...warnings].flatMap(objectsIn));
+}
+
 /** Collects the pods and events that a first health assessment requests, to read them in a few lists. */
 function evidenceReader(
-  store: Store,
+  reader: Reader,
   isExcerpt: boolean,
   onUnread: (what: string, listing: Listing) => void,
 ) {
@@ -121,14 +127,18 @@ function evidenceReader(
     },
   };
   const listPods = async (namespace: string, anyOf: PodSelector) => {
-    const listing = await store.list(POD, { ...inNamespace(namespace), anyOf, compact: compactPod });
+    const listing = await listType(reader, POD, {
+      ...inNamespacesOf([{ namespace }]),
+      anyOf,
+      compact: compactPod,
+    });
     onUnread(POD.plural, listing);
-    return objectsIn(listing, namespace);
+    return completeObjects(listing, namespace);
   };
   const listEvents = async (namespace: string) => {
-    const listing = await listWarnings(store, namespace, isExcerpt);
+    const listing = await listWarnings(reader, namespace, isExcerpt);
     onUnread(WARNING_EVENT.plural, listing);
-    return [namespace, objectsIn(listing, namespace)] as const;
+    return [namespace, completeObjects(listing, namespace)] as const;
   };
   async function read(): Promise<Evidence> {
     const pods = new Map(
@@ -162,14 +172,14 @@ export async function readHealth(
   changeSet: ChangeSet,
   options: Pick<HealthInput, 'startsHistory' | 'applied'> & NextRunOptions = {},
 ): Promise<HealthReadResult> {
-  const { store, origin, history } = session;
+  const { origin, history } = session;
   const entries = changeSet.schedules.flatMap(({ key }) => decidedEntry(tick.reconciliation, key) ?? []);
   const { problems: startProblems, ...next } = await readNextRuns(session, tick, entries, options);
   const unread = new Map<string, string>();
   const onUnread = (what: string, listing: Listing): void => {
     if (listing.state === 'unreadable') unread.set(what, listing.fault?.reason ?? listing.reason);
   };
-  const runs = await observeOperatorRuns(store, tick, changeSet);
+  const runs = await observeOperatorRuns(session, tick, changeSet);
   for (const [id, listing] of runs) onUnread(id, listing);
   const hasAllRuns = unread.size === 0;
   const observed = new Map([...tick.observed, ...runs]);
@@ -182,17 +192,17 @@ export async function readHealth(
     storedHistory: history?.get,
     isExcerpt: origin === 'manifests',
   };
-  const reader = evidenceReader(store, origin === 'manifests', onUnread);
-  const asking = { ...input, evidence: reader.asking };
+  const evidence = evidenceReader(session, origin === 'manifests', onUnread);
+  const asking = { ...input, evidence: evidence.asking };
   const first = changeSet.schedules.map((schedule) => {
-    const before = reader.requests();
-    return { schedule, row: assessSchedule(schedule, asking), isSuspect: reader.requests() > before };
+    const before = evidence.requests();
+    return { schedule, row: assessSchedule(schedule, asking), isSuspect: evidence.requests() > before };
   });
-  const informed = { ...input, evidence: await reader.read() };
+  const informed = { ...input, evidence: await evidence.read() };
   const assessed = first.map(({ schedule, row, isSuspect }) =>
     isSuspect ? assessSchedule(schedule, informed) : row,
   );
-  const { rows, observed: storage } = await withStorageProblems(store, input, assessed);
+  const { rows, observed: storage } = await withStorageProblems(session, input, assessed);
   for (const [id, listing] of storage) onUnread(id, listing);
   const diagnostics = [...unread].map(
     ([what, reason]): Diagnostic => ({
@@ -202,10 +212,34 @@ export async function readHealth(
       fix: 'grant the list verb on them, as the current ClusterRole minutehand-read does for the built-in kinds',
     }),
   );
+  diagnostics.push(...next.diagnostics);
+  return { rows: worstFirst(rows), hasAllRuns, startProblems, diagnostics };
+}
+
+/** Reads the storage of the backup schedules, and adds its problems to the rows. Also returns the new lists. */
+async function withStorageProblems(
+  reader: Reader,
+  { entries, observed = new Map(), changeSet: { now }, isExcerpt = false }: HealthInput,
+  rows: readonly ScheduleHealth[],
+): Promise<{ readonly rows: readonly ScheduleHealth[]; readonly observed: Observed }> {
+  const entryOf = ({ key, state }: ScheduleHealth) =>
+    state === 'suspended' ? undefined : entries.get(keyId(key));
+  const wanted = rows.flatMap((row) => {
+    const { types = [], staging } = entryOf(row)?.kind.backups?.storage ?? {};
+    return [...types, ...(staging && mayAwaitStaging(row) ? [staging.type] : [])]
+      .filter((type) => !observed.has(typeId(type)))
+      .map((type) => ({ type, namespace: row.key.namespace }));
+  });
+  const unread = wanted.map(({ type }) => type);
+  const listed = await listTypes(reader, unread, (type) =>
+    inNamespacesOf(wanted.filter((one) => one.type === type)),
+  );
+  const judge = storageJudge({ observed: new Map([...observed, ...listed]), now, isExcerpt });
   return {
-    rows: worstFirst(rows),
-    hasAllRuns,
-    startProblems,
-    diagnostics: [...diagnostics, ...next.diagnostics],
+    rows: rows.map((row) => {
+      const entry = entryOf(row);
+      return entry ? judge(row, entry) : row;
+    }),
+    observed: listed,
   };
 }

@@ -1,17 +1,20 @@
 import { droppedRunWarnings } from '#analysis/simulation/dropped-runs.ts';
 import type { Durations } from '#analysis/simulation/duration.ts';
-import type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
+import type { IndexRange, PartRule, PodResultRules } from '#analysis/simulation/orders/pod-results.ts';
 import { type ScheduleSimulation, type Simulation, simulateStepwise } from '#analysis/simulation/simulate.ts';
 import { type SimulationRemarks, toSimulationDocument } from '#analysis/simulation/simulation-document.ts';
-import type { StoreRef } from '#app/load/session.ts';
+import type { SimulatedOrders } from '#analysis/simulation/state.ts';
+import type { Call } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports, Registry } from '#app/ports.ts';
-import { invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/evaluate.ts';
+import type { Registry } from '#app/ports.ts';
+import { distinctBy, invalidOptions, MinutehandError, type UseCaseResult } from '#app/result.ts';
+import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/tick.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
-import { asDecidedEntry } from '#core/forecast/entries.ts';
+import { asDecidedEntry, decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { typeId } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
+import { controllerOf } from '#core/object/owner.ts';
 import { instant } from '#core/time/instant.ts';
 import { findSchedules } from './find-schedule.ts';
 import {
@@ -23,7 +26,6 @@ import {
   parseScheduleKind,
   parseScheduleRef,
 } from './object-ref.ts';
-import { indexCountsByJobName, ordersToSimulate, unmatchedPodRuleMessage } from './simulated-orders.ts';
 
 const DEFAULT_RUN_SECONDS = 300;
 
@@ -57,6 +59,68 @@ function durationsOf(registry: Registry, { durations = [] }: SimulateOptions): D
   return { given, assumedSeconds: general ?? DEFAULT_RUN_SECONDS };
 }
 
+/** The orders to simulate. Undefined if no active driver supports simulation. */
+function ordersToSimulate(evaluation: Evaluation, ends: PodResultRules): SimulatedOrders | undefined {
+  const { drivers, settings, reconciliation, besides } = evaluation.tick;
+  const driver = drivers.find(({ play, id }) => play !== undefined && settings.writers[id] === 'manage');
+  const play = driver?.play;
+  if (driver === undefined || play === undefined) return undefined;
+  const orders = [...reconciliation.works.values()].flatMap(({ driver: { id }, work }) => {
+    const { type, source, state } = work;
+    if (id !== driver.id || !play.isPlayed(source.object)) return [];
+    return [{ type, object: source.object, ...(state === 'finished' ? { over: work } : {}) }];
+  });
+  return { driver, play, orders, parts: besides, ends };
+}
+
+/** The names of simulated orders, their owners and their schedules, with the number of indexes of each. */
+function indexCountsByJobName(
+  { changeSet, tick, now }: Evaluation,
+  { driver, play, orders }: SimulatedOrders,
+): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  const add = (name: string | undefined, places: number): void => {
+    if (name !== undefined) counts.set(name, Math.max(places, counts.get(name) ?? 0));
+  };
+  for (const { object } of orders)
+    for (const name of [object.metadata.name, controllerOf(object)?.name]) add(name, play.places(object));
+  const types = new Set(driver.orders.map(typeId));
+  const kinds = tick.kinds.filter(({ run }) => types.has(typeId(run)));
+  const makers = new Set(kinds.map(({ resource }) => typeId(resource)));
+  for (const { key } of changeSet.schedules.filter(({ type }) => makers.has(typeId(type)))) {
+    const made = decidedEntry(tick.reconciliation, key)?.schedule.manualRuns(now).runs ?? [];
+    if (made.length === 0) add(key.name, Number.POSITIVE_INFINITY);
+    for (const one of made.map(({ build }) => build()).filter(play.isPlayed)) add(key.name, play.places(one));
+  }
+  return counts;
+}
+
+function missingIndexMessage(name: string, { first, last }: IndexRange, places: number): string {
+  const given = `\`pods\` ${name}/${first === last ? first : `${first}-${last}`}`;
+  return places === 0
+    ? `${given}: this is not an Indexed Job; use ${name}=DURATION for all of its pods`
+    : `${given}: its indexes are ${places === 1 ? 'just 0' : `0 to ${places - 1}`}`;
+}
+
+/**
+ * Describes the first pod rule that matches no pod.
+ * @param known the number of indexes, by Job or schedule name
+ */
+function unmatchedPodRuleMessage(
+  rules: readonly PartRule[],
+  known: ReadonlyMap<string, number>,
+): string | undefined {
+  for (const { order, places = [] } of rules) {
+    if (order === undefined) continue;
+    const count = known.get(order);
+    if (count === undefined)
+      return `\`pods\` ${order}: no simulated Job has this name; specify a Job with spec.managedBy: minutehand.dev/job, or its CronJob`;
+    const missing = places.find(({ last }) => last >= count);
+    if (missing !== undefined) return missingIndexMessage(order, missing, count);
+  }
+  return undefined;
+}
+
 /** Always simulates every schedule, because schedules can block each other. */
 async function runTicks(
   evaluation: Evaluation,
@@ -66,8 +130,9 @@ async function runTicks(
   const { windowSeconds = 30 * 86_400, outcome = 'succeeded', tickOffsetSeconds = 0, pods = [] } = options;
   const { tick, now, kinds, settings } = evaluation;
   const played = ordersToSimulate(evaluation, { rules: pods, outcome, seconds: durations.assumedSeconds });
-  const problem =
-    pods.length === 0 ? undefined : unmatchedPodRuleMessage(pods, indexCountsByJobName(evaluation, played));
+  const counts =
+    played && pods.length > 0 ? indexCountsByJobName(evaluation, played) : new Map<string, number>();
+  const problem = unmatchedPodRuleMessage(pods, counts);
   if (problem !== undefined) throw invalidOptions(problem);
   const steps = simulateStepwise({
     observed: tick.observed,
@@ -110,7 +175,7 @@ function onlySchedules(simulation: Simulation, { schedules }: ChangeSet, isNamed
 /** An order that is recreated under the same name counts as the same order. */
 function onlyOrder(simulation: Simulation, ref: ObjectRef, diagnostics: readonly Diagnostic[]): Simulation {
   const orders = simulation.orders.filter(({ key }) => matchesRef(key, ref));
-  const distinct = [...new Map(orders.map((order) => [keyId(order.key), order])).values()];
+  const distinct = distinctBy(orders, ({ key }) => keyId(key));
   if (distinct.length > 1) throw ambiguousName(distinct, 'objects');
   if (distinct.length === 1) return { ...simulation, schedules: [], orders };
   const message = `no ${kindNames(ref)} named ${ref.name} runs in the simulated period; a Job needs spec.managedBy: minutehand.dev/job and the setting managedJobs: manage`;
@@ -118,34 +183,28 @@ function onlyOrder(simulation: Simulation, ref: ObjectRef, diagnostics: readonly
 }
 
 /** Simulates one tick per minute, in memory. */
-export async function simulateStore(
-  ports: Ports,
-  store: StoreRef,
-  options: SimulateOptions,
-): Promise<SimulateResult> {
+export async function simulateStore(call: Call<SimulateOptions>): Promise<SimulateResult> {
+  const { ports, options } = call;
   const { object, outcome = 'succeeded', tickOffsetSeconds = 0 } = options;
   const drivers = ports.drivers.filter(({ play }) => play !== undefined);
   const order = object === undefined ? undefined : parseOrderRef({ ...ports, drivers }, object);
   const ref = object === undefined || order !== undefined ? undefined : parseScheduleRef(ports, object);
   const durations = durationsOf(ports, options);
-  return withEvaluation(
-    { ports, ref: store, options, scope: 'forecast', focus: ref?.name },
-    async (evaluation) => {
-      const changeSet = findSchedules(evaluation, ref);
-      const { diagnostics } = changeSet;
-      const all = await runTicks(evaluation, durations, options);
-      const simulation =
-        order === undefined
-          ? onlySchedules(all, changeSet, ref !== undefined)
-          : onlyOrder(all, order, diagnostics);
-      const remarksOf = remarksFrom(evaluation);
-      return {
-        status: resultStatusOfReads(evaluation),
-        diagnostics: [...diagnostics, ...droppedRunWarnings(simulation.schedules)],
-        simulation,
-        remarksOf,
-        document: () => toSimulationDocument(simulation, { tickOffsetSeconds, outcome, remarksOf }),
-      };
-    },
-  );
+  return withEvaluation({ ...call, scope: 'forecast', focus: ref?.name }, async (evaluation) => {
+    const changeSet = findSchedules(evaluation, ref);
+    const { diagnostics } = changeSet;
+    const all = await runTicks(evaluation, durations, options);
+    const simulation =
+      order === undefined
+        ? onlySchedules(all, changeSet, ref !== undefined)
+        : onlyOrder(all, order, diagnostics);
+    const remarksOf = remarksFrom(evaluation);
+    return {
+      status: resultStatusOfReads(evaluation),
+      diagnostics: [...diagnostics, ...droppedRunWarnings(simulation.schedules)],
+      simulation,
+      remarksOf,
+      document: () => toSimulationDocument(simulation, { tickOffsetSeconds, outcome, remarksOf }),
+    };
+  });
 }

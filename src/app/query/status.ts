@@ -1,15 +1,13 @@
 import { type HealthReport, toStatusDocument } from '#analysis/health/status-document.ts';
 import type { StatusDocument } from '#analysis/health/status-schema.ts';
 import { historyState } from '#app/history/command-history.ts';
-import type { StoreRef } from '#app/load/session.ts';
+import type { Call, Loaded } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import type { UseCaseResult } from '#app/result.ts';
-import { type Evaluation, resultStatusOfReads } from '#app/tick/evaluate.ts';
+import { type EvaluateOptions, resultStatusOfReads } from '#app/tick/tick.ts';
 import { expressionsText } from '#core/forecast/entries.ts';
 import { keyId } from '#core/object/key.ts';
-import { findSchedules, scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
-import type { ObjectRef } from './object-ref.ts';
+import { scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import { readHealth } from './read-health.ts';
 
 export type StatusOptions = CommonOptions &
@@ -23,44 +21,43 @@ export type StatusOptions = CommonOptions &
 export interface StatusResult extends UseCaseResult<StatusDocument>, HealthReport {}
 
 /** Reports the health of every schedule, worst first. */
-export function status(ports: Ports, store: StoreRef, options: StatusOptions): Promise<StatusResult> {
-  const report = async (evaluation: Evaluation, ref: ObjectRef | undefined): Promise<StatusResult> => {
-    const { tick, now, failedReads } = evaluation;
-    const changeSet = findSchedules(evaluation, ref);
-    const reading = await readHealth(evaluation, tick, changeSet, { startsHistory: options.history });
-    const { rows } = reading;
-    const listed = new Set(rows.map(({ key }) => keyId(key)));
-    // A row already gives the reason for its schedule.
-    const diagnostics = changeSet.diagnostics.filter(
-      ({ object, code }) => code !== 'KindAbsent' && !(object && listed.has(keyId(object))),
-    );
-    const complete =
-      !failedReads &&
-      !diagnostics.some(({ code }) => code === 'ForecastUnreadable' || code === 'NamespaceFallback');
-    const health = {
-      rows,
-      now,
-      complete,
-      source: store.kind === 'cluster' ? evaluation.store.description : undefined,
-      expressions: new Map(
-        [...listed].map((id) => [id, expressionsText(tick.reconciliation.entries.get(id))]),
-      ),
-      history: historyState(evaluation.history, rows),
-      isWhole: options.history,
-    };
-    return {
-      ...health,
-      status: resultStatusOfReads(evaluation),
-      diagnostics: [...diagnostics, ...reading.diagnostics],
-      document: () => toStatusDocument(health),
-    };
-  };
-  return withAllSchedules(ports, store, options, report, {
-    overrides: (loaded) => ({
-      ...scheduleOnlyTickOptions(loaded),
-      reading: options.history ? 'history' : 'health',
-    }),
-    history: true,
-    scope: 'all',
+export function status(call: Call<StatusOptions>): Promise<StatusResult> {
+  const { ref, options } = call;
+  const overrides = (loaded: Loaded): EvaluateOptions => ({
+    ...scheduleOnlyTickOptions(loaded),
+    reading: options.history ? 'history' : 'health',
   });
+  return withAllSchedules(
+    { ...call, overrides, readsHistory: true, scope: 'all' },
+    async (evaluation, changeSet) => {
+      const { tick, now, failedReads } = evaluation;
+      const reading = await readHealth(evaluation, tick, changeSet, { startsHistory: options.history });
+      const { rows } = reading;
+      const listed = new Set(rows.map(({ key }) => keyId(key)));
+      // A row already gives the reason for its schedule.
+      const diagnostics = changeSet.diagnostics.filter(
+        ({ object, code }) => code !== 'KindAbsent' && !(object && listed.has(keyId(object))),
+      );
+      const complete =
+        !failedReads &&
+        !diagnostics.some(({ code }) => code === 'ForecastUnreadable' || code === 'NamespaceFallback');
+      const health = {
+        rows,
+        now,
+        complete,
+        source: ref.kind === 'cluster' ? evaluation.store.description : undefined,
+        expressions: new Map(
+          [...listed].map((id) => [id, expressionsText(tick.reconciliation.entries.get(id))]),
+        ),
+        history: historyState(evaluation.history, rows),
+        isWhole: options.history,
+      };
+      return {
+        ...health,
+        status: resultStatusOfReads(evaluation),
+        diagnostics: [...diagnostics, ...reading.diagnostics],
+        document: () => toStatusDocument(health),
+      };
+    },
+  );
 }

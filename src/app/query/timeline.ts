@@ -1,18 +1,16 @@
 import { startOfDay } from '#analysis/timeline/days.ts';
 import { toTimelineDocument } from '#analysis/timeline/document.ts';
 import { type Timeline, timelineOf } from '#analysis/timeline/timeline.ts';
-import type { StoreRef } from '#app/load/session.ts';
+import type { Call } from '#app/load/session.ts';
 import { type CommonOptions, type Optional, toInstant } from '#app/options.ts';
-import type { Ports } from '#app/ports.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
-import { resultStatusOfReads } from '#app/tick/evaluate.ts';
+import { resultStatusOfReads } from '#app/tick/tick.ts';
 import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { findSchedules, withAllSchedules } from './find-schedule.ts';
-import { readEvents } from './read-events.ts';
-import { readHealth } from './read-health.ts';
+import { withAllSchedules } from './find-schedule.ts';
+import { readEvents, readHealth } from './read-health.ts';
 
 /** The first instant after the year 9999. */
 const END_OF_TIME = 253_402_300_800;
@@ -34,41 +32,27 @@ export interface TimelineResult extends UseCaseResult<ReturnType<typeof toTimeli
 }
 
 /** Lays out past and future slots on a calendar. */
-export async function timeline(
-  ports: Ports,
-  store: StoreRef,
-  options: TimelineOptions,
-): Promise<TimelineResult> {
-  const { start, windowSeconds = 7 * 86_400, timeZone = 'UTC' } = options;
-
+export async function timeline(call: Call<TimelineOptions>): Promise<TimelineResult> {
+  const { start, windowSeconds = 7 * 86_400, timeZone = 'UTC' } = call.options;
   const problem = zoneNameProblem(timeZone);
   if (problem !== undefined)
     throw invalidOptions(
       `\`timeZone\`: ${problem.what}${problem.fix === undefined ? '' : `; ${problem.fix}`}`,
     );
   const zone = openZone(timeZone);
-  return withAllSchedules(
-    ports,
-    store,
-    options,
-    async (evaluation, ref) => {
-      const { reconciliation } = evaluation.tick;
-      const changeSet = findSchedules(evaluation, ref);
-      const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);
-      const end = instant(Math.min(from + windowSeconds, END_OF_TIME));
-      const { rows } = await readHealth(evaluation, evaluation.tick, changeSet, {
-        startsHistory: 'forecastOnly',
-      });
-      const events = await readEvents(evaluation, changeSet.schedules);
-      const health = new Map(rows.map((row) => [keyId(row.key), row]));
-      const calendar = timelineOf({ ...reconciliation, changeSet, events, health }, { zone, from, end });
-      return {
-        status: resultStatusOfReads(evaluation),
-        diagnostics: changeSet.diagnostics,
-        timeline: calendar,
-        document: () => toTimelineDocument(calendar),
-      };
-    },
-    { history: true },
-  );
+  return withAllSchedules({ ...call, readsHistory: true }, async (evaluation, changeSet) => {
+    const { tick } = evaluation;
+    const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);
+    const end = instant(Math.min(from + windowSeconds, END_OF_TIME));
+    const { rows } = await readHealth(evaluation, tick, changeSet, { startsHistory: 'forecastOnly' });
+    const events = await readEvents(evaluation, changeSet.schedules);
+    const health = new Map(rows.map((row) => [keyId(row.key), row]));
+    const calendar = timelineOf({ ...tick.reconciliation, changeSet, events, health }, { zone, from, end });
+    return {
+      status: resultStatusOfReads(evaluation),
+      diagnostics: changeSet.diagnostics,
+      timeline: calendar,
+      document: () => toTimelineDocument(calendar),
+    };
+  });
 }

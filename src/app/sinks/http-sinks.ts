@@ -1,5 +1,5 @@
 import { isTickCompleted, type TickRecord } from '#analysis/telemetry/tick-record.ts';
-import { urlProblem } from '#app/config/telemetry.ts';
+import { urlProblem } from '#app/config/parsers.ts';
 import type { Optional } from '#app/options.ts';
 import { invalidOptions } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
@@ -68,12 +68,8 @@ export function pushgatewaySink(url: string): Sink {
 }
 
 async function readFiles(files: OtlpSettings['files'], ports: SinkPorts): Promise<PushRequest['tls']> {
-  const names = ['ca', 'cert', 'key'] as const;
-  const texts = names.map(async (name) => {
-    const path = files[name];
-    return path === undefined ? [] : [[name, await ports.readText(path)] as const];
-  });
-  return Object.fromEntries((await Promise.all(texts)).flat());
+  const texts = Object.entries(files).map(async ([name, path]) => [name, await ports.readText(path)]);
+  return Object.fromEntries(await Promise.all(texts));
 }
 
 function identityOf({ shard }: TickRecord): ResourceAttributes {

@@ -27,8 +27,7 @@ const PATH = '/v1/metrics';
 
 /** An empty variable counts as unset. */
 function variable(env: Environment, name: string): string | undefined {
-  const value = env[name]?.trim();
-  return value === '' ? undefined : value;
+  return env[name]?.trim() || undefined;
 }
 
 /** The metrics-specific variable takes precedence over the general one. */
@@ -111,10 +110,7 @@ export function readOtlpSettings(env: Environment, identity: ResourceAttributes)
   if (!isOtlpEnabled(env)) return { state: 'off' };
   const exporter = variable(env, EXPORTER);
   if (exporter !== undefined && exporter !== 'otlp')
-    return {
-      state: 'unusable',
-      reason: `${EXPORTER} must be otlp or none`,
-    };
+    return { state: 'unusable', reason: `${EXPORTER} must be otlp or none` };
   const [protocolName, protocol] = named(env, 'PROTOCOL') ?? ['', 'http/protobuf'];
   const encoding = ENCODINGS[protocol];
   if (encoding === undefined) {

@@ -1,5 +1,5 @@
 import type { TickPhase, TickRecord } from '#analysis/telemetry/tick-record.ts';
-import type { TelemetryOptions } from '#app/config/telemetry.ts';
+import type { TelemetryOptions } from '#app/config/config.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import type { PushReply, PushRequest } from '#core/model/push.ts';
 

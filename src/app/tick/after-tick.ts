@@ -1,13 +1,33 @@
+import type { ScheduleHealth } from '#analysis/health/health.ts';
+import type { AppliedVerdict } from '#analysis/health/series-view.ts';
+import { mayRun, type OpenSchedule, rehearsingDriver } from '#analysis/next-run/next-run.ts';
+import { exclusionOf } from '#analysis/next-run/scheduler.ts';
+import { keyOfId } from '#analysis/notify/alerts.ts';
 import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { openHistory, type StoredHistory } from '#app/history/open-history.ts';
-import { saveHistory } from '#app/history/save-history.ts';
+import { type HistoryUpdates, saveHistory } from '#app/history/save-history.ts';
 import { copyHistory } from '#app/history/tenant-history.ts';
+import { NO_INPUT } from '#app/load/input.ts';
+import type { Session } from '#app/load/session.ts';
+import type { NextRunOptions } from '#app/next-run/read-next-runs.ts';
+import { readOwnScheduler } from '#app/next-run/read-scheduler.ts';
 import type { NotifyRequest, NotifyResult } from '#app/notify/notify.ts';
+import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
+import { readHealth } from '#app/query/read-health.ts';
+import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
-import type { Store } from '#store/port.ts';
-import { healthAfterTick, type TickHealth } from './health-after-tick.ts';
-import type { TickResult } from './report.ts';
+import { incompleteReason, objectsOf, typeId } from '#core/model/observed.ts';
+import { fnv1a64 } from '#core/object/fnv64.ts';
+import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { Shard } from '#core/reconcile/shard.ts';
+import { isFinished } from '#core/run/phase.ts';
+import { plural } from '#core/text/plural.ts';
+import { type AfterTick, LATER_TICK } from './read-for-health.ts';
+import type { TickResult } from './run-tick.ts';
+import { findStillHealthy } from './still-healthy.ts';
+import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
 
 type AfterRequest = Pick<NotifyRequest, 'session' | 'ports' | 'shard' | 'elapsedMs'> & {
   /** The run history and the notification state are named after it. */
@@ -81,8 +101,7 @@ export async function afterTick(
   const { healthTimeMs = Number.POSITIVE_INFINITY } = session.config;
   const leftMs = (): number => healthTimeMs - elapsedMs();
   const readingMs = (): number => leftMs() - (lease ? Math.min(RESERVED_MS, healthTimeMs / 2) : 0);
-  const list: Store['list'] = (type, narrowing) =>
-    session.store.list(type, { isCancelled: () => readingMs() <= 0, ...narrowing });
+  const reads = { isCancelled: () => readingMs() <= 0, known: applied.keptSchedules?.() };
   let read: TickHealth = { health: [], complete: false, warnings: [OUT_OF_TIME], updates: new Map() };
   let recording: Promise<readonly Diagnostic[]> = Promise.resolve(lease ? [] : [NO_LEASE]);
   const readHealth = async (): Promise<TickHealth> => {
@@ -90,16 +109,13 @@ export async function afterTick(
     let history: StoredHistory | undefined;
     const work = async (): Promise<TickHealth> => {
       history = lease && (await openHistory(session.store, lease));
-      const reader = { ...session, history, store: { ...session.store, list } };
-      return healthAfterTick(reader, shard, applied, () => readingMs() < half);
+      return healthAfterTick({ ...session, history, reads }, shard, applied, () => readingMs() < half);
     };
     read = await within(readingMs(), work, read);
-    const late = {
-      ...OUT_OF_TIME,
-      what: 'the run history was not stored, because budgets.healthTime is used up',
-    };
+    const what = 'the run history was not stored, because budgets.healthTime is used up';
     const [opened, health] = [history, read];
-    if (opened) recording = within(leftMs(), () => record(request, opened, health), [late]);
+    if (opened)
+      recording = within(leftMs(), () => record(request, opened, health), [{ ...OUT_OF_TIME, what }]);
     // It is awaited after the notifications, which must not wait for it.
     recording.catch(() => undefined);
     return read;
@@ -122,4 +138,153 @@ export async function afterTick(
     },
     facts: { health: read.health, healthComplete: read.complete, ...(sinks && { notifications: sinks }) },
   };
+}
+
+interface TickHealth {
+  readonly health: readonly ScheduleHealth[];
+  /** If false, a schedule may be missing, or its failure unnoticed. */
+  readonly complete: boolean;
+  readonly warnings: readonly Diagnostic[];
+  readonly updates: HistoryUpdates;
+}
+
+function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns'] {
+  const withRuns = decidedEntries(reconciliation).filter(({ runs }) => runs.length > 0);
+  return new Map(
+    [...Map.groupBy(withRuns, ({ kind }) => kind)].map(([kind, entries]) => [
+      kind,
+      entries.flatMap(({ runs }) => runs.filter(isFinished).map(({ object }) => object)),
+    ]),
+  );
+}
+
+function appliedVerdicts({ outcome, reconciliation, lag }: TickResult): ReadonlyMap<string, AppliedVerdict> {
+  const due = outcome.report.schedules.filter(({ verdict }) => verdict.slot !== undefined);
+  return new Map(
+    due.map(({ schedule: { key }, verdict }) => {
+      const started = decidedEntry(reconciliation, key)?.runs.map(({ slot }) => slot) ?? [];
+      return [keyId(key), { ...verdict, started, withoutTicks: lag?.missed }];
+    }),
+  );
+}
+
+/** Whether a complete list shows that the schedule no longer exists. */
+function isDeleted(id: string, { observed }: Tick, existing: ReadonlyMap<string, unknown>): boolean {
+  if (existing.has(id)) return false;
+  const key = keyOfId(id);
+  const listing = observed.get(typeId(key));
+  return listing?.state === 'read'
+    ? incompleteReason(listing, key.namespace) === undefined && !listing.unreadable?.length
+    : listing?.state === 'absent';
+}
+
+function postponedNote(rows: readonly ScheduleHealth[]): readonly Diagnostic[] {
+  const count = rows.filter(({ message }) => message === LATER_TICK).length;
+  const what = `the run history is still being filled, so later ticks read the health of ${plural(count, 'schedule')}`;
+  return count === 0 ? [] : [{ code: 'BudgetExhausted', severity: 'warning', what }];
+}
+
+/** Every schedule's Job is rendered once in this many minutes. */
+const ROUND_MINUTES = 15;
+/** Few slots are due in this minute of a round. */
+const QUIET_MINUTE = 13;
+const JOBS_PER_TURN = 50;
+/** Up to this many applications are read in every tick. */
+const FEW_APPLICATIONS = 10;
+
+/** Limits what a tick spends on checking the next runs. */
+async function nextRunChecks(
+  session: Session,
+  { reconciliation }: TickResult,
+): Promise<NextRunOptions & { readonly isExcluded: (entry: OpenSchedule) => boolean }> {
+  const { history, now, settings } = session;
+  const { drivers } = session.ports;
+  const isOwn = (entry: OpenSchedule): boolean => mayRun(entry, { drivers, settings });
+  const entries = decidedEntries(reconciliation);
+  const ownScheduler = entries.some(isOwn) ? await readOwnScheduler(session) : {};
+  const applications = entries.filter(({ kind }) => rehearsingDriver(kind, drivers)).length;
+  // Few Plans share one turn, so that the other ticks do not load the template language.
+  const turns = Math.ceil(applications / JOBS_PER_TURN);
+  const isTurn = (id: string): boolean =>
+    ((Number.parseInt(fnv1a64(id).slice(-4), 16) % turns) + Math.floor(now / 60)) % ROUND_MINUTES ===
+    QUIET_MINUTE;
+  return {
+    ownScheduler,
+    isExcluded: (entry) =>
+      !!ownScheduler.permissions &&
+      !!exclusionOf({ kind: entry.kind, object: entry.schedule.object }, ownScheduler) &&
+      isOwn(entry),
+    depthOf: (schedule) => {
+      if (applications === 0) return 'lists';
+      const id = keyId(keyOf(schedule));
+      const stored = history?.get(id, schedule.metadata.uid);
+      // A new or unhealthy schedule is checked in full, so that an alert ends only when its cause does.
+      if (!(stored?.version || stored?.unknownSince) || isTurn(id)) return 'job';
+      return applications <= FEW_APPLICATIONS ? 'application' : 'lists';
+    },
+  };
+}
+
+/** Reads the health for a tick's metrics, notifications and run history. A list that cannot be read is only a warning. */
+async function healthAfterTick(
+  session: Session,
+  shard: Shard | undefined,
+  result: TickResult,
+  isShortOfTime: () => boolean,
+): Promise<TickHealth> {
+  // Skip forecast-only kinds in a state directory, where listing would store them. On a cluster, only shard 0 reports
+  // them.
+  const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
+  const { history } = session;
+  const startsHistory = history?.pages !== undefined;
+  const checks = await nextRunChecks(session, result);
+  let healthy: ReturnType<typeof findStillHealthy> = new Map();
+  const tick = await decideTick(session.store, {
+    ...session,
+    ...scheduleOnlyTickOptions(session),
+    ...{ reading: startsHistory ? 'history' : 'health', shard, forecasts },
+    afterTick: { finishedRuns: finishedRunsOf(result), isShortOfTime },
+    skip: (observed) => {
+      if (history && session.origin === 'cluster')
+        healthy = findStillHealthy(result, history, observed, checks.isExcluded);
+      return healthy;
+    },
+  });
+  const changeSet = wholeChangeSet(tick, NO_INPUT);
+  const applied = appliedVerdicts(result);
+  const reading = await readHealth(session, tick, changeSet, { startsHistory, applied, ...checks });
+  const warnings = [
+    ...changeSet.diagnostics
+      .filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')
+      .map((one): Diagnostic => ({ ...one, severity: 'warning' })),
+    ...postponedNote(reading.rows),
+  ];
+  const metadata = new Map<string, KubeObject['metadata']>();
+  for (const { resource } of [...tick.kinds, ...forecasts])
+    for (const { object } of objectsOf(tick.observed, resource))
+      metadata.set(keyId(keyOf(object)), object.metadata);
+  const unselected = new Set(tick.leftOut.map(keyId));
+  // A manifest that cannot be parsed hides its schedules without an unreadable list.
+  const stored = result.failedReads
+    ? []
+    : [...(history?.homes.keys() ?? [])].filter((id) => !unselected.has(id));
+  return {
+    health: [
+      ...reading.rows.map((row) => ({ ...row, metadata: metadata.get(keyId(row.key)) })),
+      ...healthy.values(),
+    ],
+    complete: reading.hasAllRuns && warnings.length === 0 && !result.failedReads,
+    warnings: [...warnings, ...reading.diagnostics],
+    updates: new Map([
+      ...stored.filter((id) => isDeleted(id, tick, metadata)).map((id) => [id, undefined] as const),
+      ...newHistories(reading.rows.filter(({ isHistoryNew }) => isHistoryNew)),
+    ]),
+  };
+}
+
+/** Sorting by key puts the schedules of a namespace on the same pages. */
+function newHistories(rows: readonly ScheduleHealth[]): HistoryUpdates {
+  return new Map(
+    rows.toSorted((a, b) => compareKeys(a.key, b.key)).map(({ key, history }) => [keyId(key), history]),
+  );
 }

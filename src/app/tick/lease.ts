@@ -40,19 +40,14 @@ function expiryText({ until, stuck }: LeaseHolder, { namespace, name }: LeaseNam
 async function acquire({ take, description }: LeaseLock, lease: LeaseName): Promise<AcquiredLease> {
   const attempt = await take();
   if (attempt.state === 'taken') return attempt.lease;
+  const unavailable = (why: string) => new MinutehandError('Unavailable', `${description} ${why}`);
   if (attempt.state === 'failed') {
     const fix = attempt.fix === undefined ? '' : `; ${attempt.fix}`;
-    throw new MinutehandError(
-      'Unavailable',
-      `${description} could not be acquired: ${attempt.message}: nothing was written${fix}`,
-    );
+    throw unavailable(`could not be acquired: ${attempt.message}: nothing was written${fix}`);
   }
   const { by } = attempt;
   const since = by.since === undefined ? '' : ` since ${formatInstant(by.since)}`;
-  throw new MinutehandError(
-    'Unavailable',
-    `${description} is held by ${by.name}${since}: nothing was written; ${expiryText(by, lease)}`,
-  );
+  throw unavailable(`is held by ${by.name}${since}: nothing was written; ${expiryText(by, lease)}`);
 }
 
 function readLag(

@@ -1,18 +1,44 @@
 import { readShard } from '#app/config/parsers.ts';
+import { objectsIn } from '#app/load/list.ts';
 import { hasFilters } from '#app/load/select.ts';
-import { type Call, type Loaded, type StoreRef, withSession } from '#app/load/session.ts';
+import { type Call, type Loaded, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { OrphanRemoval, Ports } from '#app/ports.ts';
-import { diagnosticError, invalidOptions, parseOption, type UseCaseResult } from '#app/result.ts';
+import {
+  diagnosticError,
+  invalidOptions,
+  MinutehandError,
+  parseOption,
+  type UseCaseResult,
+} from '#app/result.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { dropUnsafeChanges } from '#core/change/check.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import {
+  parseSavedPlan,
+  planDifferences,
+  planOutline,
+  type StatusOf,
+  wasApplied,
+} from '#core/change/saved-plan.ts';
+import type { Observed } from '#core/model/observed.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
 import { isOfType } from '#core/object/resource.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
-import { type EvaluateOptions, evaluate, noteEmptySelection, resultStatusOfReads } from './evaluate.ts';
-import { assertPlanIsCurrent, loadSavedPlan, type PlanFile } from './saved-plan.ts';
+import { formatDuration } from '#core/time/duration.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import { unreadable } from '#source/files/file-diagnostics.ts';
+import {
+  type EvaluateOptions,
+  type Evaluation,
+  evaluate,
+  noteEmptySelection,
+  resultStatusOfReads,
+} from './tick.ts';
 
 export type PlanOptions = CommonOptions &
   Optional<{
@@ -33,7 +59,7 @@ export interface PlanResult<Document = ChangeSetDocument> extends UseCaseResult<
 }
 
 /** Pruning needs every object in view, because an unselected object would look deleted. */
-export function pruneOptionsOf(
+function pruneOptionsOf(
   { ports, selection, kinds, drivers }: Loaded,
   { prune, shard, savedPlan }: PlanOptions,
   isDry: boolean,
@@ -54,22 +80,25 @@ export function pruneOptionsOf(
   return { isDry, isUnfinished };
 }
 
+/** Checks the options of a tick, and reads its saved plan, whose time the tick then uses. */
+export async function loadTickOptions(loaded: Loaded, options: PlanOptions, isDry: boolean) {
+  const prune = pruneOptionsOf(loaded, options, isDry);
+  const saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
+  return { prune, saved, now: saved?.now ?? loaded.now };
+}
+
 export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptions): EvaluateOptions {
   if (shard !== undefined) parseOption('`shard`', () => readShard(`${shard.index}/${shard.count}`));
   return { reading: origin === 'cluster' && !full ? 'needed' : 'whole', shard };
 }
 
 /** Makes the same decision as `reconcile`, without writing. */
-export async function plan(ports: Ports, ref: StoreRef, options: PlanOptions): Promise<PlanResult> {
-  let saved: PlanFile | undefined;
-  const beforeOpen: Call['beforeOpen'] = async (loaded) => {
-    const prune = pruneOptionsOf(loaded, options, true);
-    saved = await loadSavedPlan(loaded, options.savedPlan, options.planMaxAgeSeconds);
-    return { prune, now: saved?.now ?? loaded.now };
-  };
-  return withSession({ ports, ref, options, scope: 'tick', beforeOpen }, async (session) => {
+export async function plan(call: Call<PlanOptions>): Promise<PlanResult> {
+  const { options } = call;
+  const beforeOpen = (loaded: Loaded) => loadTickOptions(loaded, options, true);
+  return withSession({ ...call, scope: 'tick', beforeOpen }, async (session) => {
     const evaluation = await evaluate(session, evaluateOptionsOf(session, options));
-    if (saved !== undefined) assertPlanIsCurrent(saved, evaluation, false);
+    if (session.saved) assertPlanIsCurrent(session.saved, evaluation, false);
     if (options.shard === undefined) noteEmptySelection(evaluation);
     const { tick, failedReads } = evaluation;
     const { changeSet, problems } = dropUnsafeChanges(evaluation.changeSet, tick);
@@ -77,12 +106,87 @@ export async function plan(ports: Ports, ref: StoreRef, options: PlanOptions): P
     if (changeSet === undefined) throw diagnosticError('SelfCheckFailed', diagnostics);
     const status = problems.length > 0 ? 'partial' : resultStatusOfReads(evaluation);
     const reconciliation = { ...tick.reconciliation, changeSet };
-    return {
-      status,
-      diagnostics,
-      failedReads,
-      reconciliation,
-      document: () => toChangeSetDocument(changeSet),
-    };
+    const document = () => toChangeSetDocument(changeSet);
+    return { status, diagnostics, failedReads, reconciliation, document };
   });
+}
+
+const MAX_DIFFERENCES = 10;
+
+export type PlanFile = NonNullable<Loaded['saved']>;
+
+function stalePlan(file: string, reason: string, details: readonly string[] = []): MinutehandError {
+  return new MinutehandError('StalePlan', `stale plan ${file}, nothing was applied: ${reason}`, [], details);
+}
+
+async function readPlanFile(ports: Ports, path: string): Promise<{ file: string; value: unknown }> {
+  const file = path === '-' ? 'standard input' : path;
+  try {
+    const text =
+      path === '-' ? new TextDecoder().decode(await ports.readStdin()) : await ports.readText(path);
+    return { file, value: parseJson(text) };
+  } catch (error) {
+    throw invalidOptions(`\`savedPlan\`: ${unreadable(file, error).what}`);
+  }
+}
+
+/** Reads a saved plan, and checks its format and age. */
+async function loadSavedPlan(
+  { ports, now }: Loaded,
+  source: string | ChangeSetDocument | undefined,
+  maxAge = 600,
+): Promise<PlanFile | undefined> {
+  if (source === undefined) return undefined;
+  const { file, value } =
+    typeof source === 'string' ? await readPlanFile(ports, source) : { file: 'document', value: source };
+  if (value === undefined)
+    throw invalidOptions(`\`savedPlan\`: ${file} is not JSON: create it with plan -o json`);
+  const read = parseSavedPlan(value);
+  if (read.state === 'noPlan')
+    throw invalidOptions(`\`savedPlan\`: ${file} is not a saved plan: ${read.what}`);
+  if (read.state === 'otherFormat')
+    throw stalePlan(file, `its format is ${read.version}, which this version does not support`);
+  const age = now - read.plan.now;
+  const made = `it was made for ${formatInstant(read.plan.now)}`;
+  if (age < 0) throw stalePlan(file, `${made}, which is in the future`);
+  if (age > maxAge)
+    throw stalePlan(
+      file,
+      `${made}, ${formatDuration(age)} ago, and \`planMaxAgeSeconds\` is ${formatDuration(maxAge)}`,
+    );
+  return { ...read.plan, file };
+}
+
+/** Looks up the current status of a plan entry. */
+function statusesIn(observed: Observed): StatusOf {
+  const idOf = (...words: readonly (Json | undefined)[]): string => words.join(' ');
+  const statuses = new Map(
+    [...observed.values()].flatMap(objectsIn).map((object) => {
+      const { kind, namespace, name } = keyOf(object);
+      return [idOf(object.apiVersion, kind, namespace, name), object.status];
+    }),
+  );
+  return ({ apiVersion, kind, namespace = '', name }) =>
+    statuses.get(idOf(apiVersion, kind, namespace, name));
+}
+
+/**
+ * Throws unless the new decision matches the saved plan. A saved plan has masked secrets, so it is only compared.
+ * @param ignoreVersions set once a state directory has assigned UIDs and resource versions
+ */
+export function assertPlanIsCurrent(
+  { file, document }: PlanFile,
+  { tick, changeSet }: Evaluation,
+  ignoreVersions: boolean,
+): void {
+  const current: JsonObject = JSON.parse(canonicalJson(toChangeSetDocument(changeSet)));
+  const differences = ignoreVersions
+    ? planDifferences(planOutline(document), planOutline(current))
+    : planDifferences(document, current);
+  if (differences.length === 0) return;
+  if (wasApplied(document, current, statusesIn(tick.observed)))
+    throw stalePlan(file, 'it has already been applied');
+  const details = differences.slice(0, MAX_DIFFERENCES);
+  if (differences.length > MAX_DIFFERENCES) details.push(`and ${differences.length - MAX_DIFFERENCES} more`);
+  throw stalePlan(file, 'the result has changed; use the same flags as for plan, or plan again', details);
 }

@@ -1,3 +1,4 @@
+import { objectsIn } from '#app/load/list.ts';
 import {
   type LabelledReference,
   type Live,
@@ -16,10 +17,10 @@ import type { Store } from '#store/port.ts';
 
 /** The additional input that drivers request. */
 export interface DriverReadResults {
-  readonly live?: Live;
+  readonly live: Live;
   readonly render?: RenderTemplate;
   /** The objects that drivers requested by label. The self-check needs them. */
-  readonly besides?: readonly KubeObject[];
+  readonly besides: readonly KubeObject[];
 }
 
 /** The limit on concurrent requests. */
@@ -35,7 +36,7 @@ export function referred(listing: Listing, { namespace, type }: LabelledReferenc
     return { state: 'unreadable', reason: `${type.plural} are not served by the API server` };
   const reason = incompleteReason(listing, namespace) ?? listing.unreadable?.[0]?.reason;
   if (reason !== undefined) return { state: 'unreadable', reason };
-  return { state: 'read', objects: listing.objects.map(({ object }) => object) };
+  return { state: 'read', objects: objectsIn(listing) };
 }
 
 /** Reads each distinct reference once, concurrently. */

@@ -1,50 +1,40 @@
-import type { OpenedStore } from '#app/ports.ts';
-import type { ScheduleKind } from '#core/kind/kind.ts';
-import { type Listing, typeId } from '#core/model/observed.ts';
+import { SMALL } from '#app/load/list.ts';
+import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { SourcedObject } from '#core/object/object.ts';
 import type { Store, WriteResult } from '#store/port.ts';
-import { SMALL } from './staged-read.ts';
+import type { Tick } from './tick.ts';
 
 /**
- * Lets the health check at the end of a tick reuse the tick's long lists of schedules, with the tick's own writes.
- * Short lists are read again, because that is cheap and more recent.
+ * Keeps a tick's long lists of schedules for the health check at its end. Short lists are read again, because that
+ * is cheap and more recent.
+ * @returns the store to apply the tick to, and the lists with the writes that it has accepted
  */
-export function reuseSchedules(
-  store: OpenedStore,
-  kinds: readonly ScheduleKind[],
-): { readonly forTick: OpenedStore; readonly forHealth: OpenedStore } {
-  const types = new Set(kinds.map(({ resource }) => typeId(resource)));
-  const kept = new Map<string, Extract<Listing, { state: 'read' }>>();
-  const written = new Map<string, KubeObject>();
-  const note = async (write: Promise<WriteResult>): Promise<WriteResult> => {
-    const result = await write;
+export function keepSchedules(
+  store: Store,
+  { kinds, listed }: Tick,
+): { store: Store; lists: () => Observed } {
+  const kept = new Map(
+    kinds.flatMap(({ resource }) => {
+      const listing = listingOf(listed, resource);
+      return listing.state === 'read' && listing.objects.length > SMALL.atMost
+        ? [[typeId(resource), listing]]
+        : [];
+    }),
+  );
+  const written = new Map<string, SourcedObject>();
+  const note = (result: WriteResult): WriteResult => {
     if (result.ok && kept.has(typeId(keyOf(result.object))))
-      written.set(keyId(keyOf(result.object)), result.object);
+      written.set(keyId(keyOf(result.object)), { object: result.object });
     return result;
   };
-  const keep: Store['list'] = async (type, narrowing) => {
-    if (!types.delete(typeId(type))) return store.list(type, narrowing);
-    const listing = await store.list(type, { ...narrowing, records: 'edits' });
-    if (listing.state === 'read' && listing.objects.length > SMALL.atMost) kept.set(typeId(type), listing);
-    return listing;
-  };
-  const reuse: Store['list'] = async (type, narrowing) => {
-    const listing = kept.get(typeId(type));
-    if (listing === undefined) return store.list(type, narrowing);
-    const objects = listing.objects.map((one) => {
-      const object = written.get(keyId(keyOf(one.object)));
-      return object === undefined ? one : { object };
-    });
-    return { ...listing, objects };
-  };
+  const latest = (one: SourcedObject): SourcedObject => written.get(keyId(keyOf(one.object))) ?? one;
   return {
-    forTick: {
+    store: {
       ...store,
-      list: keep,
-      applyStatus: (...write) => note(store.applyStatus(...write)),
-      annotate: (...write) => note(store.annotate(...write)),
+      applyStatus: (...write) => store.applyStatus(...write).then(note),
+      annotate: (...write) => store.annotate(...write).then(note),
     },
-    forHealth: { ...store, list: reuse },
+    lists: () => new Map([...kept].map(([id, one]) => [id, { ...one, objects: one.objects.map(latest) }])),
   };
 }

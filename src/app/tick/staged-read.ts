@@ -1,89 +1,91 @@
+import {
+  isTooLarge,
+  LOOKUPS_AT_ONCE,
+  listType,
+  listTypes,
+  lookUp,
+  type Reader,
+  SMALL,
+} from '#app/load/list.ts';
+import { distinctBy } from '#app/result.ts';
 import type { ReconcileInput } from '#core/decide/draft.ts';
+import type { Entry } from '#core/decide/settle.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';
-import type { Settings } from '#core/kind/kind.ts';
-import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
+import {
+  deferredNamespaces,
+  excludedFieldValue,
+  filterListing,
+  isDeferred,
+  listingOf,
+  NOT_IN_THIS_TICK,
+  type Observed,
+  objectsOf,
+  typeId,
+} from '#core/model/observed.ts';
+import { isPartialListing, nameId, withPartialRead } from '#core/model/partial-listing.ts';
+import { referentsOf } from '#core/model/referents.ts';
+import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { completedFilter } from '#core/read-plan/completed-orders.ts';
-import { neededRuns } from '#core/read-plan/needed-runs.ts';
+import { type NeededRuns, namespacesOfKind, neededRuns } from '#core/read-plan/needed-runs.ts';
 import {
   canLookUp,
   firstStageTypes,
   type KindsAndDrivers,
+  namespaceOf,
+  namespacesOrAll,
+  type PlannedList,
   referredTypes,
   secondStageLists,
   withListResult,
   withUnreadPlaceholders,
   workloadLookups,
 } from '#core/read-plan/reading.ts';
-import { mapLimited } from '#store/map-concurrently.ts';
-import type { Listing, ListOptions, Store } from '#store/port.ts';
 import {
-  type IsSweepDue,
-  listInNamespaces,
-  listUnfinishedOrders,
-  lookUpMissingObjects,
-  readArchiveForCleanup,
-  readLargeListSelectively,
-} from './read-large.ts';
-
-/** Up to this many objects, listing a type costs less than selecting from it. */
-export const SMALL = { atMost: 1000 };
-
-export function isTooLarge(listing: Listing): boolean {
-  return listing.state === 'unreadable' && listing.tooLarge === true;
-}
+  expectedRunNames,
+  neededRunsFilter,
+  needsCompletedRunScan,
+  outpacesSweep,
+  provisionalEntries,
+} from '#core/read-plan/recent-runs.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { Listing, ListOptions } from '#store/port.ts';
 
 function driverLookups(observed: Observed, { drivers }: KindsAndDrivers): readonly Lookup[] {
   return drivers.flatMap(({ lookups }) => lookups?.(observed) ?? []);
 }
 
-/** Concurrency is low, because opening another connection takes longer than a list in an idle tick. */
-const LISTS_AT_ONCE = 2;
-
-export async function listTypes(
-  store: Store,
-  types: readonly ResourceType[],
-  narrowing: (type: ResourceType) => ListOptions = () => ({}),
-): Promise<Observed> {
-  const byId = new Map(types.map((type) => [typeId(type), type]));
-  return new Map(
-    await mapLimited([...byId], LISTS_AT_ONCE, async ([id, type]) => [
-      id,
-      await store.list(type, narrowing(type)),
-    ]),
-  );
-}
-
 /** A tick needs managedFields only for the status. */
 const STATUS_RECORDS: ListOptions = { records: 'status' };
 
-function observeReferred(store: Store, observed: Observed, readers: KindsAndDrivers): Promise<Observed> {
-  return listTypes(store, referredTypes(observed, readers), () => STATUS_RECORDS);
+function observeReferred(reader: Reader, observed: Observed, users: KindsAndDrivers): Promise<Observed> {
+  return listTypes(reader, referredTypes(observed, users), () => STATUS_RECORDS);
 }
 
 /** Read stage 1: schedules and unfinished orders, and then their referents. */
 export async function readSchedulesAndReferents(
-  store: Store,
-  readers: KindsAndDrivers & { readonly sweeps: IsSweepDue },
+  reader: Reader,
+  users: KindsAndDrivers & { readonly sweeps: IsSweepDue },
   { retention }: Pick<Settings, 'retention'>,
-  besides: readonly ResourceType[] = [],
+  besides: readonly ResourceType[],
 ): Promise<Observed> {
-  const types = [...firstStageTypes(readers, retention), ...besides];
-  const archives = readers.drivers.flatMap((driver) => driver.archives ?? []);
+  const types = [...firstStageTypes(users, retention), ...besides];
+  const archives = users.drivers.flatMap((driver) => driver.archives ?? []);
   const archiveOf = (type: ResourceType): Archive | undefined => archives.find((one) => one.type === type);
-  let first = await listTypes(store, types, (type) => {
+  let first = await listTypes(reader, types, (type) => {
     if (besides.includes(type)) return STATUS_RECORDS;
-    const without = completedFilter(type, readers);
+    const without = completedFilter(type, users);
     return { ...STATUS_RECORDS, ...(without && { without }), ...((without ?? archiveOf(type)) && SMALL) };
   });
   for (const type of types.filter((one) => isTooLarge(listingOf(first, one)))) {
-    const [without, archive] = [completedFilter(type, readers), archiveOf(type)];
-    if (without)
-      first = new Map([...first, [typeId(type), await listUnfinishedOrders(store, type, without)]]);
-    else if (archive) first = await readArchiveForCleanup(store, first, archive, readers.sweeps);
+    const [without, archive] = [completedFilter(type, users), archiveOf(type)];
+    if (without) first = new Map(first).set(typeId(type), await listUnfinishedOrders(reader, type, without));
+    else if (archive) first = await readArchiveForCleanup(reader, first, archive, users.sweeps);
   }
-  first = await lookUpMissingObjects(store, first, driverLookups(first, readers));
-  return new Map([...first, ...(await observeReferred(store, first, readers))]);
+  first = await lookUpMissingObjects(reader, first, driverLookups(first, users));
+  return new Map([...first, ...(await observeReferred(reader, first, users))]);
 }
 
 /**
@@ -92,7 +94,7 @@ export async function readSchedulesAndReferents(
  * @param input includes the lists of stage 1
  */
 export async function readRelevantRuns(
-  store: Store,
+  reader: Reader,
   input: ReconcileInput & KindsAndDrivers,
   sweeps: IsSweepDue,
 ): Promise<Required<Pick<ReconcileInput, 'observed' | 'quiet'>>> {
@@ -109,15 +111,189 @@ export async function readRelevantRuns(
     const read = await Promise.all(
       wanted.map(async (list) => ({
         list,
-        listing: await listInNamespaces(store, list, canLookUp(list.type, input) ? SMALL : {}),
+        listing: await listInNamespaces(reader, list, canLookUp(list.type, input) ? SMALL : {}),
       })),
     );
     for (const { list, listing } of read)
       observed = isTooLarge(listing)
-        ? await readLargeListSelectively(store, { ...input, observed }, list, needed)
+        ? await readLargeListSelectively(reader, { ...input, observed }, list, needed)
         : withListResult(observed, list, listing);
-    if (ofOrders) observed = new Map([...observed, ...(await observeReferred(store, observed, input))]);
+    if (ofOrders) observed = new Map([...observed, ...(await observeReferred(reader, observed, input))]);
   }
   const lookups = [...driverLookups(observed, input), ...workloadLookups(observed, input)];
-  return { observed: await lookUpMissingObjects(store, observed, lookups), quiet: needed.quiet };
+  return { observed: await lookUpMissingObjects(reader, observed, lookups), quiet: needed.quiet };
+}
+
+/** Whether this tick reads a namespace's large lists in full. An empty name means the whole cluster. */
+export type IsSweepDue = (namespace: string) => boolean;
+
+const UNREAD = { namespaces: new Set<string>(), reason: NOT_IN_THIS_TICK };
+
+function listInNamespaces(
+  reader: Reader,
+  { type, namespaces, isOfOrders }: PlannedList,
+  more: ListOptions = {},
+): Promise<Listing> {
+  const bounds = namespaces === 'all' ? {} : { namespaces: [...namespaces].sort() };
+  return listType(reader, type, { ...bounds, records: isOfOrders ? 'status' : 'none', ...more });
+}
+
+/** Reads the named objects that partial listings lack. A failed lookup makes its namespace unreadable. */
+async function lookUpMissingObjects(
+  reader: Reader,
+  before: Observed,
+  lookups: readonly Lookup[],
+): Promise<Observed> {
+  const { find } = referentsOf(before);
+  const unknown = lookups.filter(
+    ({ type, namespace, name }) =>
+      isPartialListing(listingOf(before, type)) && find(type, namespace, name).state === 'unreadable',
+  );
+  let observed = before;
+  for (const [type, group] of Map.groupBy(unknown, (one) => one.type)) {
+    const objects: { readonly object: KubeObject }[] = [];
+    const names: Lookup[] = [];
+    const incomplete = new Map<string, string>();
+    await mapLimited(distinctBy(group, nameId), LOOKUPS_AT_ONCE, async (one) => {
+      if (incomplete.has(one.namespace)) return;
+      const read = await lookUp(reader, one);
+      if (read.state === 'failed') incomplete.set(one.namespace, read.message);
+      else names.push(one);
+      if (read.state === 'found') objects.push({ object: read.object });
+    });
+    observed = withPartialRead(observed, type, { objects, names, incomplete });
+  }
+  return observed;
+}
+
+/** Lists orders without the completed ones, whether or not the server can select them. */
+async function listUnfinishedOrders(
+  reader: Reader,
+  type: ResourceType,
+  without: FieldValue,
+): Promise<Listing> {
+  const reduce: ListOptions['reduce'] = (page) => page.filter((one) => !hasFieldValue(one, without));
+  const listing = await listType(reader, type, { records: 'status', without, reduce });
+  return listing.state === 'read' ? { ...listing, scope: { ...UNREAD, without } } : listing;
+}
+
+/** Reads the deferred namespaces whose sweep is due, and marks the rest of the type as partial. */
+async function withSwept(
+  reader: Reader,
+  observed: Observed,
+  list: Omit<PlannedList, 'namespaces'>,
+  sweeps: IsSweepDue,
+): Promise<Observed> {
+  const { type } = list;
+  const namespaces = new Set([...(deferredNamespaces(listingOf(observed, type)) ?? [])].filter(sweeps));
+  if (namespaces.size === 0) return withPartialRead(observed, type, {});
+  const swept = { ...list, namespaces };
+  const listing = await listInNamespaces(reader, swept);
+  if (listing.state !== 'unreadable')
+    return withPartialRead(withListResult(observed, swept, listing), type, {});
+  // A failed sweep must not stop the other namespaces.
+  const incomplete = new Map([...namespaces].map((one) => [one, listing.reason]));
+  const failed = withListResult(observed, swept, { state: 'read', objects: [], incomplete });
+  return withPartialRead(failed, type, {});
+}
+
+/** Reads a large list of long-lived objects, such as Backups, only when a cleanup sweep is due. */
+async function readArchiveForCleanup(
+  reader: Reader,
+  observed: Observed,
+  { type, sweptWith, needsWork }: Archive,
+  sweeps: IsSweepDue,
+): Promise<Observed> {
+  const pending: Listing = sweeps('')
+    ? await listType(reader, type, { records: 'status', reduce: (page) => page.filter(needsWork) })
+    : { state: 'read', objects: [] };
+  const neighbours = sweptWith.flatMap((one) => objectsOf(observed, one));
+  const deferred = new Set(neighbours.map(({ object }) => object.metadata.namespace ?? ''));
+  const listing = pending.state === 'read' ? { ...pending, scope: { ...UNREAD, deferred } } : pending;
+  const withPending = new Map(observed).set(typeId(type), listing);
+  return withSwept(reader, withPending, { type, isOfOrders: true }, sweeps);
+}
+
+interface RunRead {
+  readonly reader: Reader;
+  readonly input: ReconcileInput;
+  readonly kind: ScheduleKind;
+  readonly list: PlannedList;
+  readonly swept: ReadonlySet<string>;
+}
+
+/** Lists the namespaces of these schedules and keeps the runs that they need. */
+async function withScan(
+  { reader, input, kind, list }: RunRead,
+  observed: Observed,
+  entries: readonly Entry[],
+  without?: FieldValue,
+): Promise<Observed> {
+  const replaces = new Set(entries.map(namespaceOf));
+  if (replaces.size === 0) return observed;
+  const namespaces = namespacesOrAll(replaces, deferredNamespaces(listingOf(observed, kind.run))?.size ?? 0);
+  const reduce = neededRunsFilter(kind, entries, input.now);
+  const listing = filterListing(
+    await listInNamespaces(reader, { ...list, namespaces }, { reduce, ...(without && { without }) }),
+    ({ metadata }) => replaces.has(metadata.namespace ?? ''),
+  );
+  if (listing.state === 'read') return withPartialRead(observed, kind.run, { ...listing, replaces });
+  const reason = listing.state === 'absent' ? `${kind.run.plural} are not served` : listing.reason;
+  const incomplete = new Map([...replaces].map((one) => [one, reason]));
+  return withPartialRead(observed, kind.run, { incomplete });
+}
+
+/** Finds recent runs by field selector and by name. Lists a whole namespace only if those could miss a run. */
+async function withRecentRuns(
+  read: RunRead,
+  before: Observed,
+  schedules: readonly KubeObject[],
+): Promise<Observed> {
+  const { reader, input, kind, swept } = read;
+  const entries = provisionalEntries({ ...input, observed: before }, kind, schedules);
+  if (kind.completed === undefined) return withScan(read, before, entries);
+  const isListed = excludedFieldValue(listingOf(before, kind.run)) !== undefined;
+  const unswept = entries.filter((entry) => !swept.has(namespaceOf(entry)));
+  const unfinished = isListed ? before : await withScan(read, before, unswept, kind.completed.field);
+  const groups = Map.groupBy(
+    unfinished === before ? entries : provisionalEntries({ ...input, observed: unfinished }, kind, schedules),
+    namespaceOf,
+  );
+  const { clear = [], doubtful = [] } = Object.groupBy(groups.values(), (group) =>
+    outpacesSweep(group, input.settings) ||
+    group.some((entry) => swept.has(namespaceOf(entry)) || needsCompletedRunScan(entry, input.now))
+      ? 'doubtful'
+      : 'clear',
+  );
+  const lookups = clear
+    .flat()
+    .flatMap((entry) =>
+      expectedRunNames(entry).map((name) => ({ type: kind.run, namespace: namespaceOf(entry), name })),
+    );
+  const observed = await lookUpMissingObjects(reader, unfinished, lookups);
+  return withScan(read, observed, doubtful.flat());
+}
+
+/** Reads only the needed objects of a list of runs or workloads that is too large to read in full. */
+async function readLargeListSelectively(
+  reader: Reader,
+  input: ReconcileInput,
+  list: PlannedList,
+  needed: NeededRuns & { readonly sweeps: IsSweepDue },
+): Promise<Observed> {
+  const { type } = list;
+  const kind = input.kinds.find(({ run }) => typeId(run) === typeId(type));
+  // Only a retention policy needs every run in memory. Other kinds filter their runs page by page below.
+  const sweeps = kind?.retention ? needed.sweeps : () => false;
+  const observed = await withSwept(reader, input.observed, list, sweeps);
+  if (kind === undefined) return observed;
+  const isUnread = ({ metadata }: KubeObject): boolean =>
+    isDeferred(listingOf(observed, type), metadata.namespace ?? '');
+  const swept = new Set([...namespacesOfKind(kind, observed)].filter(needed.sweeps));
+  const inSweep = objectsOf(observed, kind.resource)
+    .map(({ object }) => object)
+    .filter(({ metadata }) => swept.has(metadata.namespace ?? ''));
+  const schedules = [...new Set([...(needed.schedules.get(kind) ?? []), ...inSweep])].filter(isUnread);
+  const recent = await withRecentRuns({ reader, input, kind, list, swept }, observed, schedules);
+  return withPartialRead(recent, type, { schedules });
 }

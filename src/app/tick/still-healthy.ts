@@ -10,7 +10,7 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { incompleteReason, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { TickResult } from './report.ts';
+import type { TickResult } from './run-tick.ts';
 
 /** Returns a test for whether none of the runs that were read has one of the keys. */
 function runlessTest(
@@ -53,18 +53,8 @@ export function findStillHealthy(
       if (!isSame || !isRunless(schedule.ownKeys, key.namespace)) continue;
       const { reason, message } = SUCCEEDED;
       const [type, lastSuccess, { metadata }] = [kind.resource, lastSuccessOf(stored), object];
-      rows.set(object, {
-        type,
-        key,
-        state: 'healthy',
-        reason,
-        message,
-        next,
-        lastSuccess,
-        consecutiveFailures: 0,
-        history: stored,
-        metadata,
-      });
+      const row = { type, key, reason, message, next, lastSuccess, metadata };
+      rows.set(object, { ...row, state: 'healthy', consecutiveFailures: 0, history: stored });
     }
   }
   return rows;

@@ -1,16 +1,25 @@
 import type { TickPhase } from '#analysis/telemetry/tick-record.ts';
 import type { Input } from '#app/load/input.ts';
 import type { Installation } from '#app/load/installation.ts';
-import { hasFilters, type Selection, selectSchedules, unselectedSchedules } from '#app/load/select.ts';
-import { orderFilter } from '#app/load/select-orders.ts';
+import { listType, listTypes, type PassOptions, type Reader } from '#app/load/list.ts';
+import {
+  emptySelectionNotices,
+  hasFilters,
+  orderFilter,
+  selectSchedules,
+  unselectedSchedules,
+} from '#app/load/select.ts';
+import { assertConfigIsCertain, type Call, type Session, withSession } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
+import { diagnosticError, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
+import { openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { compareDiagnostics, type Diagnostic, diagnosticsByObject } from '#core/model/diagnostic.ts';
+import { compareDiagnostics, type Diagnostic, diagnosticsByObject, isError } from '#core/model/diagnostic.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyId } from '#core/object/key.ts';
@@ -19,27 +28,18 @@ import { EVENT, type ResourceType } from '#core/object/resource.ts';
 import { eventNamespaces } from '#core/read-plan/reading.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { withForecastEntries } from '#core/reconcile/forecast-entries.ts';
-import {
-  type ReconcileInput,
-  type Reconciliation,
-  reconcile,
-  withoutKnownEvents,
-} from '#core/reconcile/reconcile.ts';
-import { isOfShard, isOrderOfShard, type Shard } from '#core/reconcile/shard.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Reconciliation, reconcile, withoutKnownEvents } from '#core/reconcile/reconcile.ts';
+import { isOfShard, isOrderOfShard } from '#core/reconcile/shard.ts';
 import { readForDrivers } from './read-for-drivers.ts';
-import {
-  evaluateForecastSchedules,
-  observeForecastKinds,
-  unreadForecastKinds,
-} from './read-forecast-kinds.ts';
-import type { IsSweepDue } from './read-large.ts';
-import type { HistoryReading } from './read-unrecorded-runs.ts';
-import { listTypes, readRelevantRuns, readSchedulesAndReferents } from './staged-read.ts';
+import type { HealthRequest } from './read-for-health.ts';
+import { observeForecastKinds, unreadForecastKinds } from './read-forecast-kinds.ts';
+import { type IsSweepDue, readRelevantRuns, readSchedulesAndReferents } from './staged-read.ts';
 
 /** A tick's decision and its input. */
 export interface Tick {
   readonly observed: Observed;
+  /** The first lists that were read, including the schedules that are not selected. */
+  readonly listed: Observed;
   /** The objects that drivers requested by label. The self-check needs them. */
   readonly besides: readonly KubeObject[];
   readonly settings: Settings;
@@ -63,25 +63,123 @@ export interface Tick {
  */
 export type ReadMode = 'whole' | 'needed' | 'health' | 'history';
 
-export interface TickRequest extends HistoryReading {
-  readonly settings: Settings;
-  readonly kinds: readonly ScheduleKind[];
+export interface TickRequest extends HealthRequest {
   readonly drivers: readonly Driver[];
-  readonly selection: Selection;
-  readonly now: Instant;
+  readonly reads?: PassOptions | undefined;
   readonly installation?: Installation;
   readonly reading?: ReadMode;
   /** If given, sweeps of large lists are skipped, and their namespaces are added here. */
   readonly postponedSweeps?: Set<string>;
   /** The forecast-only kinds to include. Commands that write include none. */
   readonly forecasts?: readonly ForecastKind[];
-  /** Default: all schedules. */
-  readonly shard?: Shard | undefined;
+
   readonly onPhaseEnd?: ((phase: TickPhase) => void) | undefined;
   /** Names the schedules that need no decision, given what was read. */
   readonly skip?: (observed: Observed) => { readonly has: (schedule: KubeObject) => boolean };
   /** Additional types to read as referents. */
   readonly besides?: readonly ResourceType[];
+}
+
+/** A session with the decision that a tick would make in it. */
+export interface Evaluation extends Session {
+  readonly tick: Tick;
+  readonly changeSet: ChangeSet;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly failedReads: boolean;
+}
+
+export type EvaluateOptions = Partial<TickRequest>;
+
+/** Reads the store and decides. Throws if no list of a cluster can be read. */
+export async function evaluate(session: Session, options: EvaluateOptions = {}): Promise<Evaluation> {
+  const tick = await decideTick(session.store, { ...session, ...options });
+  if (session.origin === 'cluster' && tick.unreachable)
+    throw diagnosticError('Unavailable', unreachableDiagnostics(tick));
+  // An unreachable cluster is reported first, because it also hides the configuration.
+  assertConfigIsCertain(session);
+  const changeSet = wholeChangeSet(tick, session.input);
+  const failedReads = session.input.failedReads || tick.failedReads;
+  return { ...session, tick, changeSet, diagnostics: changeSet.diagnostics, failedReads };
+}
+
+/** Reads the store in stages and decides. Each stage reads only what the earlier ones show to be needed. */
+export async function decideTick(store: OpenedStore, request: TickRequest): Promise<Tick> {
+  const { settings, kinds, drivers, selection, now, reading, onPhaseEnd } = request;
+  const reader = { store, reads: request.reads };
+
+  // Read the schedules and orders, and select among them.
+  const listed = await readFirstLists(reader, request);
+  const selected = selectSchedules(listed, kinds, selection);
+  const { isSelected, ...filters } = filtersOf(request, listed, selected);
+  const first = { ...filters, isSelected, settings, now, drivers, kinds, observed: selected };
+
+  // Read the runs that can affect this tick, and then the objects that the drivers ask for.
+  const runs = reading === 'needed' && (await readRelevantRuns(reader, first, sweepsOf(request)));
+  const { observed } = runs || first;
+  const second = { ...first, ...runs, referents: referentsOf(observed) };
+  const forDrivers = await readForDrivers(store, second);
+  const leftOut = unselectedSchedules(listed, kinds, selection);
+  onPhaseEnd?.('read');
+
+  let reconciliation = reconcile({ ...second, ...forDrivers });
+  onPhaseEnd?.('decide');
+
+  // Read the events that this tick would otherwise emit again.
+  const namespaces = reading === 'needed' ? [...eventNamespaces(reconciliation)].sort() : [];
+  if (namespaces.length > 0) {
+    const events = await listType(reader, EVENT, { namespaces, records: 'none' });
+    reconciliation = withoutKnownEvents(reconciliation, events);
+  }
+  onPhaseEnd?.('read');
+
+  const diagnostics = store.diagnostics();
+  const failedReads = hasUnreadable(reconciliation.changeSet) || diagnostics.some(isError);
+  const read = {
+    observed,
+    listed,
+    besides: forDrivers.besides,
+    settings,
+    kinds,
+    drivers,
+    isSelected,
+    leftOut,
+  };
+  const tick = { ...read, reconciliation, diagnostics, failedReads, unreachable: isUnreachable(observed) };
+  return tick.unreachable && observed.size > 0 ? tick : withForecasts(reader, tick, request);
+}
+
+/** Only the read mode `needed` leaves the runs to a second stage. */
+async function readFirstLists(reader: Reader, request: TickRequest): Promise<Observed> {
+  const { kinds, drivers, settings, besides = [], reading } = request;
+  if (reading === 'health' || reading === 'history')
+    return (await import('./read-for-health.ts')).readForHealth(reader, request);
+  if (reading === 'needed')
+    return readSchedulesAndReferents(
+      reader,
+      { kinds, drivers, sweeps: sweepsOf(request) },
+      settings,
+      besides,
+    );
+  const events = settings.events === 'off' ? [] : [EVENT];
+  const observed = await listTypes(reader, [...typesOf(kinds, drivers), ...besides, ...events]);
+  if (request.installation?.state !== 'found' || !request.installation.tenant) return observed;
+  // A tenant may not read every cluster-scoped referent, and needs none for a kind that it does not use.
+  const unused = typesOf(kinds.filter(({ resource }) => objectsOf(observed, resource).length === 0));
+  const spare = new Set(unused.filter(({ namespaced }) => !namespaced).map(typeId));
+  return new Map([...observed].filter(([id, { state }]) => state !== 'unreadable' || !spare.has(id)));
+}
+
+/** Tells the decision which orders and schedules belong to this tick. */
+function filtersOf(request: TickRequest, listed: Observed, selected: Observed) {
+  const { selection, shard } = request;
+  const isSelected = orderFilter(listed, request, selection);
+  const skipped = request.skip?.(selected);
+  const isOwn = (object: KubeObject): boolean => isOfShard(object, shard) && !skipped?.has(object);
+  return {
+    isSelected: (object: KubeObject) => isSelected(object) && isOrderOfShard(object, shard),
+    isPartial: hasFilters(selection),
+    ...((shard ?? skipped) && { isOwn }),
+  };
 }
 
 function sweepsOf({ now, postponedSweeps }: TickRequest): IsSweepDue {
@@ -92,104 +190,36 @@ function sweepsOf({ now, postponedSweeps }: TickRequest): IsSweepDue {
   };
 }
 
-/** Reads all lists, or only stage 1 if the read mode is `needed`. */
-async function observe(store: OpenedStore, request: TickRequest): Promise<Observed> {
-  const { kinds, drivers, settings, besides = [], reading } = request;
-  if (reading === 'health' || reading === 'history')
-    return (await import('./read-for-health.ts')).observeForHealth(store, request);
-  if (reading === 'needed')
-    return readSchedulesAndReferents(store, { kinds, drivers, sweeps: sweepsOf(request) }, settings, besides);
-  const events = settings.events === 'off' ? [] : [EVENT];
-  const observed = await listTypes(store, [...typesOf(kinds, drivers), ...besides, ...events]);
-  if (request.installation?.state !== 'found' || !request.installation.tenant) return observed;
-  // A tenant may not read every cluster-scoped referent, and needs none for a kind that it does not use.
-  const unused = typesOf(kinds.filter(({ resource }) => objectsOf(observed, resource).length === 0));
-  const spare = new Set(unused.filter(({ namespaced }) => !namespaced).map(typeId));
-  return new Map([...observed].filter(([id, { state }]) => state !== 'unreadable' || !spare.has(id)));
+function hasUnreadable({ diagnostics, schedules, works }: ChangeSet): boolean {
+  return (
+    diagnostics.some(({ code }) => code === 'ListUnreadable') ||
+    schedules.some(({ verdict }) => verdict.code === 'unreadable') ||
+    works.some(({ state }) => state === 'unreadable')
+  );
 }
 
-type TickInput = ReconcileInput &
-  Omit<Tick, 'reconciliation' | 'diagnostics' | 'failedReads' | 'unreachable'>;
-
-/** Reads everything that the decision needs. */
-async function readInput(store: OpenedStore, request: TickRequest): Promise<TickInput> {
-  const { settings, kinds, drivers, selection, now, reading, shard } = request;
-  const all = await observe(store, request);
-  const first = selectSchedules(all, kinds, selection);
-  const isSelected = orderFilter(all, request, selection);
-  const skipped = request.skip?.(first);
-  const isOwn = (object: KubeObject): boolean => isOfShard(object, shard) && !skipped?.has(object);
-  const base = {
-    settings,
-    now,
-    drivers,
-    kinds,
-    isSelected: (object: KubeObject) => isSelected(object) && isOrderOfShard(object, shard),
-    isPartial: hasFilters(selection),
-    ...((shard ?? skipped) && { isOwn }),
-  };
-  const needed =
-    reading === 'needed'
-      ? await readRelevantRuns(store, { ...base, observed: first }, sweepsOf(request))
-      : { observed: first };
-  const seen = { ...base, ...needed, referents: referentsOf(needed.observed) };
-  return {
-    ...seen,
-    besides: [],
-    ...(await readForDrivers(store, seen)),
-    leftOut: unselectedSchedules(all, kinds, selection),
-  };
-}
-
-/** Reads the store and decides. */
-export async function decideTick(store: OpenedStore, request: TickRequest): Promise<Tick> {
-  const input = await readInput(store, request);
-  request.onPhaseEnd?.('read');
-  let reconciliation = reconcile(input);
-  request.onPhaseEnd?.('decide');
-  const namespaces = request.reading === 'needed' ? [...eventNamespaces(reconciliation)].sort() : [];
-  if (namespaces.length > 0)
-    reconciliation = withoutKnownEvents(
-      reconciliation,
-      await store.list(EVENT, { namespaces, records: 'none' }),
-    );
-  request.onPhaseEnd?.('read');
-  const { observed, besides, settings, kinds, drivers, isSelected, leftOut } = input;
-  const diagnostics = store.diagnostics();
-  const { changeSet } = reconciliation;
-  const unreadable =
-    changeSet.diagnostics.some(({ code }) => code === 'ListUnreadable') ||
-    changeSet.schedules.some(({ verdict }) => verdict.code === 'unreadable') ||
-    changeSet.works.some(({ state }) => state === 'unreadable');
-  const failedReads = unreadable || diagnostics.some(({ severity }) => severity === 'error');
-  const unreachable = [...observed.values()].every(({ state }) => state === 'unreadable');
-  const read = { observed, besides, settings, kinds, drivers, isSelected, leftOut };
-  const tick: Tick = { ...read, reconciliation, diagnostics, failedReads, unreachable };
-  return unreachable && observed.size > 0 ? tick : withForecasts(tick, store, request);
+function isUnreachable(observed: Observed): boolean {
+  return [...observed.values()].every(({ state }) => state === 'unreadable');
 }
 
 /** Adds the requested forecast-only kinds. A list of them that cannot be read is not a failed read. */
-async function withForecasts(
-  tick: Tick,
-  store: OpenedStore,
-  { forecasts = [], selection, settings, now }: TickRequest,
-): Promise<Tick> {
+async function withForecasts(reader: Reader, tick: Tick, request: TickRequest): Promise<Tick> {
+  const { forecasts = [], selection, settings, now } = request;
   if (forecasts.length === 0) return tick;
-  const lists = await observeForecastKinds(store, forecasts, tick.observed);
+  const lists = await observeForecastKinds(reader, forecasts, tick.observed);
   const observed = new Map([...tick.observed, ...lists]);
+  const selected = selectSchedules(observed, forecasts, selection);
   const selectable = forecasts.filter(({ resource }) => resource.namespaced || !selection.namespaces);
   const context = { settings, now, referents: referentsOf(observed) };
-  const entries = evaluateForecastSchedules(
-    forecasts,
-    selectSchedules(observed, forecasts, selection),
-    context,
+  const entries = forecasts.flatMap((kind) =>
+    objectsOf(selected, kind.resource).map((source) => openForecastEntry(kind, source, context)),
   );
   return {
     ...tick,
     observed,
     reconciliation: withForecastEntries(tick.reconciliation, entries),
     diagnostics: [...tick.diagnostics, ...unreadForecastKinds(selectable, lists)],
-    unreachable: [...observed.values()].every(({ state }) => state === 'unreadable'),
+    unreachable: isUnreachable(observed),
     leftOut: [...tick.leftOut, ...unselectedSchedules(lists, forecasts, selection)],
   };
 }
@@ -221,4 +251,33 @@ function withReasons(changeSet: ChangeSet): ChangeSet {
     return { ...schedule, verdict: { ...schedule.verdict, detail } };
   });
   return { ...changeSet, schedules };
+}
+
+/** A failed read is fatal only if it leaves no schedule at all. */
+export function resultStatusOfReads({
+  changeSet,
+  failedReads,
+}: Pick<Evaluation, 'changeSet' | 'failedReads'>): ResultStatus {
+  if (!failedReads) return 'complete';
+  return changeSet.schedules.length === 0 ? 'failed' : 'partial';
+}
+
+export function noteEmptySelection({ selection, changeSet, tick, failedReads, notices }: Evaluation): void {
+  if (!failedReads) notices.push(...emptySelectionNotices(selection, changeSet.schedules, tick.leftOut));
+}
+
+/**
+ * Evaluates a tick, and keeps the store open while `use` runs.
+ * @param narrow limits what is read
+ */
+export function withEvaluation<R extends UseCaseResult>(
+  call: Call,
+  use: (evaluation: Evaluation) => R | Promise<R>,
+  narrow = async (session: Session): Promise<readonly [Session, EvaluateOptions?]> => [session],
+): Promise<R> {
+  return withSession(call, async (session) => {
+    const evaluation = await evaluate(...(await narrow(session)));
+    noteEmptySelection(evaluation);
+    return { failedReads: evaluation.failedReads, ...(await use(evaluation)) };
+  });
 }

@@ -2,7 +2,7 @@ import { type AdmissionChecker, createAdmission } from '#admission/admission.ts'
 import { builtInRules } from '#admission/built-in-rules.ts';
 import { mergeRuleSets, type RuleSet, readRuleSet } from '#admission/rule-set.ts';
 import { crdRuleOwner, policyRuleOwner, type Violation } from '#admission/tally.ts';
-import type { Diagnostic, DiagnosticsByObject } from '#core/model/diagnostic.ts';
+import { type Diagnostic, type DiagnosticsByObject, isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { JsonObject, SourcedObject } from '#core/object/object.ts';
@@ -100,45 +100,27 @@ export function admissionCheck({ objects, given, types }: Sources): AdmissionChe
   const admission = createAdmission(merged, { types, objects: [...objects, ...given].map(jsonOf) });
   const ofDefinitions = new Set(definitionOwners(merged));
 
-  function findViolations(
-    source: SourcedObject,
-    ofObject: readonly Diagnostic[],
-    old?: SourcedObject,
-  ): readonly Violation[] {
-    const request = {
-      object: jsonOf(source),
-      isInvalid: ofObject.some(({ severity }) => severity === 'error'),
-    };
-    return admission.check(
-      old === undefined
-        ? { ...request, operation: 'CREATE' }
-        : { ...request, operation: 'UPDATE', old: jsonOf(old) },
+  function violationsOf(source: SourcedObject, reported: DiagnosticsByObject, old?: SourcedObject) {
+    const ofObject = reported.get(keyId(keyOf(source.object))) ?? [];
+    const request = { object: jsonOf(source), isInvalid: ofObject.some(isError) };
+    const broken = admission.check(
+      old ? { ...request, operation: 'UPDATE', old: jsonOf(old) } : { ...request, operation: 'CREATE' },
     );
-  }
-
-  function unreported(
-    source: SourcedObject,
-    ofObject: readonly Diagnostic[],
-    broken: readonly Violation[],
-  ): Diagnostic[] {
     return broken.flatMap((one) => {
-      const isOwn = ownOwners.has(one.rule.owner);
+      const { owner } = one.rule;
+      const isOwn = ownOwners.has(owner);
       const diagnostic = diagnosticOf(source, one, isOwn);
-      return isOwn && isReported(diagnostic, ofObject) ? [] : [diagnostic];
+      return isOwn && isReported(diagnostic, ofObject) ? [] : [{ owner, diagnostic }];
     });
   }
 
   return {
     unbound: unboundPolicies(merged, given),
     tally: admission.tally,
-    check: (source, reported, old) => {
-      const ofObject = reported.get(keyId(keyOf(source.object))) ?? [];
-      return unreported(source, ofObject, findViolations(source, ofObject, old));
-    },
-    checkStored: (source, reported) => {
-      const ofObject = reported.get(keyId(keyOf(source.object))) ?? [];
-      const broken = findViolations(source, ofObject).filter(({ rule }) => ofDefinitions.has(rule.owner));
-      return unreported(source, ofObject, broken);
-    },
+    check: (source, reported, old) => violationsOf(source, reported, old).map(({ diagnostic }) => diagnostic),
+    checkStored: (source, reported) =>
+      violationsOf(source, reported).flatMap(({ owner, diagnostic }) =>
+        ofDefinitions.has(owner) ? diagnostic : [],
+      ),
   };
 }

@@ -1,5 +1,6 @@
 import { resolveBackups } from '#analysis/coverage/resolve-backups.ts';
 import { observeManifests } from '#app/coverage/objects.ts';
+import { distinctBy } from '#app/result.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { objectsOf } from '#core/model/observed.ts';
@@ -38,5 +39,5 @@ export function backupReferenceWarnings(
         ...(suggestion !== undefined && { fix: `did you mean ${suggestion}?` }),
       });
     });
-  return [...new Map(warnings.map((one) => [JSON.stringify([one.object, one.what]), one])).values()];
+  return distinctBy(warnings, (one) => JSON.stringify([one.object, one.what]));
 }

@@ -1,22 +1,24 @@
 import { pathText } from '#api/issue.ts';
 import { metadataFindings } from '#api/metadata-findings.ts';
+import type { checkSchema } from '#api/openapi/check-schema.ts';
+import type { TickSettings } from '#app/config/settings.ts';
 import type { Registry } from '#app/ports.ts';
+import { TEMPLATE_FIELDS } from '#backups/resources.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
 import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
-import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
-import type { BaseKind, Decision, Finding, Opened, ScheduleKind, Settings } from '#core/kind/kind.ts';
+import type { BaseKind, Decision, Finding, Opened, ScheduleKind } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
-import type { Referents } from '#core/model/referents.ts';
+import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { Json, SourcedObject } from '#core/object/object.ts';
+import type { FieldPath, Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { groupOf, isOfType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
@@ -24,24 +26,38 @@ import { neverFires } from '#core/slot/search.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { positionOfKey } from './key-place.ts';
-import type { SchemaCheck } from './schema-findings.ts';
 
-export interface CheckContext {
+export interface CheckContext extends Pick<TickSettings, 'settings' | 'kinds' | 'forecastKinds' | 'drivers'> {
   /** Includes the kinds and drivers that are turned off. */
   readonly registry: Registry;
   readonly checkSchema: SchemaCheck;
   /** The severity of unknown fields. By default only Kubernetes' own types are strict: a cluster may have a newer CRD. */
   readonly fieldValidation?: 'strict' | 'warn' | undefined;
-  readonly kinds: readonly ScheduleKind[];
-  readonly drivers: readonly Driver[];
-  readonly forecastKinds: readonly ForecastKind[];
-  readonly settings: Settings;
   readonly now: Instant;
   readonly referents: Referents;
   readonly observed: Observed;
+  /** All objects, including possible owners. */
   readonly objects: readonly SourcedObject[];
   /** The template language, if an object needs it. */
   readonly templates: Pick<FollowInput, 'render' | 'syntaxProblem'> | undefined;
+}
+
+type CheckRequest = Omit<CheckContext, 'checkSchema' | 'referents' | 'templates'> & {
+  /** The objects to be checked. */
+  readonly checked: readonly SourcedObject[];
+};
+
+/** Builds the context for `checkObject`, loading only the libraries that the objects need. */
+export async function buildCheckContext({ checked, ...known }: CheckRequest): Promise<CheckContext> {
+  const { drivers, observed } = known;
+  return {
+    ...known,
+    checkSchema: await loadSchemaCheck(checked.map(({ object }) => object)),
+    referents: referentsOf(observed),
+    templates: hasDriverObjects(checked, drivers)
+      ? await known.registry.drivers.find((driver) => driver.loadTemplates)?.loadTemplates?.()
+      : undefined,
+  };
 }
 
 /** RBAC names are path segments, so `system:node` is valid. */
@@ -141,7 +157,7 @@ function driverFindings(source: SourcedObject, context: CheckContext): readonly 
 }
 
 /** Whether any object has a type that a driver uses. */
-export function hasDriverObjects(sources: readonly SourcedObject[], drivers: readonly Driver[]): boolean {
+function hasDriverObjects(sources: readonly SourcedObject[], drivers: readonly Driver[]): boolean {
   const types = drivers.flatMap(({ orders, types: others }) => [...orders, ...others]);
   return sources.some(({ object }) => types.some((type) => isOfType(object, type)));
 }
@@ -174,11 +190,8 @@ export function checkUpdate(
   source: SourcedObject,
   { drivers }: Pick<CheckContext, 'drivers'>,
 ): readonly Diagnostic[] {
-  const { object } = source;
-  const concerned = drivers.filter(({ orders, types }) =>
-    [...orders, ...types].some((type) => isOfType(object, type)),
-  );
-  const found = concerned.flatMap((driver) => driver.checkChange(old.object, object));
+  const concerned = drivers.filter((driver) => hasDriverObjects([source], [driver]));
+  const found = concerned.flatMap((driver) => driver.checkChange(old.object, source.object));
   return found.map((finding) => located(source, finding));
 }
 
@@ -204,14 +217,61 @@ export function checkObject(source: SourcedObject, context: CheckContext): reado
           ...(forecastEntryOf(source, context)?.findings ?? []),
         ]
       : kindFindings(source, kind, context);
-  const found = [
-    ...ownMetadataFindings(source, context.registry),
-    ...own,
-    ...keyFindings(source.object, own),
-  ];
+  const metadata = ownMetadataFindings(source, context.registry);
+  const found = [...metadata, ...own, ...keyFindings(source.object, own)];
   const isSupported = kind !== undefined || hasDriverObjects([source], context.drivers);
   const bySchema = isSupported ? context.checkSchema(source.object, found) : [];
   return [...found, ...bySchema]
     .filter((finding) => !isAboutUnknownValue(source, finding))
     .map((finding) => located(source, applyFieldValidation(finding, context)));
+}
+
+/** The OpenAPI types that each kind contains, with their paths. */
+const TYPED_PARTS = new Map<string, readonly (readonly [type: string, ...path: string[]])[]>([
+  ['CronJob', [['CronJob']]],
+  ['Job', [['Job']]],
+  [
+    'JobBackupStrategy',
+    Object.values(TEMPLATE_FIELDS).map((field) => ['PodTemplateSpec', 'spec', field] as const),
+  ],
+]);
+
+/** Returns the schema's findings for an object of a supported kind, without those that `found` already covers. */
+type SchemaCheck = (object: KubeObject, found: readonly Finding[]) => readonly Finding[];
+
+function startsWith(path: FieldPath, prefix: FieldPath): boolean {
+  return prefix.every((key, index) => path[index] === key);
+}
+
+/** Flux's `${VARIABLE}` and a strategy's `{{ expression }}` are replaced before the server sees the value. */
+function isPlaceholder(value: Json | undefined): boolean {
+  return typeof value === 'string' && /^\S*(?:\$\{|\{[{%]|ENC\[)/.test(value);
+}
+
+function schemaFindings(
+  check: typeof checkSchema,
+  object: KubeObject,
+  found: readonly Finding[],
+): readonly Finding[] {
+  // SOPS removes its own key when it decrypts a manifest.
+  const manifest = Object.fromEntries(Object.entries(object).filter(([key]) => key !== 'sops')) as Json;
+  const isCovered = (path: FieldPath): boolean =>
+    found.some((one) => one.severity === 'error' && startsWith(one.path, path));
+  return (
+    (TYPED_PARTS.get(object.kind) ?? [])
+      .flatMap(([type, ...path]) => check(manifest, path, type))
+      // A strategy's `$json` stands for a value of any type.
+      .filter(({ path }) => [path, path.slice(0, -1)].every((one) => !valueAt(manifest, [...one, '$json'])))
+      .filter(
+        ({ code, path }) =>
+          code === 'UnknownField' || !(isCovered(path) || isPlaceholder(valueAt(manifest, path))),
+      )
+  );
+}
+
+/** Loads the schema only if one of the objects needs it. */
+async function loadSchemaCheck(objects: readonly KubeObject[]): Promise<SchemaCheck> {
+  if (!objects.some(({ kind }) => TYPED_PARTS.has(kind))) return () => [];
+  const { checkSchema: check } = await import('#api/openapi/check-schema.ts');
+  return (object, found) => schemaFindings(check, object, found);
 }

@@ -43,34 +43,23 @@ export function problemDiagnostics(
     ),
     ...target.unresolved.flatMap(({ id, reason }) => (reason === 'build-failed' ? id : [])),
   ]);
-  return problems.flatMap(
-    ({
-      object,
-      isOwn,
-      blocks: _blocks,
-      isFatal: _isFatal,
-      condition: _condition,
-      path,
-      ...finding
-    }): Diagnostic | [] => {
-      const isCovered =
-        isOwn &&
-        reported.has(keyId(object.key)) &&
-        (finding.code !== 'UnsetVariable' || (finding.severity !== 'error' && !keepsUnset));
-      // A field is found by its value, which an unrelated file may have too.
-      const [start, field] = [[], path].map((one) => target.locate(object as RenderedObject, one));
-      const place = field?.file === start?.file ? field : start;
-      return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
-    },
-  );
+  return problems.flatMap((problem): Diagnostic | [] => {
+    const { object, isOwn, path, blocks: _blocks, isFatal: _fatal, condition: _when, ...finding } = problem;
+    const isCovered =
+      isOwn &&
+      reported.has(keyId(object.key)) &&
+      (finding.code !== 'UnsetVariable' || (finding.severity !== 'error' && !keepsUnset));
+    // A field is found by its value, which an unrelated file may have too.
+    const [start, field] = [[], path].map((one) => target.locate(object as RenderedObject, one));
+    const place = field?.file === start?.file ? field : start;
+    return isCovered ? [] : { ...finding, object: object.key, ...(place && { place }) };
+  });
 }
 
 /** Checks the objects of every kind, because one that is rejected stops the schedules next to it. */
 export function renderedFindings(target: Target, checks: ServerChecks): readonly Diagnostic[] {
   const side = indexManifests(target.manifests);
   const deployed = side.all.filter(({ parent }) => parent !== undefined);
-  return problemDiagnostics(
-    deployed.flatMap((one) => manifestProblems(one, side, checks)),
-    target,
-  );
+  const problems = deployed.flatMap((one) => manifestProblems(one, side, checks));
+  return problemDiagnostics(problems, target);
 }

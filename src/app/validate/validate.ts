@@ -10,7 +10,7 @@ import { declaredNextRuns, withStartDiagnostics } from '#app/next-run/declared-n
 import { schedulerOf } from '#app/next-run/read-scheduler.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { distinctNotices, type UseCaseResult } from '#app/result.ts';
+import { distinctBy, distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
@@ -31,10 +31,15 @@ import { unevaluatedIn } from '#source/unevaluated.ts';
 import { admissionCheck } from './admission-findings.ts';
 import { mergeNotesByCode, riskySettingNotes } from './advice.ts';
 import { backupReferenceWarnings } from './backup-references.ts';
-import { buildCheckContext } from './check-context.ts';
-import { type CheckContext, checkObject, forecastEntryOf, kindOf } from './check-object.ts';
-import { withObsoleteAsErrors } from './obsolete-version.ts';
+import {
+  buildCheckContext,
+  type CheckContext,
+  checkObject,
+  forecastEntryOf,
+  kindOf,
+} from './check-object.ts';
 import { renderedFindings, serverChecks } from './rendered-findings.ts';
+import { withObsoleteAsErrors } from './unknown-kind.ts';
 
 export type ValidateOptions = CommonOptions &
   Optional<{
@@ -78,14 +83,19 @@ export interface ValidateDocument extends Omit<Checked, 'diagnostics'> {
   readonly diagnostics: readonly DiagnosticDocument[];
 }
 
-function toDocument({ diagnostics, ...checked }: Checked): ValidateDocument {
+function resultOf({ diagnostics, ...checked }: Checked) {
   const count = (severity: Severity): number => diagnostics.filter((one) => one.severity === severity).length;
-  return {
+  const document: ValidateDocument = {
     formatVersion: 1,
     ...checked,
     counts: { errors: count('error'), warnings: count('warning'), notes: count('note') },
     diagnostics: diagnostics.map(toDiagnosticDocument),
   };
+  return {
+    status: count('error') > 0 ? 'partial' : 'complete',
+    diagnostics,
+    document: () => document,
+  } as const;
 }
 
 export interface ValidateResult extends UseCaseResult<ValidateDocument> {
@@ -110,19 +120,15 @@ async function validateRepository(
   const results: ValidateResult[] = [];
   const advice: Diagnostic[] = [];
   const checks = await serverChecks(options.validate);
-  for (const target of repository.targets)
-    results.push(
-      await validateManifests(
-        ports,
-        toSource(target, results.length === 0 ? repository.diagnostics : [], true),
-        options,
-        (notes) => {
-          advice.push(...notes);
-          return [];
-        },
-        target.collected().map(fromCollected),
-      ),
-    );
+  const deferAdvice = (notes: readonly Diagnostic[]): [] => {
+    advice.push(...notes);
+    return [];
+  };
+  for (const target of repository.targets) {
+    const rendered = toSource(target, results.length === 0 ? repository.diagnostics : [], true);
+    const collected = target.collected().map(fromCollected);
+    results.push(await validateManifests(ports, rendered, options, deferAdvice, collected));
+  }
   const documents = results.map((result) => result.document());
   const objects = results.flatMap((result) => result.objects);
   const diagnostics = distinctDiagnostics([
@@ -133,29 +139,19 @@ async function validateRepository(
     ...repository.targets.flatMap((target) => renderedFindings(target, checks)),
     ...shownAdvice(advice, options),
   ]).sort(compareDiagnostics);
-  const notEvaluated = new Map(
-    documents.flatMap(({ rules }) => rules.notEvaluated).map((rule) => [JSON.stringify(rule), rule]),
-  );
-  const document = toDocument({
+  const notEvaluated = documents.flatMap(({ rules }) => rules.notEvaluated);
+  const result = resultOf({
     objects: objects.length,
     schedules: documents.reduce((sum, { schedules }) => sum + schedules, 0),
     others: otherKinds(objects, knownTypes(settings)),
     rules: {
       evaluated: Math.max(...documents.map(({ rules }) => rules.evaluated)),
-      notEvaluated: [...notEvaluated.values()],
+      notEvaluated: distinctBy(notEvaluated, (rule) => JSON.stringify(rule)),
     },
     unresolved: repository.unresolved,
     diagnostics,
   });
-  const status = diagnostics.some(isError) ? 'partial' : 'complete';
-  return {
-    status,
-    diagnostics,
-    objects,
-    notices: distinctNotices(results),
-    configWarnings: settings.configWarnings,
-    document: () => document,
-  };
+  return { ...result, objects, notices: distinctNotices(results), configWarnings: settings.configWarnings };
 }
 
 /** Checks manifests offline. The status is `partial` if there is an error. */
@@ -188,11 +184,8 @@ async function validateManifests(
   collected: readonly SourcedObject[] = [],
 ): Promise<ValidateResult> {
   const inputOptions = { ...options, checksOtherKinds: true, keepsTexts: true };
-  const loaded = await loadCall({
-    ports,
-    ref: { kind: 'directory', manifests: source },
-    options: inputOptions,
-  });
+  const ref = { kind: 'directory', manifests: source } as const;
+  const loaded = await loadCall({ ports, ref, options: inputOptions });
   const { settings, kinds, forecastKinds, configWarnings, input } = loaded;
   // A declared installation cannot turn off a check.
   const { drivers } = loaded.hasConfig ? loaded : ports;
@@ -246,7 +239,7 @@ async function validateManifests(
       : backupReferenceWarnings(scheduleKinds(context), objects, unevaluated)),
     ...selectAdvice(valid.flatMap((object) => riskySettingNotes(object, context))),
   ].sort(compareDiagnostics);
-  const document = toDocument({
+  const result = resultOf({
     objects: objects.length,
     schedules: objects.filter(
       (object) => (kindOf(object, kinds) ?? forecastEntryOf(object, context)?.verdict) !== undefined,
@@ -255,10 +248,9 @@ async function validateManifests(
     rules: { evaluated: admission.tally.count(), notEvaluated: admission.tally.openRules() },
     diagnostics,
   });
-  const status = diagnostics.some(isError) ? 'partial' : 'complete';
   const notices =
     loaded.hasConfig || loaded.installation.state !== 'found'
       ? []
       : sourceNotices(loaded.installation, 'all');
-  return { status, diagnostics, notices, objects, configWarnings, document: () => document };
+  return { ...result, notices, objects, configWarnings };
 }

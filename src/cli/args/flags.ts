@@ -8,7 +8,7 @@ import {
   readText,
 } from '#app/config/parsers.ts';
 import type { FlagValues } from '#cli/define-command.ts';
-import { DEFAULT_WAIT } from './habits.ts';
+import { DEFAULT_WAIT } from './argv.ts';
 
 export type OutputFormat = 'text' | 'json' | 'yaml';
 
@@ -18,6 +18,20 @@ export function optionalFlag<T>(parse: (text: string) => T, placeholder: string,
 
 export function choiceFlag<const T extends readonly string[]>(values: T, brief: string) {
   return { kind: 'enum', values, optional: true, brief } as const;
+}
+
+/** A flag that takes several choices, separated by commas. */
+export function choicesFlag<const T extends readonly string[]>(values: T, brief: string) {
+  return { ...choiceFlag(values, brief), variadic: ',' } as const;
+}
+
+/** A choice whose first value is the default. */
+export function defaultChoiceFlag<const T extends readonly string[]>(values: T, brief: string) {
+  return { kind: 'enum', values, default: values[0], brief } as const;
+}
+
+export function defaultFlag<T>(parse: (text: string) => T, placeholder: string, text: string, brief: string) {
+  return { kind: 'parsed', parse, default: text, placeholder, brief } as const;
 }
 
 export const inputFlags = {
@@ -111,13 +125,10 @@ export const budgetFlags = {
 } as const;
 
 export const failOnFlags = {
-  'fail-on': {
-    kind: 'enum',
-    values: ['invalid', 'failed'],
-    variadic: ',',
-    optional: true,
-    brief: 'Exit 3 if an object is invalid, or if a BackupJob, RestoreJob or managed Job fails in this tick',
-  },
+  'fail-on': choicesFlag(
+    ['invalid', 'failed'],
+    'Exit 3 if an object is invalid, or if a BackupJob, RestoreJob or managed Job fails in this tick',
+  ),
 } as const;
 
 export const shardFlags = {
@@ -129,12 +140,7 @@ export const shardFlags = {
 } as const;
 
 export const outputFlags = {
-  output: {
-    kind: 'enum',
-    values: ['text', 'json', 'yaml'],
-    default: 'text',
-    brief: 'Output format',
-  },
+  output: defaultChoiceFlag(['text', 'json', 'yaml'], 'Output format'),
   'no-color': switchFlag('Disable colored output'),
 } as const;
 

@@ -1,14 +1,8 @@
 import { readText } from '#app/config/parsers.ts';
 import type { Registry } from '#app/ports.ts';
 import type { Context } from '#cli/define-command.ts';
+import type { Io } from '#cli/io.ts';
 import type { Driver } from '#core/kind/driver.ts';
-import type { ResourceType } from '#core/object/resource.ts';
-
-function kindPrefixes(types: readonly ResourceType[]): string[] {
-  return types.flatMap(({ plural, singular, shortNames }) =>
-    [plural, singular, ...shortNames].map((form) => `${form}/`),
-  );
-}
 
 /** Completions for `KIND/`: every schedule kind, and the order kinds of the accepted drivers. */
 export function kindCompletions(
@@ -16,29 +10,28 @@ export function kindCompletions(
   accepts?: (driver: Driver) => boolean,
 ): string[] {
   const orders = drivers.flatMap((driver) => (accepts?.(driver) ? driver.orders : []));
-  return kindPrefixes([...kinds.map(({ resource }) => resource), ...orders]);
+  return [...kinds.map(({ resource }) => resource), ...orders].flatMap(({ plural, singular, shortNames }) =>
+    [plural, singular, ...shortNames].map((form) => `${form}/`),
+  );
 }
 
 /** The argument `KIND/NAME`, also accepted as `KIND NAME`. */
 export function objectArgument(minimum: 0 | 1, accepts?: (driver: Driver) => boolean) {
-  return {
-    kind: 'array',
-    minimum,
-    maximum: 2,
-    parameter: {
-      parse: readText,
-      proposeCompletions(this: Context) {
-        return kindCompletions(this.io, accepts);
-      },
-      placeholder: 'KIND/NAME',
-      brief:
-        'KIND is a plural, singular or short name, or kind.group, in any case. KIND NAME is also accepted',
-    },
-  } as const;
+  const brief =
+    'KIND is a plural, singular or short name, or kind.group, in any case. KIND NAME is also accepted';
+  return { ...wordArgument('KIND/NAME', brief, (io) => kindCompletions(io, accepts), 2), minimum };
 }
 
-/** A required argument with fixed completions. */
-export function wordArgument(placeholder: string, brief: string, words: readonly string[], maximum = 1) {
-  const parameter = { parse: readText, proposeCompletions: () => words, placeholder, brief };
+/** A required argument, and the words that complete it. */
+export function wordArgument(
+  placeholder: string,
+  brief: string,
+  words: (io: Io) => readonly string[],
+  maximum = 1,
+) {
+  function proposeCompletions(this: Context) {
+    return words(this.io);
+  }
+  const parameter = { parse: readText, proposeCompletions, placeholder, brief };
   return { kind: 'array', minimum: 1, maximum, parameter } as const;
 }

@@ -11,22 +11,21 @@ import { type CommonFlags, clusterFlags } from './flags.ts';
 /** The state directory of the commands that write, unless --state is given. */
 export const DEFAULT_STATE = '.minutehand';
 
-const CLUSTER_FLAGS = Object.keys(clusterFlags) as (keyof typeof clusterFlags)[];
+export const CLUSTER_FLAGS = Object.keys(clusterFlags) as (keyof typeof clusterFlags)[];
 
 export function toDate(at: Instant | undefined): Date | undefined {
   return at === undefined ? undefined : new Date(at * 1000);
 }
 
 export function optionsOf(flags: CommonFlags): WriteOptions {
-  const { config, namespace, selector, exclude, verbose, dst, events } = flags;
   return {
-    config,
-    namespace,
-    selector,
-    exclude,
-    verbose,
-    dst,
-    events,
+    config: flags.config,
+    namespace: flags.namespace,
+    selector: flags.selector,
+    exclude: flags.exclude,
+    verbose: flags.verbose,
+    dst: flags.dst,
+    events: flags.events,
     now: toDate(flags.now),
     allNamespaces: flags['all-namespaces'],
     graceSeconds: flags.grace,
@@ -35,6 +34,11 @@ export function optionsOf(flags: CommonFlags): WriteOptions {
     maxDeletes: flags['max-deletes'],
     dryRun: flags['dry-run'],
   };
+}
+
+/** The name of the first flag that has a value. */
+export function firstGiven(flags: Readonly<Record<string, unknown>>): string | undefined {
+  return Object.keys(flags).find((name) => flags[name]);
 }
 
 function readCheckout(text: string): readonly [url: string, dir: string] {
@@ -46,13 +50,13 @@ function readCheckout(text: string): readonly [url: string, dir: string] {
 
 function repositoryOf(flags: CommonFlags): RepositorySource | undefined {
   const { repo, renderer, entry: entries, target, checkout = [], fetch, 'cache-dir': cacheDir } = flags;
-  const given = Object.entries({
+  const given = firstGiven({
     entry: entries?.[0],
     target,
     checkout: checkout[0],
     fetch,
     'cache-dir': cacheDir,
-  }).find(([, value]) => value)?.[0];
+  });
   if (given && renderer !== undefined) throw invalidOptions(`--${given} cannot be used with --renderer`);
   if (given && repo === undefined) throw invalidOptions(`--${given} requires --repo`);
   if (repo === undefined && renderer === undefined) return undefined;
@@ -99,6 +103,11 @@ export function storeOf(flags: CommonFlags): StoreRef {
   if (flags['dry-run'] === 'server')
     throw invalidOptions('--dry-run=server requires a cluster: with manifests, use --dry-run=client');
   return { kind: 'directory', manifests, state };
+}
+
+/** The call of a use case with the shared flags, and with the command's own options. */
+export function callOf<const Own extends object>(io: Io, flags: CommonFlags, own = {} as Own) {
+  return { ports: io, ref: storeOf(flags), options: { ...optionsOf(flags), ...own } };
 }
 
 /** A command that writes needs a state directory, and its dry run reads the same one. */

@@ -37,20 +37,11 @@ export function reportFlags<const Format extends string>(formats: readonly Forma
 }
 
 /** Defines `-o` with the formats listed in its description, which keeps the help's flag column narrow. */
-export function formatFlag<const Format extends string>(
-  formats: readonly [Format, ...Format[]],
-): {
-  readonly kind: 'parsed';
-  readonly parse: (text: string) => Format;
-  readonly proposeCompletions: () => readonly string[];
-  readonly default: string;
-  readonly placeholder: string;
-  readonly brief: string;
-} {
+export function formatFlag<const Format extends string>(formats: readonly [Format, ...Format[]]) {
   const words = formats.join(', ');
   return {
     kind: 'parsed',
-    parse: (text) => {
+    parse: (text: string): Format => {
       const format = formats.find((one) => one === text);
       if (format === undefined) throw new Error(`is not an output format: use one of ${words}`);
       return format;
@@ -59,5 +50,5 @@ export function formatFlag<const Format extends string>(
     default: formats[0],
     placeholder: 'FORMAT',
     brief: `Output format: ${words} (default: ${formats[0]})`,
-  };
+  } as const;
 }

@@ -9,25 +9,10 @@ import {
   switchFlag,
 } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { callOf } from '#cli/args/options.ts';
+import { defineCommand } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { adoptManyText, adoptText } from '#render/manual/adopt-text.ts';
-
-const FLAGS = {
-  ...clusterFlags,
-  all: switchFlag('Adopt every selected schedule whose status another manager writes'),
-  ...selectionFlags,
-  config: decisionFlags.config,
-  'dry-run': {
-    ...dryRunFlag,
-    brief: 'Only show the field managers (client), or validate on the API server without storing (server)',
-  },
-  ...outputFlags,
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Take over schedules from a stopped controller',
@@ -49,30 +34,37 @@ schedule over instead: suspend it and add the annotation minutehand.dev/schedule
     1: 'no schedule could be read, or the named object was not found',
     3: 'the API server rejected the change, or some lists could not be read',
   },
-  flags: FLAGS,
+  flags: {
+    ...clusterFlags,
+    all: switchFlag('Adopt every selected schedule whose status another manager writes'),
+    ...selectionFlags,
+    config: decisionFlags.config,
+    'dry-run': {
+      ...dryRunFlag,
+      brief: 'Only show the field managers (client), or validate on the API server without storing (server)',
+    },
+    ...outputFlags,
+  },
   positional: { kind: 'array', minimum: 0, parameter: objectArgument(0).parameter },
-  run,
+  run(flags, io, args) {
+    const names = namesOf(args);
+    const [first] = names;
+    const isSelection = flags.all || flags.selector !== undefined;
+    if (isSelection && first?.includes('/')) throw invalidOptions('names cannot be used with -l or --all');
+    if (isSelection || names.length > 1) {
+      const which = isSelection ? ({ all: true, kind: first } as const) : names;
+      const adopting = adoptMany(callOf(io, flags), which);
+      return presentResult(io, flags, adopting, ({ document }) => adoptManyText(document().schedules));
+    }
+    if (first === undefined) throw invalidOptions('specify KIND/NAME, -l or --all');
+    return presentResult(io, flags, adopt(callOf(io, flags), first), (result) => {
+      const { statusFields: owners, outcome } = result.document();
+      return adoptText({ key: result.key, owners, outcome });
+    });
+  },
 });
 
 function namesOf(args: readonly string[]): readonly string[] {
   const [kind, ...rest] = args;
   return kind?.includes('/') || rest.length === 0 ? args : rest.map((name) => `${kind}/${name}`);
-}
-
-function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const names = namesOf(args);
-  const [first] = names;
-  const isSelection = flags.all || flags.selector !== undefined;
-  if (isSelection && first?.includes('/')) throw invalidOptions('names cannot be used with -l or --all');
-  if (isSelection || names.length > 1) {
-    const which = isSelection ? ({ all: true, kind: first } as const) : names;
-    return present(io, flags, adoptMany(io, storeOf(flags), which, optionsOf(flags)), (result) =>
-      printResult(io, flags, result, () => adoptManyText(result.document().schedules)),
-    );
-  }
-  if (first === undefined) throw invalidOptions('specify KIND/NAME, -l or --all');
-  return present(io, flags, adopt(io, storeOf(flags), first, optionsOf(flags)), (result) => {
-    const { statusFields: owners, outcome } = result.document();
-    return printResult(io, flags, result, () => adoptText({ key: result.key, owners, outcome }));
-  });
 }

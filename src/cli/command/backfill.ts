@@ -2,33 +2,12 @@ import { readInstant } from '#app/config/parsers.ts';
 import { backfill } from '#app/manual/backfill.ts';
 import { budgetFlags, optionalFlag, switchFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, toDate, withDefaultState } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { backfillText } from '#render/manual/backfill-text.ts';
 import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
 import { planText } from '#render/plan/plan-text.ts';
-
-const FLAGS = {
-  from: {
-    kind: 'parsed',
-    parse: readInstant,
-    placeholder: 'RFC3339',
-    brief: 'Start of the range, inclusive',
-  },
-  to: optionalFlag(readInstant, 'RFC3339', 'End of the range, inclusive (default: now)'),
-  'max-creates': {
-    ...budgetFlags['max-creates'],
-    brief: 'Maximum runs to create, oldest slots first (default: 10)',
-  },
-  'despite-running': switchFlag(
-    'Ignore concurrencyPolicy: start all slots at once, even while runs are unfinished',
-  ),
-  ...writeFlags,
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Create runs for missed slots',
@@ -51,27 +30,38 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
     1: 'nothing was created: the schedule was not found, or another controller manages it',
     3: 'an unfinished run blocks the schedule, slots remain for another backfill, or some runs could not be created',
   },
-  flags: FLAGS,
+  flags: {
+    from: {
+      kind: 'parsed',
+      parse: readInstant,
+      placeholder: 'RFC3339',
+      brief: 'Start of the range, inclusive',
+    },
+    to: optionalFlag(readInstant, 'RFC3339', 'End of the range, inclusive (default: now)'),
+    'max-creates': {
+      ...budgetFlags['max-creates'],
+      brief: 'Maximum runs to create, oldest slots first (default: 10)',
+    },
+    'despite-running': switchFlag(
+      'Ignore concurrencyPolicy: start all slots at once, even while runs are unfinished',
+    ),
+    ...writeFlags,
+  },
   positional: objectArgument(1),
-  run,
-});
-
-function run({ from, to, ...given }: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const flags = withDefaultState(given);
-  const options = {
-    ...optionsOf(flags),
-    from: new Date(from * 1000),
-    to: toDate(to),
-    despiteRunning: flags['despite-running'],
-  };
-  const dryRun = flags['dry-run'] === 'server';
-  return present(io, flags, backfill(io, storeOf(flags), args.join('/'), options), (result) =>
-    printResult(io, flags, result, ({ palette, width }) => {
-      const { planned, range, report } = result;
+  run({ from, to, ...given }, io, args) {
+    const flags = withDefaultState(given);
+    const options = {
+      from: new Date(from * 1000),
+      to: toDate(to),
+      despiteRunning: flags['despite-running'],
+    };
+    const dryRun = flags['dry-run'] === 'server';
+    const filling = backfill(callOf(io, flags, options), args.join('/'));
+    return presentResult(io, flags, filling, ({ planned, range, report }, { palette, width }) => {
       const applied = report
         ? applyReportText(report, { palette, width, dryRun })
         : 'This was a dry run: nothing was written.\n';
       return `${planText(planned.reconciliation, { palette, width })}\n${backfillText(planned, range)}${applied}${dryRun ? SERVER_DRY_RUN_FOOTER : ''}`;
-    }),
-  );
-}
+    });
+  },
+});

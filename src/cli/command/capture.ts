@@ -1,21 +1,11 @@
 import { capture } from '#app/capture/capture.ts';
-import { budgetFlags, inputFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { EXIT_BY_STATUS } from '#app/exit-code.ts';
+import { budgetFlags, defaultChoiceFlag, inputFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
+import { callOf } from '#cli/args/options.ts';
+import { defineCommand } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
 import { toJson } from '#render/text/json.ts';
 import { toYaml } from '#render/text/yaml.ts';
-
-const FLAGS = {
-  ...inputFlags,
-  ...tickFlags,
-  ...budgetFlags,
-  output: { kind: 'enum', values: ['yaml', 'json'], default: 'yaml', brief: 'Output format' },
-  'no-color': outputFlags['no-color'],
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: "Save a tick's input to a file for offline plan, next and explain",
@@ -44,14 +34,18 @@ source.`,
     1: 'nothing could be read, or the capture is too large',
     3: 'the capture was written, but some input could not be read or a masked value affects the plan',
   },
-  flags: FLAGS,
-  run,
+  flags: {
+    ...inputFlags,
+    ...tickFlags,
+    ...budgetFlags,
+    output: defaultChoiceFlag(['yaml', 'json'], 'Output format'),
+    'no-color': outputFlags['no-color'],
+  },
+  run(flags, io) {
+    const serialize = flags.output === 'json' ? toJson : toYaml;
+    return present(io, flags, capture(callOf(io, flags), serialize), ({ text, status }) => {
+      io.stdout.write(text);
+      return EXIT_BY_STATUS[status];
+    });
+  },
 });
-
-function run(flags: Flags, io: Io): Promise<ExitCode> {
-  const serialize = flags.output === 'json' ? toJson : toYaml;
-  return present(io, flags, capture(io, storeOf(flags), optionsOf(flags), serialize), ({ text, status }) => {
-    io.stdout.write(text);
-    return EXIT_BY_STATUS[status];
-  });
-}

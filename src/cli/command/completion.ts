@@ -1,9 +1,8 @@
+import { EXIT } from '#app/exit-code.ts';
 import { BASH_SCRIPT } from '#cli/completion/bash-script.ts';
 import { FISH_SCRIPT } from '#cli/completion/fish-script.ts';
 import { ZSH_SCRIPT } from '#cli/completion/zsh-script.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import { EXIT, type ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
 
 const SCRIPTS = { bash: BASH_SCRIPT, zsh: ZSH_SCRIPT, fish: FISH_SCRIPT };
 const SHELLS = ['bash', 'zsh', 'fish'] as const;
@@ -50,10 +49,8 @@ clone, run npm pack, and then npm install -g on the resulting package.`,
       brief: 'Shell to generate the script for',
     },
   },
-  run,
+  async run(_flags, io, [shell = '']) {
+    io.stdout.write(SCRIPTS[readShell(shell)]);
+    return EXIT.done;
+  },
 });
-
-async function run(_flags: object, io: Io, [shell = '']: readonly string[]): Promise<ExitCode> {
-  io.stdout.write(SCRIPTS[readShell(shell)]);
-  return EXIT.done;
-}

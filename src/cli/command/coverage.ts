@@ -1,5 +1,6 @@
 import { awaitsAnnotation } from '#analysis/coverage/coverage.ts';
 import { coverage } from '#app/coverage/coverage.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import {
   clusterFlags,
   decisionFlags,
@@ -9,8 +10,7 @@ import {
   selectionFlags,
 } from '#cli/args/flags.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode, INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
+import { defineCommand, type FlagValues, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { coverageMarkdown, coverageText } from '#render/coverage/coverage-table.ts';

@@ -4,6 +4,7 @@ import { diffDiagnostics, diffNotices } from '#analysis/diff/diff-diagnostics.ts
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
 import { type DiffResult, diff, UnreadableSidesError } from '#app/diff/diff.ts';
 import { revisionOf, sideName } from '#app/diff/side.ts';
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import { MinutehandError, type Notice, notice } from '#app/result.ts';
 import { diffSidesFromFlags, statusSourceFromFlags } from '#cli/args/diff-sides.ts';
 import {
@@ -20,7 +21,6 @@ import { GUARD_LIST_TEXT, guardCompletions, readGuard } from '#cli/args/guards.t
 import { optionsOf } from '#cli/args/options.ts';
 import { FINDING_FORMATS, formatFlag, reportFlags } from '#cli/args/report-flag.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { findingRenderers, workspacePrefix } from '#cli/output/finding-reports.ts';
 import { documentRenderers, noteUnusedStateDirectory } from '#cli/output/present.ts';

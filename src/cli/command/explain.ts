@@ -1,12 +1,9 @@
 import { type ExplainResult, explainObject } from '#app/query/explain.ts';
 import { inspectionFlags, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { callOf } from '#cli/args/options.ts';
+import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { explainText } from '#render/explain/explain-text.ts';
 import { externalText } from '#render/explain/external-text.ts';
@@ -16,13 +13,6 @@ import { slotHistoryText } from '#render/explain/slot-history-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-
-const FLAGS = {
-  ...inspectionFlags,
-  ...outputFlags,
-  history: { kind: 'boolean', optional: true, brief: 'List each recorded slot on its own line' },
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Explain a schedule, BackupJob, RestoreJob or managed Job',
@@ -45,9 +35,18 @@ already run can appear to be due.`,
     'Explain a managed Job': 'explain job/shards -f examples/indexed-job',
   },
   exitCodes: INSPECTION_EXIT_CODES,
-  flags: FLAGS,
+  flags: {
+    ...inspectionFlags,
+    ...outputFlags,
+    history: { kind: 'boolean', optional: true, brief: 'List each recorded slot on its own line' },
+  },
   positional: objectArgument(1, () => true),
-  run,
+  run(flags, io, args) {
+    const explaining = explainObject(callOf(io, flags), args.join('/'));
+    return presentResult(io, flags, explaining, (result, style) =>
+      text(result, flags.history === true, style),
+    );
+  },
 });
 
 function text(
@@ -69,10 +68,4 @@ function text(
   const sections = orders.map((order) => `${orderText(order, style)}\n`);
   if (explanation === undefined) return sections.join('\n');
   return [explainText(explanation, style), ...sections, ...assessed(explanation.now)].join('\n');
-}
-
-function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  return present(io, flags, explainObject(io, storeOf(flags), args.join('/'), optionsOf(flags)), (result) =>
-    printResult(io, flags, result, (style) => text(result, flags.history === true, style)),
-  );
 }

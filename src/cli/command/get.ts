@@ -1,4 +1,5 @@
 import { readText } from '#app/config/parsers.ts';
+import { EXIT, type ExitCode } from '#app/exit-code.ts';
 import { listBackups } from '#app/query/backups.ts';
 import { listHandovers } from '#app/query/handovers.ts';
 import { matchesType } from '#app/query/object-ref.ts';
@@ -14,12 +15,11 @@ import {
   switchFlag,
 } from '#cli/args/flags.ts';
 import { wordArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
+import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { present, presentResult, printResult } from '#cli/output/present.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { resourceOf } from '#operators/forecast/open-record.ts';
 import { backupsText } from '#render/explain/backups-text.ts';
@@ -65,14 +65,32 @@ get handovers lists the handed-over schedules, which would stay suspended withou
     3: 'some files or lists could not be read',
   },
   flags: FLAGS,
-  positional: wordArgument('RESOURCE', 'Resource to list: backups or handovers', ['backups', 'handovers'], 2),
-  run,
+  positional: wordArgument(
+    'RESOURCE',
+    'Resource to list: backups or handovers',
+    () => ['backups', 'handovers'],
+    2,
+  ),
+  run(flags, io, args) {
+    const resource = args.join('/');
+    if (/^handovers?$/i.test(resource)) return getHandovers(flags, io);
+    if (!matchesType(resource, BACKUP))
+      throw invalidOptions(
+        `"${resource}" is not a supported resource: use ${alternative(resource, flags, io)}`,
+      );
+    if (flags['detailed-exitcode']) throw invalidOptions('--detailed-exitcode applies only to get handovers');
+    const listing = listBackups(callOf(io, flags, { application: flags.application, plan: flags.plan }));
+    // A missing CRD explains an empty list.
+    return presentResult(io, { ...flags, verbose: true }, listing, (result, style) =>
+      backupsText(result.backups, result.now, style),
+    );
+  },
 });
 
 function getHandovers(flags: Flags, io: Io): Promise<ExitCode> {
   if ((flags.application ?? flags.plan) !== undefined)
     throw invalidOptions('--application and --plan apply only to get backups');
-  return present(io, flags, listHandovers(io, storeOf(flags), optionsOf(flags)), async (result) => {
+  return present(io, flags, listHandovers(callOf(io, flags)), async (result) => {
     const code = await printResult(io, flags, result, (style) => handoversText(result.handovers, style));
     return code === EXIT.done && flags['detailed-exitcode'] && result.handovers.length > 0
       ? EXIT.changes
@@ -89,19 +107,4 @@ function alternative(resource: string, flags: Flags, { kinds, forecastRecords, d
   if (name && drivers.some(({ orders }) => orders.some(isNamed)))
     return followUp(['explain', resource], flags);
   return 'get backups or get handovers, minutehand status for schedules, or kubectl get';
-}
-
-function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const resource = args.join('/');
-  if (/^handovers?$/i.test(resource)) return getHandovers(flags, io);
-  if (!matchesType(resource, BACKUP))
-    throw invalidOptions(
-      `"${resource}" is not a supported resource: use ${alternative(resource, flags, io)}`,
-    );
-  if (flags['detailed-exitcode']) throw invalidOptions('--detailed-exitcode applies only to get handovers');
-  const options = { ...optionsOf(flags), application: flags.application, plan: flags.plan };
-  // A missing CRD explains an empty list.
-  return present(io, { ...flags, verbose: true }, listBackups(io, storeOf(flags), options), (result) =>
-    printResult(io, flags, result, (style) => backupsText(result.backups, result.now, style)),
-  );
 }

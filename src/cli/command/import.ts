@@ -1,6 +1,11 @@
 import { readText } from '#app/config/parsers.ts';
-import { type ImportDocument, type ImportRow, importBackups } from '#app/import/import-backups.ts';
-import { type RestoreCandidates, restoreCandidates } from '#app/import/restore-candidates.ts';
+import {
+  type ImportDocument,
+  type ImportRow,
+  importBackups,
+  type RestoreCandidates,
+  restoreCandidates,
+} from '#app/import/import-backups.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
 import { BACKUP } from '#backups/resources.ts';
@@ -14,12 +19,10 @@ import {
   switchFlag,
 } from '#cli/args/flags.ts';
 import { wordArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
+import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#render/explain/backups-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -63,8 +66,13 @@ Retention ignores imported Backups until you run the command with --own.`,
     3: 'some artifacts are missing, damaged or were not imported, or some storage could not be read',
   },
   flags: FLAGS,
-  positional: wordArgument('backups', 'Resource to import; only backups is supported', ['backups']),
-  run,
+  positional: wordArgument('backups', 'Resource to import; only backups is supported', () => ['backups']),
+  run(flags, io, [resource = '']) {
+    if (!matchesType(resource, BACKUP))
+      throw invalidOptions(`"${resource}" is not a supported resource: use import backups`);
+    const importing = importBackups(callOf(io, flags, { own: flags.own, source: flags.source }));
+    return presentResult(io, flags, importing, ({ document }) => text(document(), flags));
+  },
 });
 
 function restoreCommands({ newest, larger }: RestoreCandidates, flags: Flags): readonly string[] {
@@ -111,13 +119,4 @@ function text({ artifacts, dryRun, complete }: ImportDocument, flags: Flags): st
     ...(dryRun ? ['This was a dry run; nothing was stored.'] : restoreAdvice(artifacts, flags)),
     '',
   ].join('\n');
-}
-
-function run(flags: Flags, io: Io, [resource = '']: readonly string[]): Promise<ExitCode> {
-  if (!matchesType(resource, BACKUP))
-    throw invalidOptions(`"${resource}" is not a supported resource: use import backups`);
-  const options = { ...optionsOf(flags), own: flags.own, source: flags.source };
-  return present(io, flags, importBackups(io, storeOf(flags), options), (result) =>
-    printResult(io, flags, result, () => text(result.document(), flags)),
-  );
 }

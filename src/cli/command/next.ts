@@ -2,21 +2,10 @@ import { readLongDuration, readPositiveInteger } from '#app/config/parsers.ts';
 import { MAX_SLOTS_IN_WINDOW, next } from '#app/query/next.ts';
 import { inspectionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { callOf } from '#cli/args/options.ts';
+import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { nextSlotsText } from '#render/explain/next-text.ts';
-
-const FLAGS = {
-  ...inspectionFlags,
-  ...outputFlags,
-  count: optionalFlag(readPositiveInteger, 'N', 'Number of slots per schedule (default: 5)'),
-  for: optionalFlag(readLongDuration, 'DURATION', 'Show only slots within this period, such as 24h'),
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Show upcoming slots in UTC and local time',
@@ -32,21 +21,24 @@ CronJob's daylight saving annotation is ignored.`,
     'Print JSON': 'next -f examples/etcd-defrag --count 3 -o json',
   },
   exitCodes: INSPECTION_EXIT_CODES,
-  flags: FLAGS,
+  flags: {
+    ...inspectionFlags,
+    ...outputFlags,
+    count: optionalFlag(readPositiveInteger, 'N', 'Number of slots per schedule (default: 5)'),
+    for: optionalFlag(readLongDuration, 'DURATION', 'Show only slots within this period, such as 24h'),
+  },
   positional: objectArgument(0),
-  run,
+  run(flags, io, args) {
+    const { count, for: windowSeconds } = flags;
+    const options = { schedule: args.join('/') || undefined, count, windowSeconds };
+    return present(io, flags, next(callOf(io, flags, options)), async (result) => {
+      const { forecasts, now } = result;
+      const code = await printResult(io, flags, result, (style) => nextSlotsText(forecasts, now, style));
+      if (count === undefined && forecasts.some(({ slots }) => slots.length === MAX_SLOTS_IN_WINDOW))
+        io.stderr.write(
+          `The list stops after ${MAX_SLOTS_IN_WINDOW} slots of a schedule; --count allows more.\n`,
+        );
+      return code;
+    });
+  },
 });
-
-function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const { count, for: windowSeconds } = flags;
-  const options = { ...optionsOf(flags), schedule: args.join('/') || undefined, count, windowSeconds };
-  return present(io, flags, next(io, storeOf(flags), options), async (result) => {
-    const { forecasts, now } = result;
-    const code = await printResult(io, flags, result, (style) => nextSlotsText(forecasts, now, style));
-    if (count === undefined && forecasts.some(({ slots }) => slots.length === MAX_SLOTS_IN_WINDOW))
-      io.stderr.write(
-        `The list stops after ${MAX_SLOTS_IN_WINDOW} slots of a schedule; --count allows more.\n`,
-      );
-    return code;
-  });
-}

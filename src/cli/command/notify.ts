@@ -3,17 +3,9 @@ import { testNotifications } from '#app/notify/send-test.ts';
 import { invalidOptions } from '#app/result.ts';
 import { decisionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
 import { wordArgument } from '#cli/args/object-argument.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { defineCommand } from '#cli/define-command.ts';
 import { printResult } from '#cli/output/present.ts';
 import { printProblems } from '#cli/output/stderr.ts';
-
-const FLAGS = {
-  sink: optionalFlag(readText, 'NAME', 'Send only to this sink'),
-  config: decisionFlags.config,
-  ...outputFlags,
-} as const;
 
 export const command = defineCommand({
   brief: 'Send a test message to the notification sinks',
@@ -29,22 +21,22 @@ For a Helm release, run helm test instead.`,
     1: 'all sinks failed',
     3: 'some sinks failed',
   },
-  flags: FLAGS,
-  positional: wordArgument('test', 'The only action', ['test']),
-  run,
-});
-
-async function run(flags: FlagValues<typeof FLAGS>, io: Io, [action]: readonly string[]): Promise<ExitCode> {
-  if (action !== 'test') throw invalidOptions('unknown action: use minutehand notify test');
-  const result = await testNotifications(io, { config: flags.config, sink: flags.sink });
-  const code = await printResult(io, flags, result, () =>
-    result
+  flags: {
+    sink: optionalFlag(readText, 'NAME', 'Send only to this sink'),
+    config: decisionFlags.config,
+    ...outputFlags,
+  },
+  positional: wordArgument('test', 'The only action', () => ['test']),
+  async run(flags, io, [action]) {
+    if (action !== 'test') throw invalidOptions('unknown action: use minutehand notify test');
+    const result = await testNotifications(io, { config: flags.config, sink: flags.sink });
+    const lines = result
       .document()
       .sinks.map(
         ({ name, type, error }) => `${name} (${type}): ${error === null ? 'sent' : `failed: ${error}`}\n`,
-      )
-      .join(''),
-  );
-  await printProblems(io, flags, result);
-  return code;
-}
+      );
+    const code = await printResult(io, flags, result, () => lines.join(''));
+    await printProblems(io, flags, result);
+    return code;
+  },
+});

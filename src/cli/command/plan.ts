@@ -7,22 +7,9 @@ import {
   shardFlags,
   switchFlag,
 } from '#cli/args/flags.ts';
-import { optionsOf, shardOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { shardOf } from '#cli/args/options.ts';
+import { defineCommand } from '#cli/define-command.ts';
 import { presentPlan } from '#cli/output/tick-view.ts';
-
-const FLAGS = {
-  ...inspectionFlags,
-  ...budgetFlags,
-  ...failOnFlags,
-  ...fullReadAndEventFlags,
-  ...shardFlags,
-  ...outputFlags,
-  'detailed-exitcode': switchFlag('Exit 2 when there are changes'),
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Preview a tick without writing anything',
@@ -44,14 +31,16 @@ them.`,
     2: 'there are changes (only with --detailed-exitcode)',
     3: 'a budget (--max-creates, --max-creates-per-lane, --max-deletes) defers changes, --fail-on tripped, or some files, lists or schedules could not be read',
   },
-  flags: FLAGS,
-  run,
+  flags: {
+    ...inspectionFlags,
+    ...budgetFlags,
+    ...failOnFlags,
+    ...fullReadAndEventFlags,
+    ...shardFlags,
+    ...outputFlags,
+    'detailed-exitcode': switchFlag('Exit 2 when there are changes'),
+  },
+  run(flags, io) {
+    return presentPlan(io, flags, { full: flags.full, shard: shardOf(flags, io.env) });
+  },
 });
-
-function run(flags: Flags, io: Io): Promise<ExitCode> {
-  return presentPlan(io, flags, {
-    ...optionsOf(flags),
-    full: flags.full,
-    shard: shardOf(flags, io.env),
-  });
-}

@@ -1,7 +1,6 @@
 import { withoutRepetitiveDiagnostics } from '#analysis/telemetry/advice.ts';
-import { REJECTED_WRITES } from '#app/config/notifications.ts';
-import { readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
-import { LOG_FORMATS } from '#app/config/telemetry.ts';
+import { LOG_FORMATS, REJECTED_WRITES, readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
+import type { ExitCode } from '#app/exit-code.ts';
 import { hasFilters, selectionOf } from '#app/load/select.ts';
 import { invalidOptions } from '#app/result.ts';
 import type { TickObserver } from '#app/sinks/sink.ts';
@@ -21,25 +20,19 @@ import {
 } from '#cli/args/flags.ts';
 import { optionsOf, shardOf, storeOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
 import { printResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
 import { printProblems, withErrorReporting } from '#cli/output/stderr.ts';
 import { presentPlan, reconcileText } from '#cli/output/tick-view.ts';
-import type { TickLog } from '#cli/telemetry/log.ts';
-import { type TelemetryFlags, telemetryFlagProblem } from '#cli/telemetry/options.ts';
-import { withTelemetry } from '#cli/telemetry/with-telemetry.ts';
+import { type TelemetryFlags, type TickLog, telemetryFlagProblem, withTelemetry } from '#cli/telemetry.ts';
 import { reconcileExitCode } from '#cli/tick-exit-code.ts';
 
 // URLs are validated later, because the parser would echo an invalid one and it may be secret.
 const telemetryFlags = {
-  'log-format': {
-    kind: 'enum',
-    values: LOG_FORMATS,
-    optional: true,
-    brief: 'Log format (default: auto, which is json in a pod and text elsewhere)',
-  },
+  'log-format': choiceFlag(
+    LOG_FORMATS,
+    'Log format (default: auto, which is json in a pod and text elsewhere)',
+  ),
   pushgateway: optionalFlag(readText, 'URL', 'Pushgateway URL for tick metrics'),
   ping: optionalFlag(readText, 'URL', 'URL to request after a tick that exits with 0'),
   'ping-fail': optionalFlag(readText, 'URL', 'URL to request after a tick that exits with another code'),
@@ -50,12 +43,10 @@ const FLAGS = {
   ...tickFlags,
   ...budgetFlags,
   ...failOnFlags,
-  'rejected-writes': {
-    kind: 'enum',
-    values: REJECTED_WRITES,
-    optional: true,
-    brief: 'Exit with 3 if a quota or admission rejects a write, or only report it (default: fail)',
-  },
+  'rejected-writes': choiceFlag(
+    REJECTED_WRITES,
+    'Exit with 3 if a quota or admission rejects a write, or only report it (default: fail)',
+  ),
   ...fullReadAndEventFlags,
   ...shardFlags,
   ...outputFlags,
@@ -116,7 +107,14 @@ does not change the exit code. A dry run sends nothing.`,
     4: 'nothing was applied: the saved plan no longer matches, is too old, or has an unsupported format',
   },
   flags: FLAGS,
-  run,
+  run(given, io) {
+    // An explicit -o text also selects the text log in a pod.
+    const format = given['log-format'] ?? (given.output === 'text' ? 'text' : undefined);
+    const flags = { ...given, output: given.output ?? 'text', ...(format && { 'log-format': format }) };
+    return withTelemetry(flags, io, (log, observer) =>
+      withErrorReporting(log.io, flags, () => runTick(withDefaultState(flags), log, observer)),
+    );
+  },
 });
 
 function flagConflict(flags: Flags, isCluster: boolean): string | undefined {
@@ -133,15 +131,6 @@ function flagConflict(flags: Flags, isCluster: boolean): string | undefined {
     : undefined;
 }
 
-function run(given: Flags, io: Io): Promise<ExitCode> {
-  // An explicit -o text also selects the text log in a pod.
-  const format = given['log-format'] ?? (given.output === 'text' ? 'text' : undefined);
-  const flags = { ...given, output: given.output ?? 'text', ...(format && { 'log-format': format }) };
-  return withTelemetry(flags, io, (log, observer) =>
-    withErrorReporting(log.io, flags, () => runTick(withDefaultState(flags), log, observer)),
-  );
-}
-
 async function runTick(
   flags: Flags & TelemetryFlags,
   { io, isJson }: TickLog,
@@ -156,18 +145,9 @@ async function runTick(
   if (dryRun === 'client') return presentPlan(io, flags, options);
 
   const progress = startProgress(io, (done, total) => `applied ${done} of ${total} schedules`);
-  const result = await reconcileStore(
-    io,
-    store,
-    {
-      ...options,
-      dryRun,
-      health: flags.health,
-      rejectedWrites: flags['rejected-writes'],
-      onProgress: progress.update,
-    },
-    observer,
-  );
+  const { health, 'rejected-writes': rejectedWrites } = flags;
+  const tickOptions = { ...options, dryRun, health, rejectedWrites, onProgress: progress.update };
+  const result = await reconcileStore({ ports: io, ref: store, options: tickOptions }, observer);
   progress.clear();
   // The JSON log replaces the text output.
   if (flags.output !== 'text' || !isJson())

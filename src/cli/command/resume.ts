@@ -1,12 +1,9 @@
 import { setSuspended } from '#app/manual/set-suspended.ts';
 import { writeFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { SUSPENSION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { callOf, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand, SUSPENSION_EXIT_CODES } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { textOptions } from '#cli/output/style.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { resumedText, resumePreviewText } from '#render/manual/suspension-text.ts';
@@ -30,21 +27,17 @@ exists only in the state directory is updated there.`,
   exitCodes: SUSPENSION_EXIT_CODES,
   flags: writeFlags,
   positional: objectArgument(1),
-  run,
+  run(given, io, args) {
+    const flags = withDefaultState(given);
+    const onPreview = (effect: Reconciliation): void => {
+      const [schedule] = effect.changeSet.schedules;
+      if (schedule === undefined || flags.output !== 'text') return;
+      const view = { now: effect.changeSet.now, zone: zoneOf(effect, schedule) };
+      io.stdout.write(resumePreviewText(schedule, view, textOptions(io.stdout, io, flags)));
+    };
+    const resuming = setSuspended(callOf(io, flags, { onPreview }), args.join('/'), false);
+    return presentResult(io, flags, resuming, ({ schedule, document }) =>
+      resumedText(schedule.changes.key, document().outcome, document()),
+    );
+  },
 });
-
-function run(given: FlagValues<typeof writeFlags>, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const flags = withDefaultState(given);
-  const onPreview = (effect: Reconciliation): void => {
-    const [schedule] = effect.changeSet.schedules;
-    if (schedule === undefined || flags.output !== 'text') return;
-    const view = { now: effect.changeSet.now, zone: zoneOf(effect, schedule) };
-    io.stdout.write(resumePreviewText(schedule, view, textOptions(io.stdout, io, flags)));
-  };
-  const options = { ...optionsOf(flags), onPreview };
-  return present(io, flags, setSuspended(io, storeOf(flags), args.join('/'), false, options), (result) =>
-    printResult(io, flags, result, () =>
-      resumedText(result.schedule.changes.key, result.document().outcome, result.document()),
-    ),
-  );
-}

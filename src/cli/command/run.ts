@@ -1,4 +1,5 @@
 import { readText } from '#app/config/parsers.ts';
+import type { ExitCode } from '#app/exit-code.ts';
 import { type RestoreOptions, restore } from '#app/manual/restore.ts';
 import { runSchedule } from '#app/manual/run.ts';
 import { matchesType } from '#app/query/object-ref.ts';
@@ -18,13 +19,12 @@ import {
   switchFlag,
   waitFlag,
 } from '#cli/args/flags.ts';
-import { kindCompletions } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import { type Context, defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
+import { kindCompletions, wordArgument } from '#cli/args/object-argument.ts';
+import { callOf, firstGiven, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -51,10 +51,7 @@ const FLAGS = {
   'dry-run': dryRunFlag,
   ...inputFlags,
   ...clusterFlags,
-  namespace: {
-    ...selectionFlags.namespace,
-    brief: 'Namespace of the schedule or Backup',
-  },
+  namespace: { ...selectionFlags.namespace, brief: 'Namespace of the schedule or Backup' },
   ...sessionFlags,
   ...outputFlags,
 } as const;
@@ -94,19 +91,12 @@ namespace asks first.`,
     3: 'an unfinished run blocks the schedule, some runs could not be created, or with --wait there was no success in time',
   },
   flags: FLAGS,
-  positional: {
-    kind: 'array',
-    minimum: 1,
-    maximum: 2,
-    parameter: {
-      parse: readText,
-      proposeCompletions(this: Context) {
-        return [...kindCompletions(this.io), 'restorejob'];
-      },
-      placeholder: 'KIND/NAME',
-      brief: 'Schedule to run, or restorejob',
-    },
-  },
+  positional: wordArgument(
+    'KIND/NAME',
+    'Schedule to run, or restorejob',
+    (io) => [...kindCompletions(io), 'restorejob'],
+    2,
+  ),
   run,
 });
 
@@ -141,29 +131,23 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
   const { backup, name } = flags;
   const parameters = Object.fromEntries(flags.parameter ?? []);
   if (backup === undefined) throw invalidOptions('run restorejob requires --backup NAME');
-  return present(
-    io,
-    flags,
-    restore(io, storeOf(flags), backup, { ...options, name, parameters }),
-    (result) => {
-      const job = result.document();
-      const ref = `restorejob/${job.metadata.name}`;
-      const part = parameters['into'] ?? parameters['database'];
-      const only = part ? `only the database ${part} in ` : '';
-      const remark = result.target && ` It overwrites ${escapeText(only + referenceText(result.target))}.`;
-      return printResult(io, flags, result, () =>
-        flags.wait === undefined
-          ? createdText(flags, [job], result, ref, remark)
-          : awaitedText(flags, job, orderPhase(job), ref),
-      );
-    },
-  );
+  const restoring = restore(callOf(io, flags, { ...options, name, parameters }), backup);
+  return presentResult(io, flags, restoring, (result) => {
+    const job = result.document();
+    const ref = `restorejob/${job.metadata.name}`;
+    const part = parameters['into'] ?? parameters['database'];
+    const only = part ? `only the database ${part} in ` : '';
+    const remark = result.target && ` It overwrites ${escapeText(only + referenceText(result.target))}.`;
+    return flags.wait === undefined
+      ? createdText(flags, [job], result, ref, remark)
+      : awaitedText(flags, job, orderPhase(job), ref);
+  });
 }
 
 /** Here --target names an application, so it must not reach the code that reads the repository flags. */
 function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
   const flags = withDefaultState(given);
-  const options = { ...optionsOf(flags), despiteRunning: flags['despite-running'], waitSeconds: flags.wait };
+  const options = { despiteRunning: flags['despite-running'], waitSeconds: flags.wait };
   const [kind = '', extra] = args;
   if (matchesType(kind, RESTORE_JOB)) {
     if (extra !== undefined)
@@ -175,23 +159,14 @@ function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Prom
     throw invalidOptions(
       `"${name}" cannot be run: use KIND/NAME, such as cronjob/nightly, or restorejob --backup NAME`,
     );
-  const restoreFlag = Object.entries({
-    backup: flags.backup,
-    target,
-    name: flags.name,
-    parameter: flags.parameter?.length,
-  }).find(([, value]) => value)?.[0];
+  const { backup, parameter } = flags;
+  const restoreFlag = firstGiven({ backup, target, name: flags.name, parameter: parameter?.length });
   if (restoreFlag) throw invalidOptions(`--${restoreFlag} can only be used with restorejob`);
-  return present(io, flags, runSchedule(io, storeOf(flags), name, options), (result) => {
-    const {
-      resource: { singular, group },
-      phaseOf,
-    } = result.entry.kind;
-    const ref = `${singular}.${group}/${result.entry.schedule.object.metadata.name}`;
-    return printResult(io, flags, result, () =>
-      flags.wait === undefined
-        ? createdText(flags, result.created, result, ref)
-        : result.created.map((one) => awaitedText(flags, one, phaseOf(one), ref)).join(''),
-    );
+  return presentResult(io, flags, runSchedule(callOf(io, flags, options), name), (result) => {
+    const { resource, phaseOf } = result.entry.kind;
+    const ref = `${resource.singular}.${resource.group}/${result.entry.schedule.object.metadata.name}`;
+    return flags.wait === undefined
+      ? createdText(flags, result.created, result, ref)
+      : result.created.map((one) => awaitedText(flags, one, phaseOf(one), ref)).join('');
   });
 }

@@ -3,6 +3,8 @@ import { simulateStore } from '#app/query/simulate.ts';
 import { invalidOptions, parseOption } from '#app/result.ts';
 import {
   budgetFlags,
+  defaultChoiceFlag,
+  defaultFlag,
   inputFlags,
   optionalFlag,
   outputFlags,
@@ -11,13 +13,10 @@ import {
   tickFlags,
 } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, toDate } from '#cli/args/options.ts';
+import { callOf, toDate } from '#cli/args/options.ts';
 import { parsePodRules } from '#cli/args/pod-rules.ts';
-import { type Context, defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { type Context, defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { simulationText } from '#render/simulation/simulation-text.ts';
@@ -51,59 +50,6 @@ function readOffset(text: string): number {
   return seconds;
 }
 
-const FLAGS = {
-  ...inputFlags,
-  ...repositoryFlags,
-  ...tickFlags,
-  ...budgetFlags,
-  ...outputFlags,
-  now: {
-    ...tickFlags.now,
-    brief: 'Start time (default: now); the first tick is at the next --tick-offset',
-  },
-  from: optionalFlag(
-    readStart,
-    'FILE',
-    'Capture file to start from (- for standard input); an RFC 3339 time acts as --now',
-  ),
-  for: {
-    kind: 'parsed',
-    parse: readPeriod,
-    default: '30d',
-    placeholder: 'DURATION',
-    brief: 'Period to simulate (default: 30d)',
-  },
-  duration: {
-    kind: 'parsed',
-    parse: readText,
-    variadic: true,
-    optional: true,
-    proposeCompletions(this: Context) {
-      return this.io.kinds.map(({ resource }) => `${resource.kind}=`);
-    },
-    placeholder: '[KIND=]DURATION',
-    brief: 'Run duration, for all schedules or one kind (CronJob=20m); may be repeated',
-  },
-  pod: repeatedFlag(
-    '[JOB[/INDEXES]=]DURATION[:CODE],…',
-    'Results of successive pods of managed Jobs (shards/2=1m:42,30s); may be repeated',
-  ),
-  outcome: {
-    kind: 'enum',
-    values: ['succeeded', 'failed'],
-    default: 'succeeded',
-    brief: 'Outcome of every run',
-  },
-  'tick-offset': {
-    kind: 'parsed',
-    parse: readOffset,
-    default: '0s',
-    placeholder: 'DURATION',
-    brief: 'Second of the minute at which ticks start',
-  },
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
-
 export const command = defineCommand({
   brief: 'Simulate ticks to see which slots fire, wait or are skipped',
   description: `Simulates one tick per minute, starting from the current objects. Reports fired, held and
@@ -132,42 +78,67 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
     'Simulate the cluster with every run failing': 'simulate --outcome failed',
   },
   exitCodes: INSPECTION_EXIT_CODES,
-  flags: FLAGS,
+  flags: {
+    ...inputFlags,
+    ...repositoryFlags,
+    ...tickFlags,
+    ...budgetFlags,
+    ...outputFlags,
+    now: {
+      ...tickFlags.now,
+      brief: 'Start time (default: now); the first tick is at the next --tick-offset',
+    },
+    from: optionalFlag(
+      readStart,
+      'FILE',
+      'Capture file to start from (- for standard input); an RFC 3339 time acts as --now',
+    ),
+    for: defaultFlag(readPeriod, 'DURATION', '30d', 'Period to simulate (default: 30d)'),
+    duration: {
+      ...repeatedFlag(
+        '[KIND=]DURATION',
+        'Run duration, for all schedules or one kind (CronJob=20m); may be repeated',
+      ),
+      proposeCompletions(this: Context) {
+        return this.io.kinds.map(({ resource }) => `${resource.kind}=`);
+      },
+    },
+    pod: repeatedFlag(
+      '[JOB[/INDEXES]=]DURATION[:CODE],…',
+      'Results of successive pods of managed Jobs (shards/2=1m:42,30s); may be repeated',
+    ),
+    outcome: defaultChoiceFlag(['succeeded', 'failed'], 'Outcome of every run'),
+    'tick-offset': defaultFlag(readOffset, 'DURATION', '0s', 'Second of the minute at which ticks start'),
+  },
   positional: objectArgument(0, ({ play }) => play !== undefined),
-  run,
+  run({ from: { at, file } = {}, ...given }, io, args) {
+    if (at !== undefined && given.now !== undefined)
+      throw invalidOptions('--now cannot be used with a time in --from');
+    const flags = file === undefined ? given : { ...given, from: file };
+    const { outcome } = flags;
+    const days = (seconds: number): number => Math.floor(seconds / 86_400);
+    const progress = startProgress(io, (done, total) => `simulated ${days(done)} of ${days(total)} days`);
+    const call = callOf(io, flags);
+    const options = {
+      ...call.options,
+      now: toDate(at ?? flags.now),
+      object: args.join('/') || undefined,
+      windowSeconds: flags.for,
+      durations: flags.duration?.map(readRunDuration),
+      pods: parsePodRules(flags.pod ?? []),
+      outcome,
+      tickOffsetSeconds: flags['tick-offset'],
+      onProgress: progress.update,
+    };
+    const simulating = simulateStore({ ...call, options });
+    return presentResult(io, flags, simulating.finally(progress.clear), ({ simulation, remarksOf }, style) =>
+      simulationText(simulation, { ...style, outcome, remarksOf }),
+    );
+  },
 });
 
 /** Parses `20m` or `KIND=20m`. */
 function readRunDuration(text: string): { kind: string | undefined; seconds: number } {
   const [, kind, duration = ''] = /^(?:(.*)=)?(.*)$/s.exec(text) ?? [];
   return { kind, seconds: parseOption(`--duration ${text}`, () => readDuration(duration)) };
-}
-
-function run(
-  { from: { at, file } = {}, ...given }: Flags,
-  io: Io,
-  args: readonly string[],
-): Promise<ExitCode> {
-  if (at !== undefined && given.now !== undefined)
-    throw invalidOptions('--now cannot be used with a time in --from');
-  const flags = file === undefined ? given : { ...given, from: file };
-  const { outcome } = flags;
-  const days = (seconds: number): number => Math.floor(seconds / 86_400);
-  const progress = startProgress(io, (done, total) => `simulated ${days(done)} of ${days(total)} days`);
-  const simulating = simulateStore(io, storeOf(flags), {
-    ...optionsOf(flags),
-    now: toDate(at ?? flags.now),
-    object: args.join('/') || undefined,
-    windowSeconds: flags.for,
-    durations: flags.duration?.map(readRunDuration),
-    pods: parsePodRules(flags.pod ?? []),
-    outcome,
-    tickOffsetSeconds: flags['tick-offset'],
-    onProgress: progress.update,
-  });
-  return present(io, flags, simulating.finally(progress.clear), (result) =>
-    printResult(io, flags, result, (style) =>
-      simulationText(result.simulation, { ...style, outcome, remarksOf: result.remarksOf }),
-    ),
-  );
 }

@@ -1,40 +1,19 @@
 import { isUnhealthy } from '#analysis/health/health.ts';
+import { EXIT, EXIT_BY_STATUS } from '#app/exit-code.ts';
 import { status } from '#app/query/status.ts';
-import { inputFlags, inspectionFlags, outputFlags, tickFlags } from '#cli/args/flags.ts';
+import {
+  choicesFlag,
+  defaultChoiceFlag,
+  inputFlags,
+  inspectionFlags,
+  outputFlags,
+  tickFlags,
+} from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode, INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { callOf } from '#cli/args/options.ts';
+import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
-
-const FLAGS = {
-  ...inputFlags,
-  from: inspectionFlags.from,
-  ...tickFlags,
-  ...outputFlags,
-  output: {
-    ...outputFlags.output,
-    values: ['text', 'json', 'yaml', 'markdown', 'html'],
-    brief: 'Output format; html is a self-contained page',
-  },
-  history: {
-    kind: 'boolean',
-    optional: true,
-    brief: 'List every recorded slot in JSON and YAML, instead of the last ten',
-  },
-  'fail-on': {
-    kind: 'enum',
-    values: ['unhealthy', 'unknown'],
-    variadic: ',',
-    optional: true,
-    brief:
-      'Exit 3 if a schedule is invalid, stuck, overdue or failing (unhealthy), or if its health is unknown',
-  },
-} as const;
-
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Show which schedules are failing, overdue or stuck',
@@ -51,26 +30,41 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
     ...INSPECTION_EXIT_CODES,
     3: '--fail-on tripped, or some files, lists or schedules could not be read',
   },
-  flags: FLAGS,
+  flags: {
+    ...inputFlags,
+    from: inspectionFlags.from,
+    ...tickFlags,
+    ...outputFlags,
+    output: defaultChoiceFlag(
+      ['text', 'json', 'yaml', 'markdown', 'html'],
+      'Output format; html is a self-contained page',
+    ),
+    history: {
+      kind: 'boolean',
+      optional: true,
+      brief: 'List every recorded slot in JSON and YAML, instead of the last ten',
+    },
+    'fail-on': choicesFlag(
+      ['unhealthy', 'unknown'],
+      'Exit 3 if a schedule is invalid, stuck, overdue or failing (unhealthy), or if its health is unknown',
+    ),
+  },
   positional: objectArgument(0),
-  run,
+  run(flags, io, args) {
+    const options = {
+      schedule: args.join('/') || undefined,
+      history: flags.history === true || flags.output === 'html',
+    };
+    return present(io, flags, status(callOf(io, flags, options)), async (result) => {
+      const { output, 'fail-on': failOn = [] } = flags;
+      if (output === 'markdown') io.stdout.write(statusMarkdown(result));
+      else if (output === 'html')
+        io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(result));
+      else await printResult(io, { ...flags, output }, result, (style) => statusText(result, style));
+      const fails = result.rows.some(({ state }) =>
+        failOn.some((word) => word === (isUnhealthy(state) ? 'unhealthy' : state)),
+      );
+      return fails ? EXIT.partly : EXIT_BY_STATUS[result.status];
+    });
+  },
 });
-
-function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const options = {
-    ...optionsOf(flags),
-    schedule: args.join('/') || undefined,
-    history: flags.history === true || flags.output === 'html',
-  };
-  return present(io, flags, status(io, storeOf(flags), options), async (result) => {
-    const { output, 'fail-on': failOn = [] } = flags;
-    if (output === 'markdown') io.stdout.write(statusMarkdown(result));
-    else if (output === 'html')
-      io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(result));
-    else await printResult(io, { ...flags, output }, result, (style) => statusText(result, style));
-    const fails = result.rows.some(({ state }) =>
-      failOn.some((word) => word === (isUnhealthy(state) ? 'unhealthy' : state)),
-    );
-    return fails ? EXIT.partly : EXIT_BY_STATUS[result.status];
-  });
-}

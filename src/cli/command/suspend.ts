@@ -1,12 +1,9 @@
 import { setSuspended } from '#app/manual/set-suspended.ts';
 import { writeFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import { SUSPENSION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { callOf, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand, SUSPENSION_EXIT_CODES } from '#cli/define-command.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { suspendedText } from '#render/manual/suspension-text.ts';
 
 export const command = defineCommand({
@@ -29,20 +26,11 @@ there.`,
   exitCodes: SUSPENSION_EXIT_CODES,
   flags: writeFlags,
   positional: objectArgument(1),
-  run,
+  run(given, io, args) {
+    const flags = withDefaultState(given);
+    const suspending = setSuspended(callOf(io, flags), args.join('/'), true);
+    return presentResult(io, flags, suspending, ({ schedule: { changes, kind }, document }) =>
+      suspendedText(changes.key, document().outcome, kind.rules.suspendedSlots, document()),
+    );
+  },
 });
-
-function run(given: FlagValues<typeof writeFlags>, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const flags = withDefaultState(given);
-  return present(
-    io,
-    flags,
-    setSuspended(io, storeOf(flags), args.join('/'), true, optionsOf(flags)),
-    (result) => {
-      const { changes, kind } = result.schedule;
-      return printResult(io, flags, result, () =>
-        suspendedText(changes.key, result.document().outcome, kind.rules.suspendedSlots, result.document()),
-      );
-    },
-  );
-}

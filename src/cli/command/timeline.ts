@@ -1,11 +1,17 @@
 import { readInstant, readLongDuration, readText } from '#app/config/parsers.ts';
+import { EXIT_BY_STATUS } from '#app/exit-code.ts';
 import { timeline } from '#app/query/timeline.ts';
-import { decisionFlags, inspectionFlags, optionalFlag, outputFlags } from '#cli/args/flags.ts';
+import {
+  decisionFlags,
+  defaultChoiceFlag,
+  defaultFlag,
+  inspectionFlags,
+  optionalFlag,
+  outputFlags,
+} from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, toDate } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT_BY_STATUS, type ExitCode, INSPECTION_EXIT_CODES } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { callOf, toDate } from '#cli/args/options.ts';
+import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
 import { textOptions } from '#cli/output/style.ts';
@@ -21,35 +27,6 @@ function readWindow(text: string): number {
   return seconds;
 }
 
-const FLAGS = {
-  ...inspectionFlags,
-  grace: { ...decisionFlags.grace, brief: 'Allowance for a late tick (default: 90s)' },
-  output: {
-    kind: 'enum',
-    values: ['text', 'svg', 'html', 'json'],
-    default: 'text',
-    brief: 'Output format; html is a self-contained page',
-  },
-  'no-color': outputFlags['no-color'],
-  start: optionalFlag(readInstant, 'RFC3339', 'Start of the window (default: the start of today)'),
-  window: {
-    kind: 'parsed',
-    parse: readWindow,
-    default: '7d',
-    placeholder: 'DURATION',
-    brief: `Length of the window, at most ${MAX_DAYS}d (default: 7d)`,
-  },
-  timezone: {
-    kind: 'parsed',
-    parse: readText,
-    default: 'UTC',
-    proposeCompletions: () => ['UTC', ...Intl.supportedValuesOf('timeZone')],
-    placeholder: 'ZONE',
-    brief: 'Time zone of the calendar, such as Europe/Berlin (default: UTC)',
-  },
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
-
 export const command = defineCommand({
   brief: 'Show a calendar of slots and load peaks',
   description: `Shows one row per schedule and one column per day. Past slots show their outcome, if runs,
@@ -64,29 +41,51 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
     'Show two weeks for the cluster': 'timeline --window 2w',
   },
   exitCodes: INSPECTION_EXIT_CODES,
-  flags: FLAGS,
+  flags: {
+    ...inspectionFlags,
+    grace: { ...decisionFlags.grace, brief: 'Allowance for a late tick (default: 90s)' },
+    output: defaultChoiceFlag(
+      ['text', 'svg', 'html', 'json'],
+      'Output format; html is a self-contained page',
+    ),
+    'no-color': outputFlags['no-color'],
+    start: optionalFlag(readInstant, 'RFC3339', 'Start of the window (default: the start of today)'),
+    window: defaultFlag(
+      readWindow,
+      'DURATION',
+      '7d',
+      `Length of the window, at most ${MAX_DAYS}d (default: 7d)`,
+    ),
+    timezone: {
+      ...defaultFlag(
+        readText,
+        'ZONE',
+        'UTC',
+        'Time zone of the calendar, such as Europe/Berlin (default: UTC)',
+      ),
+      proposeCompletions: () => ['UTC', ...Intl.supportedValuesOf('timeZone')],
+    },
+  },
   positional: objectArgument(0),
-  run,
-});
-
-function run(flags: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const options = {
-    ...optionsOf(flags),
-    schedule: args.join('/') || undefined,
-    start: toDate(flags.start),
-    windowSeconds: flags.window,
-    timeZone: flags.timezone,
-  };
-  return present(io, flags, timeline(io, storeOf(flags), options), async (result) => {
-    const style = { ...textOptions(io.stdout, io, flags), failedReads: result.failedReads === true };
-    const renderers: Renderers<Flags['output']> = {
-      text: () => timelineText(result.timeline, style),
-      svg: async () => (await import('#render/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
-      html: async () =>
-        (await import('#render/timeline/timeline-html.ts')).timelineHtml(result.timeline, style),
-      json: () => toJson(result.document()),
+  run(flags, io, args) {
+    const options = {
+      schedule: args.join('/') || undefined,
+      start: toDate(flags.start),
+      windowSeconds: flags.window,
+      timeZone: flags.timezone,
     };
-    io.stdout.write(await renderers[flags.output]());
-    return EXIT_BY_STATUS[result.status];
-  });
-}
+    return present(io, flags, timeline(callOf(io, flags, options)), async (result) => {
+      const style = { ...textOptions(io.stdout, io, flags), failedReads: result.failedReads === true };
+      const renderers: Renderers<typeof flags.output> = {
+        text: () => timelineText(result.timeline, style),
+        svg: async () =>
+          (await import('#render/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
+        html: async () =>
+          (await import('#render/timeline/timeline-html.ts')).timelineHtml(result.timeline, style),
+        json: () => toJson(result.document()),
+      };
+      io.stdout.write(await renderers[flags.output]());
+      return EXIT_BY_STATUS[result.status];
+    });
+  },
+});

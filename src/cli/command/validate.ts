@@ -1,3 +1,4 @@
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import { invalidOptions } from '#app/result.ts';
 import { type ValidateDocument, validate } from '#app/validate/validate.ts';
 import {
@@ -13,7 +14,6 @@ import {
 import { manifestsOf, optionsOf } from '#cli/args/options.ts';
 import { FINDING_FORMATS, type FindingFormat, reportFlags } from '#cli/args/report-flag.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { findingRenderers, workspacePrefix } from '#cli/output/finding-reports.ts';
 import { documentRenderers } from '#cli/output/present.ts';
@@ -90,11 +90,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
       'no manifests specified: use minutehand validate -f PATH, with a file, a directory or - for standard input',
     );
   const { output, policies, report: reports = [] } = flags;
-  const result = await validate(io, source, {
-    ...optionsOf(flags),
-    policies,
-    validate: flags.validate,
-  });
+  const result = await validate(io, source, { ...optionsOf(flags), policies, validate: flags.validate });
   const { diagnostics, objects, document } = result;
   await printProblems(io, flags, { diagnostics: result.configWarnings, notices: result.notices ?? [] });
   const lineOf = await sourceLines(diagnostics, io);

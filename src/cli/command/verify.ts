@@ -1,8 +1,10 @@
-import { type VerifyResult, verifyBackup } from '#app/manual/verify.ts';
+import { verifyBackup } from '#app/manual/verify.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
 import { BACKUP } from '#backups/resources.ts';
+import type { RestorePoint } from '#backups/restore-point.ts';
 import {
+  type CommonFlags,
   clusterFlags,
   dryRunFlag,
   inputFlags,
@@ -13,27 +15,13 @@ import {
   waitFlag,
 } from '#cli/args/flags.ts';
 import { wordArgument } from '#cli/args/object-argument.ts';
-import { optionsOf, storeOf, withDefaultState } from '#cli/args/options.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
+import { callOf, withDefaultState } from '#cli/args/options.ts';
+import { defineCommand } from '#cli/define-command.ts';
 import { followUp } from '#cli/output/follow-up.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { presentResult } from '#cli/output/present.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
-
-const FLAGS = {
-  wait: waitFlag,
-  parameter: parameterFlag,
-  'dry-run': dryRunFlag,
-  ...inputFlags,
-  ...clusterFlags,
-  namespace: { ...selectionFlags.namespace, brief: 'Namespace of the Backup' },
-  ...sessionFlags,
-  ...outputFlags,
-} as const;
-type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
   brief: 'Test a Backup by restoring it',
@@ -49,12 +37,36 @@ The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
     1: 'the Backup was not found or cannot be tested, or the request was rejected',
     3: 'with --wait, the test failed or had no result in time',
   },
-  flags: FLAGS,
-  positional: wordArgument('backup/NAME', 'Backup to test', ['backup/'], 2),
-  run,
+  flags: {
+    wait: waitFlag,
+    parameter: parameterFlag,
+    'dry-run': dryRunFlag,
+    ...inputFlags,
+    ...clusterFlags,
+    namespace: { ...selectionFlags.namespace, brief: 'Namespace of the Backup' },
+    ...sessionFlags,
+    ...outputFlags,
+  },
+  positional: wordArgument('backup/NAME', 'Backup to test', () => ['backup/'], 2),
+  run(given, io, args) {
+    const [name, kind = 'backup', ...rest] = args.join('/').split('/').reverse();
+    if (!name || rest.length > 0 || !matchesType(kind, BACKUP))
+      throw invalidOptions(
+        `"${args.join(' ')}" cannot be tested: use backup/NAME, with a name from get backups`,
+      );
+    const flags = withDefaultState(given);
+    const options = { waitSeconds: flags.wait, parameters: Object.fromEntries(flags.parameter ?? []) };
+    const verifying = verifyBackup(callOf(io, flags, options), name);
+    return presentResult(
+      io,
+      flags,
+      verifying,
+      ({ backup }) => `The restore test of ${objectText(backup.key)} ${outcomeText(backup, flags)}\n`,
+    );
+  },
 });
 
-function outcomeText({ backup: { key, verification, verifyingSince } }: VerifyResult, flags: Flags): string {
+function outcomeText({ key, verification, verifyingSince }: RestorePoint, flags: CommonFlags): string {
   if (flags['dry-run'] !== undefined) return 'would be requested; nothing was stored.';
   if (verifyingSince !== undefined || verification === undefined)
     return `was requested and has no result yet. To follow it: ${followUp(['explain', `backup/${key.name}`], flags)}`;
@@ -62,26 +74,4 @@ function outcomeText({ backup: { key, verification, verifyingSince } }: VerifyRe
   return result === 'Passed'
     ? `passed. The restore took ${spanText(restoreSeconds)}.`
     : `failed: ${escapeText(message)}`;
-}
-
-function run(given: Flags, io: Io, args: readonly string[]): Promise<ExitCode> {
-  const [name, kind = 'backup', ...rest] = args.join('/').split('/').reverse();
-  if (!name || rest.length > 0 || !matchesType(kind, BACKUP))
-    throw invalidOptions(
-      `"${args.join(' ')}" cannot be tested: use backup/NAME, with a name from get backups`,
-    );
-  const flags = withDefaultState(given);
-  const options = {
-    ...optionsOf(flags),
-    waitSeconds: flags.wait,
-    parameters: Object.fromEntries(flags.parameter ?? []),
-  };
-  return present(io, flags, verifyBackup(io, storeOf(flags), name, options), (result) =>
-    printResult(
-      io,
-      flags,
-      result,
-      () => `The restore test of ${objectText(result.backup.key)} ${outcomeText(result, flags)}\n`,
-    ),
-  );
 }

@@ -1,11 +1,7 @@
+import { EXIT } from '#app/exit-code.ts';
 import { VERSION } from '#app/version.ts';
 import { outputFlags } from '#cli/args/flags.ts';
-import { defineCommand, type FlagValues } from '#cli/define-command.ts';
-import { EXIT, type ExitCode } from '#cli/exit-code.ts';
-import type { Io } from '#cli/io.ts';
-
-const FLAGS = { output: outputFlags.output } as const;
-type Flags = FlagValues<typeof FLAGS>;
+import { defineCommand } from '#cli/define-command.ts';
 
 export const command = defineCommand({
   brief: 'Print version information',
@@ -14,20 +10,18 @@ export const command = defineCommand({
     'Print the versions': 'version',
     'Print JSON': 'version -o json',
   },
-  flags: FLAGS,
-  run,
+  flags: { output: outputFlags.output },
+  async run({ output }, io) {
+    const { node, timeZoneData, platform } = io.runtime;
+    const versions = { version: VERSION, ...io.runtime };
+    const formats = {
+      text: `minutehand ${VERSION} (Node ${node}, time zone data ${timeZoneData}, ${platform})`,
+      json: JSON.stringify(versions, undefined, 2),
+      yaml: Object.entries(versions)
+        .map(([name, value]) => `${name}: ${JSON.stringify(value)}`)
+        .join('\n'),
+    };
+    io.stdout.write(`${formats[output]}\n`);
+    return EXIT.done;
+  },
 });
-
-async function run({ output }: Flags, io: Io): Promise<ExitCode> {
-  const { node, timeZoneData, platform } = io.runtime;
-  const versions = { version: VERSION, ...io.runtime };
-  const formats = {
-    text: `minutehand ${VERSION} (Node ${node}, time zone data ${timeZoneData}, ${platform})`,
-    json: JSON.stringify(versions, undefined, 2),
-    yaml: Object.entries(versions)
-      .map(([name, value]) => `${name}: ${JSON.stringify(value)}`)
-      .join('\n'),
-  };
-  io.stdout.write(`${formats[output]}\n`);
-  return EXIT.done;
-}

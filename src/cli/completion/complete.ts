@@ -1,9 +1,8 @@
-import type { Command } from '@stricli/core';
+import { EXIT, type ExitCode } from '#app/exit-code.ts';
 import { loadCommands } from '#cli/commands.ts';
 import type { Context, FlagParameter, Positional } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { type CommandFlags, flagsOfCommand } from './parameters.ts';
-import { type ParsedLine, parseLine, type WordsAroundCursor } from './parsed-line.ts';
+import { type CommandFlags, flagsOfCommand, type ParsedLine, parseLine } from './parsed-line.ts';
 
 /** A replacement for the word at the cursor. */
 interface Candidate {
@@ -33,6 +32,7 @@ function completeFromWords(typed: string, words: readonly string[], before = '')
 }
 
 interface Proposing {
+  readonly brief: string;
   readonly proposeCompletions?:
     | ((this: Context, typed: string) => readonly string[] | Promise<readonly string[]>)
     | undefined;
@@ -48,20 +48,6 @@ const PATHS: readonly (readonly [RegExp, PathKind])[] = [
   [/\bDIR\b/, 'folders'],
 ];
 
-function pathsOf(flag: FlagParameter): PathKind | undefined {
-  if (flag.kind !== 'parsed') return undefined;
-  return PATHS.find(([word]) => word.test(flag.placeholder ?? ''))?.[1];
-}
-
-async function wordsOf(io: Io, flag: FlagParameter, typed: string): Promise<readonly string[]> {
-  if (flag.kind === 'enum') return flag.values;
-  return flag.kind === 'parsed' ? proposedWords(io, flag, typed) : [];
-}
-
-function isList(flag: FlagParameter): boolean {
-  return 'variadic' in flag && flag.variadic === ',';
-}
-
 /** Completes a flag's value. `before` is the rest of the word, such as `--output=`. */
 async function completeFlagValue(
   io: Io,
@@ -69,50 +55,42 @@ async function completeFlagValue(
   before: string,
   typed: string,
 ): Promise<Completions> {
-  const done = isList(flag) ? typed.slice(0, typed.lastIndexOf(',') + 1) : '';
+  const isList = 'variadic' in flag && flag.variadic === ',';
+  const done = isList ? typed.slice(0, typed.lastIndexOf(',') + 1) : '';
   const given = new Set(done.split(','));
-  const words = (await wordsOf(io, flag, typed)).filter((word) => !given.has(word));
+  const all = flag.kind === 'enum' ? flag.values : await proposedWords(io, flag, typed);
+  const words = all.filter((word) => !given.has(word));
   const offer = completeFromWords(before + typed, words, before + done);
-  const kind = pathsOf(flag);
+  const { placeholder = '' } = flag.kind === 'parsed' ? flag : {};
+  const kind = PATHS.find(([word]) => word.test(placeholder))?.[1];
   if (kind === undefined) return offer;
   // In `sarif=out.sarif`, only the part after `=` is a path.
-  const isNamed = flag.kind === 'parsed' && (flag.placeholder ?? '').includes('=FILE');
+  const isNamed = placeholder.includes('=FILE');
   const sign = isNamed ? typed.indexOf('=') + 1 : 0;
   if (isNamed && sign === 0) return offer;
   return { ...(isNamed ? NO_COMPLETIONS : offer), paths: { kind, offset: [...before].length + sign } };
 }
 
-interface Cursor {
-  readonly typed: string;
-  readonly io: Io;
-}
-
-/** Completes names from manifests only. A cluster is too slow for a key press. */
-async function completeNames(
-  word: string,
-  given: ParsedLine,
-  { typed, io }: Cursor,
-  before: string,
-): Promise<Completions> {
-  const { namesOf } = await import('./names.ts');
-  return completeFromWords(typed, await namesOf(word, given, io), before);
-}
-
 /** Completes an argument: a kind, an object name or a fixed word. */
 async function completePositional(
+  io: Io,
   positional: Positional | undefined,
   given: ParsedLine,
-  cursor: Cursor,
+  typed: string,
 ): Promise<Completions> {
   if (positional?.kind !== 'array') return NO_COMPLETIONS;
-  const { typed } = cursor;
+  // Names come from manifests only. A cluster is too slow for a key press.
+  const completeNames = async (kind: string, before: string): Promise<Completions> => {
+    const { namesOf } = await import('./names.ts');
+    return completeFromWords(typed, await namesOf(kind, given, io), before);
+  };
   const { words } = given;
   if (words.length >= (positional.maximum ?? Number.POSITIVE_INFINITY)) return NO_COMPLETIONS;
   const [kind] = words;
-  if (kind !== undefined) return kind.includes('/') ? NO_COMPLETIONS : completeNames(kind, given, cursor, '');
+  if (kind !== undefined) return kind.includes('/') ? NO_COMPLETIONS : completeNames(kind, '');
   const slash = typed.indexOf('/');
-  if (slash >= 0) return completeNames(typed.slice(0, slash), given, cursor, typed.slice(0, slash + 1));
-  return completeFromWords(typed, await proposedWords(cursor.io, positional.parameter, typed));
+  if (slash >= 0) return completeNames(typed.slice(0, slash), typed.slice(0, slash + 1));
+  return completeFromWords(typed, await proposedWords(io, positional.parameter, typed));
 }
 
 const HELP: Candidate = { word: '--help', about: 'Print this help' };
@@ -159,35 +137,47 @@ async function joinedValue(
   return short === undefined ? undefined : completeFlagValue(io, short, typed.slice(0, 2), typed.slice(2));
 }
 
-async function wordOf(
-  command: Command<Context>,
-  { before, after, typed, io }: WordsAroundCursor & { readonly typed: string; readonly io: Io },
+async function completeWord(
+  io: Io,
+  parameters: CommandFlags,
+  given: ParsedLine,
+  typed: string,
 ): Promise<Completions> {
-  const parameters = flagsOfCommand(command);
-  const given = parseLine({ before, after }, parameters);
   const awaited = given.awaited === undefined ? undefined : parameters.flags.get(given.awaited);
   if (awaited !== undefined) return completeFlagValue(io, awaited, '', typed);
-  const { positional } = command.parameters;
-  if (given.onlyWords) return completePositional(positional, given, { typed, io });
+  if (given.onlyWords) return completePositional(io, parameters.positional, given, typed);
   const joined = await joinedValue(io, parameters, typed);
   if (joined !== undefined) return joined;
   if (typed.startsWith('-')) return completeFlags(parameters, given, typed);
-  const words = await completePositional(positional, given, { typed, io });
+  const words = await completePositional(io, parameters.positional, given, typed);
   const isOpen = typed === '' && words.candidates.length === 0;
   return isOpen ? completeFlags(parameters, given, typed) : words;
 }
 
 /** Completes the last of `words`. `after` holds the words after the cursor. */
-export async function complete(
-  words: readonly string[],
-  after: readonly string[],
-  io: Io,
-): Promise<Completions> {
+async function complete(words: readonly string[], after: readonly string[], io: Io): Promise<Completions> {
   const typed = words.at(-1) ?? '';
   const [commandName, ...before] = words.slice(0, -1);
   if (commandName === undefined) return firstWord(typed);
   if (commandName === 'help')
     return { candidates: before.length === 0 ? startingWith(typed, await commandCandidates()) : [] };
   const command = (await loadCommands(commandName)).get(commandName);
-  return command === undefined ? NO_COMPLETIONS : wordOf(command, { before, after, typed, io });
+  if (command === undefined) return NO_COMPLETIONS;
+  const parameters = flagsOfCommand(command);
+  return completeWord(io, parameters, parseLine(before, after, parameters), typed);
+}
+
+/**
+ * Serves the completion scripts. The input is `--after=N`, the N words after the cursor, and the words up to
+ * it. The first output line says whether to complete paths, and at which offset. Each further line is a
+ * candidate, a tab and a description.
+ */
+export async function printCompletions(words: readonly string[], io: Io): Promise<ExitCode> {
+  const [, count] = /^--after=(\d{1,5})$/.exec(words[0] ?? '') ?? [];
+  const first = count === undefined ? 0 : 1 + Number(count);
+  const { candidates, paths } = await complete(words.slice(first), words.slice(1, first), io);
+  const head = paths === undefined ? 'words 0' : `${paths.kind} ${paths.offset}`;
+  const lines = candidates.map(({ word, about }) => `${word}\t${about}`);
+  io.stdout.write([head, ...lines, ''].join('\n'));
+  return EXIT.done;
 }

@@ -1,5 +1,25 @@
-import { expandFlags } from '#cli/args/argv.ts';
-import type { CommandFlags } from './parameters.ts';
+import type { Command } from '@stricli/core';
+import { expandFlags, type FlagSyntax } from '#cli/args/argv.ts';
+import type { Context, FlagParameter, Positional } from '#cli/define-command.ts';
+
+export interface CommandFlags extends FlagSyntax {
+  readonly flags: ReadonlyMap<string, FlagParameter>;
+  readonly positional: Positional | undefined;
+}
+
+export function flagsOfCommand({ parameters }: Command<Context>): CommandFlags {
+  const flags = new Map(Object.entries(parameters.flags ?? {}));
+  const switches = [...flags].flatMap(([name, { kind }]) => (kind === 'boolean' ? [name] : []));
+  const letters = Object.entries(parameters.aliases ?? {}).map(
+    ([letter, name]) => [letter, String(name)] as const,
+  );
+  return {
+    flags,
+    positional: parameters.positional,
+    switches: new Set([...switches, 'help']),
+    letters: new Map([...letters, ['h', 'help']]),
+  };
+}
 
 /** The flags and arguments typed so far. */
 export interface ParsedLine {
@@ -7,19 +27,17 @@ export interface ParsedLine {
   readonly values: readonly (readonly [flag: string, value: string])[];
   readonly words: readonly string[];
   /** The flag whose value comes next. */
-  readonly awaited?: string;
+  readonly awaited?: string | undefined;
   /** True after `--`. */
   readonly onlyWords: boolean;
 }
 
-/** The words before and after the cursor. */
-export interface WordsAroundCursor {
-  readonly before: readonly string[];
-  readonly after: readonly string[];
-}
-
 /** Flags after the cursor count too, unless they follow `--`. */
-export function parseLine({ before, after }: WordsAroundCursor, parameters: CommandFlags): ParsedLine {
+export function parseLine(
+  before: readonly string[],
+  after: readonly string[],
+  parameters: CommandFlags,
+): ParsedLine {
   const given = parseWords(expandFlags(before, parameters), parameters);
   if (given.onlyWords) return given;
   const { flags, values } = parseWords(expandFlags(after, parameters), parameters);
@@ -51,5 +69,5 @@ function parseWords(expanded: readonly string[], { flags, switches }: CommandFla
       return { flags: seen, values, words: [...words, ...expanded.slice(index + 1)], onlyWords: true };
     } else take(token);
   }
-  return { flags: seen, values, words, onlyWords: false, ...(awaited === undefined ? {} : { awaited }) };
+  return { flags: seen, values, words, onlyWords: false, awaited };
 }

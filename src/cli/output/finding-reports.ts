@@ -36,23 +36,18 @@ export function findingRenderers(findings: FindingReportInput): Renderers<Findin
   const { verb, diagnostics, notices = [], objects, pathOf } = findings;
   const reported = [...diagnostics, ...notices];
   return {
-    sarif: async () =>
-      (await import('#render/diagnostics/sarif.ts')).sarifText(diagnostics, {
-        verb,
-        pathOf,
-        version: VERSION,
-      }),
-    junit: async () =>
-      (await import('#render/diagnostics/junit.ts')).junitText(reported, {
-        verb,
-        pathOf,
-        checked: objects.map(checkedOf),
-      }),
-    github: async () =>
-      (await import('#render/diagnostics/github-annotations.ts')).githubAnnotations(reported, {
-        pathOf,
-        ...fullReportOf(findings),
-      }),
+    sarif: async () => {
+      const { sarifText } = await import('#render/diagnostics/sarif.ts');
+      return sarifText(diagnostics, { verb, pathOf, version: VERSION });
+    },
+    junit: async () => {
+      const { junitText } = await import('#render/diagnostics/junit.ts');
+      return junitText(reported, { verb, pathOf, checked: objects.map(checkedOf) });
+    },
+    github: async () => {
+      const { githubAnnotations } = await import('#render/diagnostics/github-annotations.ts');
+      return githubAnnotations(reported, { pathOf, ...fullReportOf(findings) });
+    },
   };
 }
 

@@ -1,21 +1,9 @@
 import type { CommonFlags } from '#cli/args/flags.ts';
+import { CLUSTER_FLAGS } from '#cli/args/options.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
-const NAMED = [
-  'kustomize',
-  'repo',
-  'target',
-  'renderer',
-  'cache-dir',
-  'from',
-  'state',
-  'kubeconfig',
-  'context',
-  'cluster',
-  'user',
-  'as',
-  'config',
-] as const;
+const SOURCE_FLAGS = ['kustomize', 'repo', 'target', 'renderer', 'cache-dir', 'from', 'state'] as const;
+const NAMED = [...SOURCE_FLAGS, ...CLUSTER_FLAGS, 'config'] as const;
 
 /** Quotes text as one shell word. */
 function shellWord(text: string): string {

@@ -1,8 +1,8 @@
+import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import { notice, type UseCaseResult } from '#app/result.ts';
 import type { CommonFlags, OutputFormat, outputFlags } from '#cli/args/flags.ts';
 import { DEFAULT_STATE, manifestsOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';
-import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { toJson } from '#render/text/json.ts';
@@ -42,14 +42,12 @@ export async function printResult(
 
 /** Points out a state directory that is missing, or that exists but was not named. */
 export async function noteUnusedStateDirectory(io: Io, state: string | undefined): Promise<void> {
+  const fix = `add --state ${DEFAULT_STATE} to use it`;
   const exists = await io.isDirectory(state ?? DEFAULT_STATE);
   if (state !== undefined && !exists)
     printNotice(io, notice(`state directory ${state} does not exist; using only the manifests`));
   if (state === undefined && exists)
-    printNotice(
-      io,
-      notice(`state directory ./${DEFAULT_STATE} was not read: add --state ${DEFAULT_STATE} to use it`),
-    );
+    printNotice(io, notice(`state directory ./${DEFAULT_STATE} was not read: ${fix}`));
 }
 
 /** Awaits a use case, lets `show` print its result, and prints its problems on stderr. */
@@ -72,4 +70,16 @@ export async function present<R extends UseCaseResult>(
   if (exitCode !== EXIT.usage && manifestsOf(flags) && !flags.hasDefaultState)
     await noteUnusedStateDirectory(io, flags.state);
   return exitCode;
+}
+
+/** Awaits a use case, and prints its result in the format of -o, and its problems. */
+export function presentResult<R extends UseCaseResult>(
+  io: Io,
+  flags: CommonFlags & FlagValues<typeof outputFlags>,
+  useCase: Promise<R>,
+  text: (result: R, style: Parameters<TextRenderer>[0]) => string,
+): Promise<ExitCode> {
+  return present(io, flags, useCase, (result) =>
+    printResult(io, flags, result, (style) => text(result, style)),
+  );
 }

@@ -46,22 +46,13 @@ export async function writeReports<Format extends string>(
     );
   };
   for (const request of requests) {
-    const { format, path } = request;
-    const place = placeOf(path);
-    if (read.has(place)) {
-      fail(request, 'it would overwrite an input file');
-      continue;
-    }
-    if (written.has(place)) {
-      fail(request, 'another report uses the same file');
-      continue;
-    }
-    written.add(place);
-    const text = await renderers[format]();
-    try {
-      await io.writeText(path, text);
-    } catch (error) {
-      fail(request, reasonOf(error));
+    const place = placeOf(request.path);
+    if (read.has(place)) fail(request, 'it would overwrite an input file');
+    else if (written.has(place)) fail(request, 'another report uses the same file');
+    else {
+      written.add(place);
+      const text = await renderers[request.format]();
+      await io.writeText(request.path, text).catch((error: unknown) => fail(request, reasonOf(error)));
     }
   }
   return complete;

@@ -1,6 +1,6 @@
+import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#app/exit-code.ts';
 import type { ClusterRequest } from '#app/ports.ts';
 import { MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
-import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { plural } from '#core/text/plural.ts';

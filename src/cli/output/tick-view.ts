@@ -1,9 +1,9 @@
+import type { ExitCode } from '#app/exit-code.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
-import type { TickResult } from '#app/tick/report.ts';
+import type { TickResult } from '#app/tick/run-tick.ts';
 import type { CommonFlags, failOnFlags, outputFlags } from '#cli/args/flags.ts';
-import { storeOf } from '#cli/args/options.ts';
+import { callOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';
-import type { ExitCode } from '#cli/exit-code.ts';
 import type { Io } from '#cli/io.ts';
 import { planExitCode } from '#cli/tick-exit-code.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
@@ -66,16 +66,12 @@ export function presentPlan(
     options.savedPlan === undefined
       ? 'This is a plan: nothing was written.'
       : 'The plan is still valid. This was a dry run: nothing was written.';
-  return present(io, flags, plan(io, storeOf(flags), options), async (result) => {
+  return present(io, flags, plan(callOf(io, flags, options)), async (result) => {
     const { reconciliation, status } = result;
     const { changeSet } = reconciliation;
-    await printResult(
-      io,
-      flags,
-      result,
-      (style) =>
-        `${shardLine(options.shard)}${planText(reconciliation, style)}${prunedText(changeSet)}\n${footer}\n`,
-    );
+    const text = (style: PlanTextOptions): string =>
+      `${shardLine(options.shard)}${planText(reconciliation, style)}${prunedText(changeSet)}\n${footer}\n`;
+    await printResult(io, flags, result, text);
     return planExitCode(status, changeSet, flags);
   });
 }

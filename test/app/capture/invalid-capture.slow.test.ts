@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseCapture } from '#app/capture/parse-capture.ts';
+import { parseCapture } from '#app/capture/read-capture.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { edited, makeCapture, planOf } from './captured.ts';

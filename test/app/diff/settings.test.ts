@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { configJsonSchema } from '#app/config/config-schema.ts';
 import { dailySchedule, installation } from '#test/support/installation.ts';
 import { cronJob, list } from '#test/support/manifests.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { configJsonSchema } from '#tools/gen/config-schema.ts';
 
 const PLAN = dailySchedule('Plan', 3, { name: 'db', namespace: 'shop' });
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { SINK_TYPES } from '#app/config/notifications.ts';
+import { SINK_TYPES } from '#app/config/parsers.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { CLASS_TYPES } from './backups.ts';
 import { KIND_SETTINGS, MODE_SETTINGS } from './rbac.ts';

@@ -1,21 +1,80 @@
 import { exitCauses } from '#analysis/telemetry/exit-causes.ts';
 import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
-import type { LogFormat } from '#app/config/telemetry.ts';
+import type { TelemetryOptions } from '#app/config/config.ts';
+import { urlProblem } from '#app/config/parsers.ts';
+import type { ExitCode } from '#app/exit-code.ts';
+import { isOtlpEnabled } from '#app/sinks/otlp-settings.ts';
+import { recordTick, sendToSinks, type TickObserver } from '#app/sinks/sink.ts';
 import { VERSION } from '#app/version.ts';
-import type { Io, Output } from '#cli/io.ts';
-import { retryReporter } from '#cli/output/stderr.ts';
 import type { Diagnostic, Severity } from '#core/model/diagnostic.ts';
 import { changeLines } from '#render/log/change-lines.ts';
 import { diagnosticLine, messageLine } from '#render/log/diagnostic-line.ts';
 import { type AnyLogLine, formatLogLine } from '#render/log/log-line.ts';
 import { tickLine } from '#render/log/tick-line.ts';
 import { tickTimingText } from '#render/log/tick-text.ts';
-import type { TelemetryFlags } from './options.ts';
+import type { CommonFlags, OutputFormat } from './args/flags.ts';
+import type { Io, Output } from './io.ts';
+import { retryReporter } from './output/stderr.ts';
+
+/** Runs a tick, and then logs it and sends telemetry. Telemetry never changes the exit code. */
+export async function withTelemetry(
+  flags: TelemetryFlags,
+  io: Io,
+  tick: (log: TickLog, observer: TickObserver) => Promise<ExitCode>,
+): Promise<ExitCode> {
+  let configured: TelemetryOptions = {};
+  const log = openLog(flags, io);
+  const { observer, finish } = recordTick(io.clock, (telemetry = {}) => {
+    configured = telemetry;
+    log.choose(flags['log-format'] ?? configured.logFormat);
+  });
+  const exitCode = await tick(log, observer);
+  const record = finish(exitCode);
+  log.end(record);
+  // An invalid URL is dropped. `telemetryFlagProblem` has reported it.
+  const usable = (url: string | undefined) => (url === undefined || urlProblem(url) ? undefined : url);
+  const pushgateway = usable(flags.pushgateway) ?? configured.pushgateway;
+  const ping = usable(flags.ping) ?? configured.ping;
+  const pingFail = usable(flags['ping-fail']) ?? configured.pingFail;
+  const pushes = (pushgateway ?? ping ?? pingFail) !== undefined || isOtlpEnabled(io.env);
+  if (flags['dry-run'] !== undefined || !pushes) return exitCode;
+  const { otlpSink, pingSink, pushgatewaySink } = await import('#app/sinks/http-sinks.ts');
+  const sinks = [
+    pingSink(ping, pingFail),
+    ...(pushgateway ? [pushgatewaySink(pushgateway)] : []),
+    otlpSink(),
+  ];
+  for (const note of await sendToSinks(sinks, record, io)) log.io.stderr.write(`note: ${note}\n`);
+  return exitCode;
+}
+
+export interface TelemetryFlags extends CommonFlags {
+  readonly output: OutputFormat;
+  readonly 'log-format'?: TelemetryOptions['logFormat'];
+  readonly pushgateway?: string;
+  readonly ping?: string;
+  readonly 'ping-fail'?: string;
+}
+
+const URL_FLAGS = ['pushgateway', 'ping', 'ping-fail'] as const;
+
+export function telemetryFlagProblem(flags: TelemetryFlags): string | undefined {
+  for (const name of URL_FLAGS) {
+    const value = flags[name];
+    if (value === undefined) continue;
+    const problem = urlProblem(value);
+    if (problem !== undefined) return `--${name} ${problem}`;
+    if (flags['dry-run'] !== undefined) return `--${name} cannot be used with --dry-run`;
+  }
+  if (flags['log-format'] === 'json' && flags['dry-run'] === 'client')
+    return '--log-format=json cannot be used with --dry-run=client: use -o json';
+  return undefined;
+}
 
 export interface TickLog {
   readonly io: Io;
   readonly isJson: () => boolean;
-  readonly choose: (format: LogFormat | undefined) => void;
+  readonly choose: (format: TelemetryOptions['logFormat']) => void;
   readonly end: (record: TickRecord) => void;
 }
 
@@ -24,7 +83,7 @@ function isPod({ env, stdout }: Io, { output }: TelemetryFlags): boolean {
   return Boolean(env['KUBERNETES_SERVICE_HOST']) && !stdout.isTerminal && output === 'text';
 }
 
-export function openLog(flags: TelemetryFlags, io: Io): TickLog {
+function openLog(flags: TelemetryFlags, io: Io): TickLog {
   let format = flags['log-format'];
   const reported: Record<Severity, number> = { error: 0, warning: 0, note: 0 };
   const isDocument = flags.output !== 'text';

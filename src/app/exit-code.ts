@@ -1,4 +1,5 @@
-import type { ErrorCode, ResultStatus } from '#app/result.ts';
+import type { ErrorCode, ResultStatus } from './result.ts';
+/** The exit codes of the commands. Sinks get that of a tick, also in the library. */
 export const EXIT = {
   done: 0,
   failed: 1,
@@ -22,15 +23,4 @@ export const EXIT_BY_ERROR: Readonly<Partial<Record<ErrorCode, ExitCode>>> = {
   InvalidConfig: EXIT.usage,
   Blocked: EXIT.partly,
   StalePlan: EXIT.stale,
-};
-
-export const INSPECTION_EXIT_CODES = {
-  1: 'no schedule could be read, or the named object was not found',
-  3: 'some files, lists or schedules could not be read',
-};
-
-export const SUSPENSION_EXIT_CODES = {
-  0: 'success, or no change was needed',
-  1: 'the schedule is defined in a manifest or was not found, or the state directory is locked',
-  3: 'nothing was written: the API server rejected the change, or the schedule changed after it was read',
 };

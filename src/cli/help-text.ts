@@ -1,8 +1,7 @@
 import type { Command } from '@stricli/core';
-import { COMMAND_GROUPS } from '#cli/commands.ts';
-import type { CommandHelp, Context, DefinedCommand, FlagParameter, Positional } from '#cli/define-command.ts';
 import { hanging, wrap } from '#render/text/wrap.ts';
-import { type GroupableFlag, groupFlags } from './flag-groups.ts';
+import { COMMAND_GROUPS } from './commands.ts';
+import type { CommandHelp, Context, DefinedCommand, FlagParameter, Positional } from './define-command.ts';
 
 type HelpRow = readonly [left: string, right: string];
 
@@ -45,51 +44,37 @@ function wrapParagraphs(text: string): string {
 }
 
 /** A help row for the commands that have all of `flags`. */
-interface ConditionalRow {
-  readonly flags: readonly string[];
-  readonly row: HelpRow;
-}
+type ConditionalRow = readonly [flags: readonly string[], ...row: HelpRow];
 
 const ENVIRONMENT: readonly ConditionalRow[] = [
-  { flags: ['kubeconfig'], row: ['KUBECONFIG', 'Kubeconfig files to merge, instead of ~/.kube/config'] },
-  {
-    flags: ['kubeconfig'],
-    row: ['KUBERNETES_SERVICE_HOST', 'In-cluster API server, used if there is no kubeconfig'],
-  },
-  {
-    flags: ['pushgateway'],
-    row: [
-      'OTEL_EXPORTER_OTLP_ENDPOINT',
-      'OTLP/HTTP collector for tick metrics; the related OTEL_* variables also apply',
-    ],
-  },
-  {
-    flags: ['report'],
-    row: ['GITHUB_WORKSPACE, CI_PROJECT_DIR', 'Checkout that paths in reports are relative to'],
-  },
-  { flags: ['no-color'], row: ['NO_COLOR', 'Disables colored output if set'] },
+  [['kubeconfig'], 'KUBECONFIG', 'Kubeconfig files to merge, instead of ~/.kube/config'],
+  [['kubeconfig'], 'KUBERNETES_SERVICE_HOST', 'In-cluster API server, used if there is no kubeconfig'],
+  [
+    ['pushgateway'],
+    'OTEL_EXPORTER_OTLP_ENDPOINT',
+    'OTLP/HTTP collector for tick metrics; the related OTEL_* variables also apply',
+  ],
+  [['report'], 'GITHUB_WORKSPACE, CI_PROJECT_DIR', 'Checkout that paths in reports are relative to'],
+  [['no-color'], 'NO_COLOR', 'Disables colored output if set'],
 ];
 
 const FILES: readonly ConditionalRow[] = [
-  {
-    flags: ['kubeconfig'],
-    row: ['~/.kube/config', 'Default kubeconfig'],
-  },
-  {
-    flags: ['kubeconfig'],
-    row: [
-      '/var/run/secrets/kubernetes.io/serviceaccount',
-      'In-cluster credentials, used if there is no kubeconfig',
-    ],
-  },
-  { flags: ['state', 'dry-run'], row: ['./.minutehand', 'Default state directory with -f'] },
+  [['kubeconfig'], '~/.kube/config', 'Default kubeconfig'],
+  [
+    ['kubeconfig'],
+    '/var/run/secrets/kubernetes.io/serviceaccount',
+    'In-cluster credentials, used if there is no kubeconfig',
+  ],
+  [['state', 'dry-run'], './.minutehand', 'Default state directory with -f'],
 ];
 
 function rowsFor(all: readonly ConditionalRow[], named: ReadonlySet<string>): readonly HelpRow[] {
-  return all.flatMap(({ flags, row }) => (flags.every((flag) => named.has(flag)) ? [row] : []));
+  return all.flatMap(([flags, ...row]) => (flags.every((flag) => named.has(flag)) ? [row] : []));
 }
 
-interface FlagRow extends GroupableFlag {
+interface FlagRow {
+  readonly name: string;
+  readonly isRequired: boolean;
   readonly row: HelpRow;
 }
 
@@ -107,10 +92,6 @@ function placeholderOf(flag: FlagParameter): string {
   }
 }
 
-function defaultOf(flag: FlagParameter): string {
-  return flag.kind === 'enum' && typeof flag.default === 'string' ? ` (default: ${flag.default})` : '';
-}
-
 function isRequired(flag: FlagParameter): boolean {
   if (flag.kind === 'boolean' || flag.kind === 'counter') return false;
   return flag.optional !== true && flag.default === undefined;
@@ -121,19 +102,51 @@ function flagRows({ flags = {}, aliases = {} }: Command<Context>['parameters']):
   return Object.entries(flags).map(([name, flag]) => {
     const letter = letters.get(name);
     const short = letter === undefined ? '    ' : `-${letter}, `;
-    return {
-      name,
-      isRequired: isRequired(flag),
-      row: [`${short}--${name}${placeholderOf(flag)}`, flag.brief + defaultOf(flag)],
-    };
+    const fallback =
+      flag.kind === 'enum' && typeof flag.default === 'string' ? ` (default: ${flag.default})` : '';
+    const row = [`${short}--${name}${placeholderOf(flag)}`, flag.brief + fallback] as const;
+    return { name, isRequired: isRequired(flag), row };
   });
 }
 
+/** Help sections for shared flags. */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  'Manifest flags': ['filename', 'recursive', 'kustomize', 'exclude', 'verbose', 'policies', 'from'],
+  'Repository flags': ['repo', 'entry', 'target', 'renderer', 'checkout', 'fetch', 'cache-dir'],
+  'Cluster flags': ['kubeconfig', 'context', 'cluster', 'user', 'as'],
+  'Selection flags': ['namespace', 'all-namespaces', 'selector'],
+  'Decision flags': ['state', 'now', 'grace', 'dst', 'config'],
+  'Budget and exit code flags': [
+    'max-creates',
+    'max-creates-per-lane',
+    'max-deletes',
+    'fail-on',
+    'rejected-writes',
+    'acknowledge',
+    'strict',
+    'detailed-exitcode',
+  ],
+  'Telemetry flags': ['log-format', 'pushgateway', 'health', 'ping', 'ping-fail'],
+  'Output flags': ['output', 'report', 'comment-id', 'comment-limit', 'full-report', 'no-color', 'help'],
+};
+
+/** Groups a command's flags, starting with its own. */
 function flagSections(rows: readonly FlagRow[]): readonly string[] {
+  const shared = new Set(Object.values(GROUPS).flat());
+  // `run` has its own --target.
+  if (!rows.some(({ name }) => name === 'repo')) shared.delete('target');
+  const isOwn = ({ name, isRequired }: FlagRow): boolean => isRequired || !shared.has(name);
+  const others = Object.entries(GROUPS).map(([title, flags]) => ({
+    title,
+    rows: rows.filter((row) => flags.includes(row.name) && !isOwn(row)),
+  }));
+  const groups = [{ title: 'Flags', rows: rows.filter(isOwn) }, ...others].filter(
+    (one) => one.rows.length > 0,
+  );
   const left = labelColumnWidth(rows.map(({ row }) => row));
-  return groupFlags(rows).map(({ title, rows: group }) => {
+  return groups.map(({ title, rows: group }) => {
     const shown = group.map(({ row }) => row);
-    return `${title}:\n${formatTwoColumns(shown, left)}`;
+    return `${groups.length === 1 ? 'Flags' : title}:\n${formatTwoColumns(shown, left)}`;
   });
 }
 

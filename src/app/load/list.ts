@@ -1,0 +1,87 @@
+import { distinctBy } from '#app/result.ts';
+import { keyIn } from '#core/kind/backup-rules.ts';
+import type { Lookup } from '#core/kind/driver.ts';
+import { incompleteReason, type Listing, type Observed, TOO_LARGE, typeId } from '#core/model/observed.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { ListOptions, ReadResult, Store } from '#store/port.ts';
+
+/** Options that apply to all lists of one pass over the store. */
+export interface PassOptions {
+  /** Once this is true, a list is given up. */
+  readonly isCancelled?: () => boolean;
+  /** Lists that were read earlier, and are not read again. */
+  readonly known?: Observed | undefined;
+  /** The types whose lists keep the times of spec edits, which only health needs. */
+  readonly withEdits?: readonly ResourceType[];
+  /** A sweep lists `types` only in `namespaces`, and does not try a short list of what is known to be large. */
+  readonly sweep?: {
+    readonly types: readonly ResourceType[];
+    readonly namespaces: readonly string[] | undefined;
+  };
+}
+
+export interface Reader {
+  readonly store: Store;
+  readonly reads?: PassOptions | undefined;
+}
+
+/** Up to this many objects, listing a type costs less than selecting from it. */
+export const SMALL = { atMost: 1000 };
+export const LOOKUPS_AT_ONCE = 16;
+/** Concurrency is low, because opening another connection takes longer than a list in an idle tick. */
+const LISTS_AT_ONCE = 2;
+
+export async function listType(
+  { store, reads = {} }: Reader,
+  type: ResourceType,
+  narrowing: ListOptions = {},
+): Promise<Listing> {
+  const { isCancelled, known, withEdits, sweep } = reads;
+  const isType = (one: ResourceType): boolean => typeId(one) === typeId(type);
+  if (sweep && narrowing.atMost) return TOO_LARGE;
+  return (
+    known?.get(typeId(type)) ??
+    store.list(type, {
+      ...(sweep?.namespaces && sweep.types.some(isType) && { namespaces: sweep.namespaces }),
+      ...narrowing,
+      ...(withEdits?.some(isType) && { records: 'edits' }),
+      ...(isCancelled && { isCancelled }),
+    })
+  );
+}
+
+export async function listTypes(
+  reader: Reader,
+  types: readonly ResourceType[],
+  narrowing: (type: ResourceType) => ListOptions = () => ({}),
+): Promise<Observed> {
+  const read = async (type: ResourceType) =>
+    [typeId(type), await listType(reader, type, narrowing(type))] as const;
+  return new Map(await mapLimited(distinctBy(types, typeId), LISTS_AT_ONCE, read));
+}
+
+/** Falls back to a list, because read-only roles lack the `get` verb. */
+export async function lookUp(reader: Reader, { type, namespace, name }: Lookup): Promise<ReadResult> {
+  if (!/^[a-z0-9][a-z0-9.-]{0,252}$/.test(name)) return { state: 'missing' };
+  const read = await reader.store.get(type, keyIn(type, namespace, name));
+  if (read.state !== 'failed') return read;
+  const listing = await listType(reader, type, { namespaces: [namespace], name });
+  if (listing.state !== 'read' || incompleteReason(listing, namespace) !== undefined) return read;
+  const object = objectsIn(listing).find(({ metadata }) => metadata.name === name);
+  return object === undefined ? { state: 'missing' } : { state: 'found', object };
+}
+
+export function isTooLarge(listing: Listing): boolean {
+  return listing.state === 'unreadable' && listing.tooLarge === true;
+}
+
+export function objectsIn(listing: Listing): readonly KubeObject[] {
+  return listing.state === 'read' ? listing.objects.map(({ object }) => object) : [];
+}
+
+/** Whether a list was read, but lacks namespaces or objects that could not be. */
+export function hasGaps(listing: Listing): boolean {
+  return listing.state === 'read' && Boolean(listing.incomplete?.size || listing.unreadable?.length);
+}
