@@ -4,6 +4,8 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 
 export interface Output {
   readonly write: (text: string) => void;
+  /** Waits until a slow reader has caught up. */
+  readonly drain?: () => Promise<unknown>;
   readonly isTerminal: boolean;
   readonly columns?: number;
 }

@@ -36,16 +36,14 @@ export function toHealthDocument(
   };
 }
 
-export function toStatusDocument(report: HealthReport): StatusDocument {
-  const { rows, now, complete, history, isWhole = false } = report;
+export function* scheduleDocuments({
+  rows,
+  now,
+  isWhole = false,
+}: HealthReport): Generator<StatusDocument['schedules'][number]> {
   const mask = newMask();
-  return {
-    formatVersion: 1,
-    now: formatInstant(now),
-    complete,
-    ...(history && { history }),
-    counts: countHealth(rows),
-    schedules: rows.map(({ lastSuccess, activeRun, ...row }) => ({
+  for (const { lastSuccess, activeRun, ...row } of rows)
+    yield {
       ...toObjectDocument(apiVersionOf(row.type), row.key),
       ...toHealthDocument(row, mask),
       lastSuccess: formatOrNull(lastSuccess),
@@ -56,6 +54,20 @@ export function toStatusDocument(report: HealthReport): StatusDocument {
       ...(row.verification && { verification: toVerificationDocument(row.verification) }),
       ...(row.warnings?.length ? { warnings: row.warnings } : {}),
       ...toHistoryDocument(row.history, isWhole),
-    })),
+    };
+}
+
+export function toStatusDocument(
+  report: HealthReport,
+  schedules = [...scheduleDocuments(report)],
+): StatusDocument {
+  const { rows, now, complete, history } = report;
+  return {
+    formatVersion: 1,
+    now: formatInstant(now),
+    complete,
+    ...(history && { history }),
+    counts: countHealth(rows),
+    schedules,
   };
 }

@@ -1,4 +1,5 @@
 import { isUnhealthy } from '#analysis/health/health.ts';
+import { type HealthReport, scheduleDocuments, toStatusDocument } from '#analysis/health/status-document.ts';
 import { EXIT, EXIT_BY_STATUS } from '#app/exit-code.ts';
 import { status } from '#app/query/status.ts';
 import {
@@ -12,8 +13,18 @@ import {
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
+import type { Io } from '#cli/io.ts';
 import { present, printResult } from '#cli/output/present.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
+import { jsonPieces } from '#render/text/json.ts';
+
+/** With the run history, the whole document would double the memory of the process. */
+async function printJson({ stdout }: Io, report: HealthReport): Promise<void> {
+  for (const piece of jsonPieces(toStatusDocument(report, []), 'schedules', scheduleDocuments(report))) {
+    stdout.write(piece);
+    await stdout.drain?.();
+  }
+}
 
 export const command = defineCommand({
   brief: 'Show which schedules are failing, overdue or stuck',
@@ -60,6 +71,7 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       if (output === 'markdown') io.stdout.write(statusMarkdown(result));
       else if (output === 'html')
         io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(result));
+      else if (output === 'json') await printJson(io, result);
       else await printResult(io, { ...flags, output }, result, (style) => statusText(result, style));
       const fails = result.rows.some(({ state }) =>
         failOn.some((word) => word === (isUnhealthy(state) ? 'unhealthy' : state)),

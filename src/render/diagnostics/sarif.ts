@@ -2,7 +2,7 @@ import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { compareDiagnostics, type Diagnostic, type DiagnosticCode } from '#core/model/diagnostic.ts';
 import { DIAGNOSTIC_HELP } from '#core/model/diagnostic-help.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
-import { fnv1a64 } from '#core/object/fnv64.ts';
+import { fnv1a64 } from '#core/object/hash.ts';
 import { compareText, keyId } from '#core/object/key.ts';
 import { unlessEmpty } from '#core/object/omit-undefined.ts';
 import { plural } from '#core/text/plural.ts';

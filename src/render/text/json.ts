@@ -6,6 +6,19 @@ export function toJson(document: unknown): string {
   return `${escapeJson(canonicalJson(document, 2))}\n`;
 }
 
+/** The text of `toJson` for a document whose empty list `key` gets the items. It needs memory for only one of them. */
+export function* jsonPieces(document: object, key: string, items: Iterable<unknown>): Generator<string> {
+  const opening = `\n  "${key}": [`;
+  const [before, after] = toJson(document).split(opening);
+  yield `${before}${opening}`;
+  let separator = '';
+  for (const item of items) {
+    yield separator + `\n${toJson(item).trimEnd()}`.replaceAll('\n', '\n    ');
+    separator = ',';
+  }
+  yield `${separator && '\n  '}${after}`;
+}
+
 /** Escapes each UTF-16 code unit, except a line break. */
 export function escapeUnits(text: string): string {
   if (text === '\n') return text;
