@@ -83,8 +83,12 @@ const INFLATED_AT_ONCE = 2 * 1024 * 1024;
 /** Large responses are compressed, which is faster than encrypting them at full size. */
 function textOf(chunks: readonly Buffer[], { 'content-encoding': encoding }: IncomingHttpHeaders): string {
   const body = Buffer.concat(chunks);
-  const plain = encoding === 'gzip' ? gunzipSync(body, { chunkSize: INFLATED_AT_ONCE }) : body;
-  return plain.toString('utf8');
+  if (encoding !== 'gzip') return body.toString('utf8');
+  const plain = gunzipSync(body, { chunkSize: INFLATED_AT_ONCE });
+  const text = plain.toString('utf8');
+  // Free the page now, because V8 lets tens of megabytes of unused buffers pile up. A small one may be in a shared pool.
+  if (plain.buffer.byteLength >= INFLATED_AT_ONCE) plain.buffer.transfer(0);
+  return text;
 }
 
 /**
