@@ -1,4 +1,4 @@
-import { fnv1a64 } from '#core/object/fnv64.ts';
+import { fnv1a64 } from '#core/object/hash.ts';
 
 type Parameters = Readonly<Record<string, string>>;
 

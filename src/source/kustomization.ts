@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/placeholder.ts';
 import { isNotFoundError } from './files/file-diagnostics.ts';
 import { singleFileListing } from './files/list-files.ts';
 import { defaultLimits } from './limits.ts';

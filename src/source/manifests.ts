@@ -1,8 +1,7 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { SourcedObject } from '#core/object/object.ts';
+import type { SourcedObject, UnusableObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { decodeText } from './files/decode-text.ts';
 import { unreadable } from './files/file-diagnostics.ts';
 import type { ManifestFile } from './files/list-directory.ts';

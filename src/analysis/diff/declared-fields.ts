@@ -3,8 +3,7 @@ import type { Mask } from '#core/change/mask.ts';
 import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { pointerOf } from '#core/object/pointer.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { pointerOf, valueAt } from '#core/object/value-at.ts';
 
 /** Annotations and labels that tools write and users do not declare. */
 const KEPT_BY_TOOLS = [

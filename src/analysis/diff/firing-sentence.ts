@@ -1,4 +1,4 @@
-import { countWithNoun } from '#core/text/counted.ts';
+import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { ScheduleDiff } from './diff.ts';
 import type { Firing } from './firings.ts';

@@ -1,6 +1,6 @@
 import type { Finding } from '#core/kind/kind.ts';
 import type { Manifest } from '#core/model/manifest.ts';
-import { isAppliedByFlux, manifestFaults } from '#core/model/manifest-faults.ts';
+import { isAppliedByFlux, manifestFaults } from '#core/model/manifest.ts';
 import { builtInResource } from '#core/object/built-in-resources.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import { versionOf } from '#core/object/resource.ts';

@@ -4,8 +4,7 @@ import { leavesOf } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyText } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { pointerOf } from '#core/object/pointer.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, pointerOf } from '#core/object/value-at.ts';
 import { fieldOf, hasSameContent, type Sides } from './inventory.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/placeholder.ts';
 import { type Manifests, readManifests } from '#source/manifests.ts';
 
 /** Policies cannot be piped in, so the suggested fix writes them to a file. */

@@ -18,7 +18,7 @@ import { readHealth } from '#app/query/read-health.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { incompleteReason, objectsOf, typeId } from '#core/model/observed.ts';
-import { fnv1a64 } from '#core/object/fnv64.ts';
+import { fnv1a64 } from '#core/object/hash.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Shard } from '#core/reconcile/shard.ts';

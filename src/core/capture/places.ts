@@ -1,6 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Place, SourcedObject } from '#core/object/object.ts';
-import { pointerOf } from '#core/object/pointer.ts';
+import { pointerOf } from '#core/object/value-at.ts';
 
 /** Source positions of an object's fields: JSON pointer → the positions of key and value. */
 export interface PlacesDocument {

@@ -28,3 +28,15 @@ function utf8Bytes(point: number): readonly number[] {
     0x80 | (point & 0x3f),
   ];
 }
+
+const OFFSET_BASIS_64 = 0xcbf29ce484222325n;
+const PRIME_64 = 0x100000001b3n;
+
+/** FNV-1a, 64 bits, over the UTF-8 bytes of the text, as sixteen hexadecimal digits. Slow: not for searches. */
+export function fnv1a64(text: string): string {
+  let hash = OFFSET_BASIS_64;
+  for (const byte of new TextEncoder().encode(text)) {
+    hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * PRIME_64);
+  }
+  return hash.toString(16).padStart(16, '0');
+}

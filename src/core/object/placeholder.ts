@@ -1,5 +1,3 @@
-import { PIPE_HINT } from './piped-in.ts';
-
 /** A placeholder that another tool, such as Flux or Helm, substitutes. */
 export interface Placeholder {
   readonly what: string;
@@ -35,3 +33,6 @@ export function placeholderIn(text: string): Placeholder | undefined {
     fix: `substitute it first, for example \`flux build kustomization NAME --path DIR ${PIPE_HINT}\`, or with \`flux envsubst\``,
   };
 }
+
+/** The end of a hint that suggests piping rendered manifests into a command. */
+export const PIPE_HINT = '| minutehand COMMAND -f -';

@@ -20,3 +20,8 @@ export function textAt(root: Json | undefined, ...path: string[]): string | unde
   const value = valueAt(root, path);
   return typeof value === 'string' ? value : undefined;
 }
+
+/** A JSON pointer (RFC 6901). */
+export function pointerOf(path: FieldPath): string {
+  return path.map((step) => `/${String(step).replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+}

@@ -14,3 +14,8 @@ export function listed(items: readonly string[], limit = 5): string {
   const last = items.length > limit ? `${items.length - limit} more` : (items.at(-1) ?? '');
   return `${shown.join(', ')} and ${last}`;
 }
+
+/** Like `plural`, without grouping the digits. */
+export function countWithNoun(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}

@@ -3,7 +3,7 @@ import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { countWithNoun } from '#core/text/counted.ts';
+import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { JobEvaluation, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';

@@ -1,5 +1,4 @@
-import { fnv1a64 } from '#core/object/fnv64.ts';
-import { fnv1a32 } from '#core/object/hash.ts';
+import { fnv1a32, fnv1a64 } from '#core/object/hash.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 
 export interface RunNameParts {

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/placeholder.ts';
 
 const EXPLANATIONS: Readonly<Record<string, readonly [reason: string, remedy?: string]>> = {
   ENOENT: ['does not exist', 'check the path; relative paths start at the working directory'],

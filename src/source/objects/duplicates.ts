@@ -1,8 +1,7 @@
 import { comparePlaces, type Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
-import type { ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
+import type { ObjectKey, Place, SourcedObject, UnusableObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
 
 export interface ReadObjects {
   readonly objects: readonly SourcedObject[];

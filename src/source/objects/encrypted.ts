@@ -1,6 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
-import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/placeholder.ts';
 import type { Fault } from '#source/text/problem.ts';
 
 /** Fields of the `sops` metadata block. */

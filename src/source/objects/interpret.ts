@@ -2,7 +2,7 @@ import type { Severity } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place, SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/placeholder.ts';
 import { groupOf } from '#core/object/resource.ts';
 import {
   childOffsets,

@@ -1,8 +1,14 @@
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { FieldPath, Json, JsonObject, Place, SourcedObject } from '#core/object/object.ts';
+import type {
+  FieldPath,
+  Json,
+  JsonObject,
+  Place,
+  SourcedObject,
+  UnusableObject,
+} from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { childOffsets, type OffsetTree, type ParsedValue, startOffset } from '#source/text/parsed-value.ts';
 import type { Problem } from '#source/text/problem.ts';
 import { isNonKubernetesDocument } from './interpret.ts';

@@ -1,5 +1,5 @@
 import pLimit, { type LimitFunction } from 'p-limit';
-import { manifestFaults } from '#core/model/manifest-faults.ts';
+import { manifestFaults } from '#core/model/manifest.ts';
 import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';

@@ -1,5 +1,5 @@
 import { type ParsedNode, visit } from 'yaml';
-import { PIPE_HINT } from '#core/object/piped-in.ts';
+import { PIPE_HINT } from '#core/object/placeholder.ts';
 import { lineAround } from '#source/text/line-index.ts';
 import type { Fault, Problem } from '#source/text/problem.ts';
 import type { YamlSyntaxError } from './compose.ts';

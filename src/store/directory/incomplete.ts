@@ -1,9 +1,8 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { ObjectKey, UnusableObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
 import { declaredUid } from '#store/directory/admit.ts';
 import type { ObjectSources } from '#store/directory/resolve.ts';
 import { StoreFailure } from './files/file-error.ts';

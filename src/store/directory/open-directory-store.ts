@@ -2,8 +2,7 @@ import { resolve as resolvePath } from 'node:path';
 import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { restrictToNamespaces } from '#core/model/observed.ts';
-import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
+import type { KubeObject, SourcedObject, UnusableObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { Listing, Store } from '#store/port.ts';
 import {

@@ -1,8 +1,7 @@
 import { join } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, UnusableObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { StoreFailure } from './files/file-error.ts';
 import type { LockContext } from './files/lock.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fnv1a64 } from '#core/object/fnv64.ts';
+import { fnv1a64 } from '#core/object/hash.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import {
   type RunNameParts,

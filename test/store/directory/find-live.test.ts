@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { LiveObject, LiveReference } from '#core/kind/driver.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import type { UnusableObject } from '#core/object/unusable-object.ts';
+import type { KubeObject, UnusableObject } from '#core/object/object.ts';
 import type { DirectoryOptions } from '#store/directory/open-directory-store.ts';
 import { memoryFiles } from '#test/fakes/memory-files.ts';
 import { inTick, NOW, objectPaths, openOn, STATE, withMetadata } from '#test/store/directory/support.ts';

@@ -1,6 +1,6 @@
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { pointerOf } from '#core/object/pointer.ts';
 import { withSpecField } from '#core/object/spec-field.ts';
+import { pointerOf } from '#core/object/value-at.ts';
 import { readObject } from '#store/cluster/http/read-object.ts';
 import type { Session } from '#store/cluster/http/session.ts';
 import { getObject } from '#store/cluster/read/get-object.ts';
