@@ -236,7 +236,8 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
       ? diffText(comparison, tripped, textOptions(io.stdout, io, flags))
       : await renderers[output](),
   );
-  const objects = [...result.head.objects, ...result.base.objects];
+  // Tracing each object to its file takes time, and only a report could overwrite one.
+  const objects = flags.report ? [...result.head.objects, ...result.base.objects] : [];
   const inputFiles = objects.flatMap(({ placeOf }) => placeOf?.([]).file ?? []);
   const written = await writeReports(flags.report ?? [], renderers, io, inputFiles);
   await printProblems(io, flags, result);
