@@ -59,7 +59,7 @@ function checkAmounts(amounts: ObjectField | undefined): void {
   for (const resource of Object.keys(amounts.value)) {
     const value = amounts.value[resource] ?? 0;
     reportInvalid(amounts, [resource], value, quantityProblem(value));
-    if (String(value).startsWith('-') && parseQuantity(value)?.sign === -1)
+    if (typeof value !== 'object' && String(value).startsWith('-') && parseQuantity(value)?.sign === -1)
       reportInvalid(amounts, [resource], value, 'must be greater than or equal to 0');
   }
 }

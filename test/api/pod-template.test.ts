@@ -204,6 +204,12 @@ describe('pod template resources', () => {
   ])('rejects %s', (_, value, says) => {
     expect(resources(value)).toEqual(says);
   });
+
+  test('rejects an amount that is a map with the key toString', () => {
+    expect(resources({ requests: { cpu: { toString: 1 } } })).toEqual([
+      expect.stringContaining('must match'),
+    ]);
+  });
 });
 
 describe('pod template volumes', () => {
