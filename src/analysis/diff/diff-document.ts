@@ -90,8 +90,8 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     head,
     totals,
     days,
-    unresolved: unresolved.map((one) =>
-      omitUndefined({ ...one, object: one.object && toKeyDocument(one.object) }),
+    unresolved: unresolved.map(({ object, ...one }) =>
+      omitUndefined({ ...one, object: object && toKeyDocument(object) }),
     ),
     now: formatInstant(now),
     until: formatInstant(comparison.until),

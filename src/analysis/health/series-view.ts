@@ -63,6 +63,7 @@ function lasted(records: readonly SlotRecord[], slot: Instant, end: number): boo
 function isHeld({ runs }: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
   if (entry.decision !== undefined && !forbidsOverlap(entry)) return false;
   const isActive = runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot);
+  // Durations are whole seconds, so a run that lasted beyond the slot lasted a second longer.
   return isActive || lasted(records, slot, slot + 1);
 }
 

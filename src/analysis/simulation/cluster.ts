@@ -19,7 +19,6 @@ export interface RunChange {
   readonly keys: readonly string[];
 }
 
-/** An in-memory cluster in which every write succeeds and deletes are immediate. */
 export type SimulatedCluster = ReturnType<typeof newSimulatedCluster>;
 
 /** An incrementally updated equivalent of `indexRuns`. */

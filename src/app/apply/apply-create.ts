@@ -9,7 +9,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { isRunOfSlot } from '#core/run/ownership.ts';
 import type { WriteFailure } from '#store/port.ts';
-import { createOnce, type Progress, recordChange } from './apply-progress.ts';
+import { createOnce, type Progress, recordChange } from './writes.ts';
 
 const MAX_CLAIM_ATTEMPTS = 3;
 

@@ -2,13 +2,7 @@ import type { DeleteChange, Precondition } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
 import type { WriteFailure, WriteResult } from '#store/port.ts';
-import {
-  failWrite,
-  type Progress,
-  recordChange,
-  reportWriteProblem,
-  skipIfStopped,
-} from './apply-progress.ts';
+import { failWrite, type Progress, recordChange, reportWriteProblem, skipIfStopped } from './writes.ts';
 
 const UNKNOWN_PHASE: WriteFailure = {
   kind: 'conflict',

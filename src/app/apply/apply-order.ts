@@ -26,7 +26,7 @@ import {
   recordWrite,
   skipIfStopped,
   writeStatus,
-} from './apply-progress.ts';
+} from './writes.ts';
 
 /** The state of applying one order's changes. */
 interface OrderProgress {

@@ -9,7 +9,7 @@ import {
 import { keyId } from '#core/object/key.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store, WriteResult } from '#store/port.ts';
-import { createOnce, type Progress, recordChange, recordWrite } from './apply-progress.ts';
+import { createOnce, type Progress, recordChange, recordWrite } from './writes.ts';
 
 type PodProgress = Progress<OrderChanges>;
 

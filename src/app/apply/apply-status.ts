@@ -18,14 +18,7 @@ import { controllerOf } from '#core/object/owner.ts';
 import type { CreateOutcome } from '#core/run/outcome.ts';
 import { baseCutoff } from '#core/slot/due-window.ts';
 import type { Store, WriteFailure, WriteResult } from '#store/port.ts';
-import {
-  failWrite,
-  type Progress,
-  recordChange,
-  recordWrite,
-  skipIfStopped,
-  writeStatus,
-} from './apply-progress.ts';
+import { failWrite, type Progress, recordChange, recordWrite, skipIfStopped, writeStatus } from './writes.ts';
 
 const MAX_RETRIES = 3;
 

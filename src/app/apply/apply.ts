@@ -17,15 +17,9 @@ import type { Store } from '#store/port.ts';
 import { applyCreates, confirmHandover } from './apply-create.ts';
 import { applyDelete, deleteReplacedRuns } from './apply-delete.ts';
 import { applyOrder } from './apply-order.ts';
-import {
-  applyAnnotate,
-  applyEvent,
-  type Progress,
-  type RunProtection,
-  recordChange,
-} from './apply-progress.ts';
 import { applyStatus, HANDED_BACK_MESSAGE } from './apply-status.ts';
 import { markAdmitted, refundUnusedBudget } from './reuse-budget.ts';
+import { applyAnnotate, applyEvent, type Progress, type RunProtection, recordChange } from './writes.ts';
 
 export interface ApplyOptions {
   /** Checked between writes. Writes in flight are completed. */

@@ -2,7 +2,7 @@ import type { AppliedChange } from '#core/change/applied.ts';
 import type { CreateChange, DeleteChange } from '#core/model/change.ts';
 import type { Waitlist } from '#core/reconcile/waitlist.ts';
 import type { Store } from '#store/port.ts';
-import type { Progress } from './apply-progress.ts';
+import type { Progress } from './writes.ts';
 
 /** A failed write may have succeeded with a lost reply, so only a read proves that it had no effect. */
 async function hadNoEffect(store: Store, { verb, type, key }: CreateChange | DeleteChange): Promise<boolean> {

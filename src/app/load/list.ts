@@ -11,7 +11,7 @@ import type { ListOptions, ReadResult, Store } from '#store/port.ts';
 export interface PassOptions {
   /** Once this is true, a list is given up. */
   readonly isCancelled?: () => boolean;
-  /** Lists that were read earlier, and are not read again. */
+  /** Lists that were read earlier, and are not read again. They are returned whole, whatever a caller narrows. */
   readonly known?: Observed | undefined;
   /** The types whose lists keep the times of spec edits, which only health needs. */
   readonly withEdits?: readonly ResourceType[];

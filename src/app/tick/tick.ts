@@ -114,8 +114,8 @@ export async function decideTick(store: OpenedStore, request: TickRequest): Prom
   const first = { ...filters, isSelected, settings, now, drivers, kinds, observed: selected };
 
   // Read the runs that can affect this tick, and then the objects that the drivers ask for.
-  const runs = reading === 'needed' && (await readRelevantRuns(reader, first, sweepsOf(request)));
-  const { observed } = runs || first;
+  const runs = reading === 'needed' ? await readRelevantRuns(reader, first, sweepsOf(request)) : undefined;
+  const { observed } = runs ?? first;
   const second = { ...first, ...runs, referents: referentsOf(observed) };
   const forDrivers = await readForDrivers(store, second);
   const leftOut = unselectedSchedules(listed, kinds, selection);

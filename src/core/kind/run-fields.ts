@@ -12,7 +12,8 @@ export function phaseValue({ status }: KubeObject): Json {
 
 /** Looks up `status.phase`. The empty name stands for a run that has no phase yet. */
 export function phaseIn<Phase>(run: KubeObject, phases: Readonly<Record<string, Phase>>): Phase | 'unknown' {
-  const phase = isObject(run.status ?? {}) && phaseValue(run);
+  if (!isObject(run.status ?? {})) return 'unknown';
+  const phase = phaseValue(run);
   return typeof phase === 'string' && Object.hasOwn(phases, phase) ? (phases[phase] ?? 'unknown') : 'unknown';
 }
 

@@ -55,7 +55,6 @@ function kstatus(current: 'Ready' | 'Reconciling' | 'Stalled', reason: string, m
   );
 }
 
-/** Builds Ready and the other kstatus conditions. */
 function readiness(decision: Decision, { schedule, suspended, missing }: ResolvedSchedule): readonly Draft[] {
   const blockers = blockersOf(decision).map(({ what }) => what);
   // A referent that blocked an earlier slot is reported for as long as it is missing.
@@ -73,7 +72,9 @@ function readiness(decision: Decision, { schedule, suspended, missing }: Resolve
   const drafts = kstatus('Stalled', 'InvalidSchedule', message);
   // Preserve the record of a suspension, so that fixing the spec does not start slots from that period.
   const isPaused = suspended || wasSuspended(schedule);
-  return isPaused ? drafts.with(1, draft('Reconciling', 'False', 'Suspended', message)) : drafts;
+  return drafts.map((one) =>
+    isPaused && one.type === 'Reconciling' ? { ...one, reason: 'Suspended' } : one,
+  );
 }
 
 /** The condition is unchanged while the referents are unreadable. */

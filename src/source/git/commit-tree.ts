@@ -76,6 +76,7 @@ export function commitTree(
   /**
    * Resolves a path one segment at a time, because `..` after a link refers to the target's parent.
    * @returns undefined if the path leaves the repository
+   * @throws an error with a system error code
    */
   function resolve(path: string, followsLast = true): ResolvedPath | undefined {
     const steps = path.split('/').reverse();

@@ -66,6 +66,7 @@ function admitKnown(
   const { labels, annotations: given } = manifest.metadata;
   const annotated = dropStaleOverrides(before, given);
   const annotations = applyAnnotationOverrides(given, recorded.metadata.annotations, annotated);
+  // The labels and annotations come from the manifest, and all other metadata from the stored object.
   const { labels: _labels, annotations: _annotations, ...kept } = recorded.metadata;
   const generation = (kept.generation ?? 0) + (specChanged ? 1 : 0);
   const metadata = { ...kept, ...omitUndefined({ labels, annotations }), generation };

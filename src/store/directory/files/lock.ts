@@ -154,8 +154,10 @@ async function ownRemainingMs(place: LockContext): Promise<number> {
 /** Checks that we still hold the lock, and renews it near expiry. Call this before every write. */
 export async function holdsLock(place: LockContext): Promise<boolean> {
   const remaining = await ownRemainingMs(place);
-  if (remaining > 0 && remaining < RENEW_BELOW_MS)
-    await place.files.rename(join(place.root, await stageLock(place)), join(place.root, LOCK));
+  if (remaining > 0 && remaining < RENEW_BELOW_MS) {
+    const renewed = await stageLock(place);
+    await place.files.rename(join(place.root, renewed), join(place.root, LOCK));
+  }
   return remaining > 0;
 }
 
