@@ -2,7 +2,7 @@ import { triggersOf } from '#core/forecast/entries.ts';
 import { CLAIM, isUncertain } from '#core/kind/backup-rules.ts';
 import { retainerOf } from '#core/kind/claim-storage.ts';
 import type { Settings } from '#core/kind/kind.ts';
-import { typeId } from '#core/model/observed.ts';
+import { allObjects, typeId } from '#core/model/observed.ts';
 import { toUnresolved } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
@@ -155,7 +155,7 @@ function retentionReader(
   gapOf: GapMeter,
 ): (schedule: BackupSchedule) => readonly DeclaredRetention[] {
   if (settings === undefined) return () => [];
-  const all = [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
+  const all = allObjects(observed);
   const sources = new Map(all.map((source) => [keyId(keyOf(source.object)), source]));
   return (schedule) => {
     const { keeps, trigger } =

@@ -202,7 +202,7 @@ function sum<T>(items: readonly T[], of: (item: T) => number): number {
   return items.reduce((total, item) => total + of(item), 0);
 }
 
-function countChanges(schedules: readonly ScheduleDiff[]): Record<ObjectChange, number> {
+function countByChange(schedules: readonly ScheduleDiff[]): Record<ObjectChange, number> {
   const counts = { added: 0, removed: 0, changed: 0, affected: 0 };
   for (const { change } of schedules) counts[change] += 1;
   return counts;
@@ -224,7 +224,7 @@ export function compareSides(input: CompareInput): Diff {
     base: targets[0]?.base.name ?? '',
     head: targets[0]?.head.name ?? '',
     totals: {
-      ...countChanges(schedules),
+      ...countByChange(schedules),
       unchanged: sum(parts, (part) => part.unchanged),
       firingsBefore: sum(parts, (part) => part.before.total),
       firingsAfter: sum(parts, (part) => part.after.total),

@@ -18,12 +18,13 @@ import { isSelected } from '#app/load/select.ts';
 import { type ClusterStoreRef, connectCluster } from '#app/load/session.ts';
 import { diagnosticError } from '#app/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
+import { allObjects } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
-import { idOf, sourcesOf } from './live-state.ts';
+import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
@@ -81,7 +82,7 @@ async function clusterRows(
   const observed = await listCoverageObjects(store, kinds, new Map()).finally(() => store.close());
   const errors = unreadableDataErrors(observed, kinds);
   if (errors.length > 0) throw diagnosticError('Unavailable', errors);
-  const live = sourcesOf(observed);
+  const live = allObjects(observed);
   const isGarbageCollected = (id: string): boolean =>
     sides.base.reconciliation.entries.has(id) && !sides.head.reconciliation.entries.has(id);
   const { collected, unresolved } = sides.targets?.[1] ?? EMPTY_TARGET;
@@ -91,14 +92,14 @@ async function clusterRows(
   const head = new Map(
     live.map((one) => [idOf(one), one] as const).filter(([id]) => !isGarbageCollected(id)),
   );
-  for (const source of sourcesOf(observeManifests(declared, kinds))) {
+  for (const source of allObjects(observeManifests(declared, kinds))) {
     const { object } = source;
     // The volume and the class of a claim cannot change.
     const spec = object.kind === 'PersistentVolumeClaim' && head.get(idOf(source))?.object.spec;
     head.set(idOf(source), { ...source, object: { ...object, ...(spec && { spec }) } });
   }
   // Secrets, operators and storage are not read from the cluster, so both sides get those of the head.
-  const dependencies = { objects: sourcesOf(observeManifests(declared, kinds)), unresolved };
+  const dependencies = { objects: allObjects(observeManifests(declared, kinds)), unresolved };
   const base = rowsOf(sides.base, live, { dependencies });
   return [base, rowsOf(sides.head, [...head.values()], { base, dependencies })];
 }

@@ -8,11 +8,11 @@ import { decidedEntries } from '#core/forecast/entries.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { allObjects, type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
-import { idOf, overlayLive, sourcesOf, withAssumedStatus } from './live-state.ts';
+import { idOf, overlayLive, withAssumedStatus } from './live-state.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
 import { type ConfiguredSide, configurationsOf } from './side-settings.ts';
 
@@ -153,7 +153,7 @@ async function overLive(
   observed: Observed,
 ): Promise<DecidedSides> {
   const { request } = head;
-  const live = new Map(sourcesOf(observed).map((source) => [idOf(source), source]));
+  const live = new Map(allObjects(observed).map((source) => [idOf(source), source]));
   const kinds = scheduleKinds(request.read);
   const schedules = new Set(kinds.map(({ resource }) => typeId(resource)));
   const isSchedule = ({ object }: SourcedObject): boolean => schedules.has(typeId(keyOf(object)));

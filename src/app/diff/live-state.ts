@@ -2,7 +2,7 @@ import type { AssumedState } from '#analysis/diff/assume-settled.ts';
 import { simulateApply, withLiveState } from '#analysis/diff/live-state.ts';
 import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import type { Input } from '#app/load/input.ts';
-import { type Observed, typeId } from '#core/model/observed.ts';
+import { typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -23,10 +23,6 @@ export function withDefaultNamespaces(input: Input, types: readonly ResourceType
 
 export function idOf({ object }: SourcedObject): string {
   return keyId(keyOf(object));
-}
-
-export function sourcesOf(observed: Observed): readonly SourcedObject[] {
-  return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
 }
 
 /**

@@ -3,7 +3,7 @@ import { observeManifests } from '#app/coverage/objects.ts';
 import { distinctBy } from '#app/result.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { objectsOf } from '#core/model/observed.ts';
+import { allObjects, objectsOf } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
@@ -18,11 +18,7 @@ export function backupReferenceWarnings(
   const observed = observeManifests(objects, kinds);
   if (!kinds.some(({ backups, resource }) => backups && objectsOf(observed, resource).length > 0)) return [];
   const { schedules } = resolveBackups({ kinds, observed, unresolved: unresolved(), isLive: false });
-  const byId = new Map(
-    [...observed.values()]
-      .flatMap((listing) => (listing.state === 'read' ? listing.objects : []))
-      .map((source) => [keyId(keyOf(source.object)), source]),
-  );
+  const byId = new Map(allObjects(observed).map((source) => [keyId(keyOf(source.object)), source]));
   const warnings = schedules
     .flatMap(({ references }) => references)
     // The kinds that have a policy report a missing one themselves.

@@ -102,6 +102,11 @@ export function objectsOf(observed: Observed, type: ResourceType): readonly Sour
   return listing.state === 'read' ? listing.objects : [];
 }
 
+/** The objects of all types that were read. */
+export function allObjects(observed: Observed): readonly SourcedObject[] {
+  return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
+}
+
 /** Restricts a listing to these namespaces. */
 export function restrictToNamespaces(listing: Listing, namespaces: readonly string[] | undefined): Listing {
   if (listing.state !== 'read' || namespaces === undefined) return listing;

@@ -5,7 +5,7 @@ import type { ColorRole } from '#render/text/palette.ts';
 
 /** The appearance of a slot outcome. A letter and a label make it readable without colour. */
 export interface SlotStyle {
-  /** The CSS class suffix. */
+  /** The CSS class suffix, as released. Code identifies a style by its key in `STYLES`. */
   readonly id: string;
   readonly letter: string;
   /** Replaces the letter in HTML and SVG. */
@@ -30,7 +30,7 @@ const STYLES = {
   suspended: { id: 'suspended', letter: 'P', symbol: 'II', label: 'suspended', tone: 'faint', weight: 2 },
   ran: { id: 'ran', letter: 'R', symbol: '✓', label: 'ran', tone: 'good', weight: 3 },
   running: { id: 'works', letter: 'W', symbol: '⋯', label: 'running', tone: 'accent', weight: 4 },
-  ended: { id: 'ended-badly', letter: 'X', symbol: '✕', label: 'its run failed', tone: 'bad', weight: 9 },
+  failed: { id: 'ended-badly', letter: 'X', symbol: '✕', label: 'its run failed', tone: 'bad', weight: 9 },
   missed: { id: 'missed', letter: 'M', symbol: '!', label: 'missed', tone: 'bad', weight: 8 },
   skipped: { id: 'skipped', letter: 'K', symbol: '»', label: 'skipped', tone: 'faint', weight: 2 },
   fired: { id: 'fired', letter: 'F', symbol: '►', label: 'fires now', tone: 'accent', weight: 5 },
@@ -47,7 +47,7 @@ const STYLES = {
 export const SLOT_STYLES: readonly SlotStyle[] = Object.values(STYLES);
 
 const BY_PHASE: Readonly<Record<RunPhase, SlotStyle>> = {
-  failed: STYLES.ended,
+  failed: STYLES.failed,
   pending: STYLES.running,
   running: STYLES.running,
   unknown: STYLES.running,
@@ -57,7 +57,7 @@ const BY_PHASE: Readonly<Record<RunPhase, SlotStyle>> = {
 
 const BY_OUTCOME: Readonly<Record<SlotOutcome, SlotStyle | undefined>> = {
   succeeded: STYLES.ran,
-  failed: STYLES.ended,
+  failed: STYLES.failed,
   running: STYLES.running,
   missed: STYLES.missed,
   skipped: STYLES.skipped,
@@ -65,6 +65,7 @@ const BY_OUTCOME: Readonly<Record<SlotOutcome, SlotStyle | undefined>> = {
 };
 
 const BY_CODE: Readonly<Record<SlotCode, SlotStyle>> = {
+  // The code of an upcoming slot in the released JSON output.
   foretold: STYLES.upcoming,
   observed: STYLES.observed,
   suspended: STYLES.suspended,
@@ -88,6 +89,16 @@ const BY_CODE: Readonly<Record<SlotCode, SlotStyle>> = {
 export function slotStyleOf(slot: Pick<TimelineSlot, 'code' | 'phase' | 'outcome'>): SlotStyle {
   const { code, phase, outcome } = slot;
   return (outcome && BY_OUTCOME[outcome]) ?? (phase ? BY_PHASE[phase] : BY_CODE[code]);
+}
+
+export function isUpcoming(style: SlotStyle): boolean {
+  return style === STYLES.upcoming;
+}
+
+/** Whether the mark is drawn as an outline, because the slot has no run to show. */
+export function isHollow(style: SlotStyle): boolean {
+  const { upcoming, observed, suspended, settled } = STYLES;
+  return style === upcoming || style === observed || style === suspended || style === settled;
 }
 
 export function mostImportantStyle(looks: readonly SlotStyle[]): SlotStyle {

@@ -11,7 +11,7 @@ import { wrap } from '#render/text/wrap.ts';
 import { dayParts, dayRangeText } from './day-text.ts';
 import { barLegendText, markDetailText, styleOfMark, usedSlotStyles } from './mark-text.ts';
 import { countsText, noSlotReasonText, scheduleNotes, timingText } from './row-text.ts';
-import type { SlotStyle } from './slot-styles.ts';
+import { isHollow, isUpcoming, type SlotStyle } from './slot-styles.ts';
 import { busiestMinuteSentence, heatLevel, peakText } from './starts-text.ts';
 import { SVG_STYLE } from './svg-style.ts';
 
@@ -43,10 +43,6 @@ function titleOf(piece: TimelineMark, row: TimelineRow): string {
   return `<title>${encodeEntities(detail === '' ? text : `${text}; ${detail}`)}</title>`;
 }
 
-function isHollow({ id }: SlotStyle): boolean {
-  return id === 'foretold' || id === 'observed' || id === 'suspended' || id === 'settled';
-}
-
 /** A lettered circle, or a square for warnings and a diamond for errors. */
 export function markShape(look: SlotStyle, x: number, y: number): string {
   const { id, tone, symbol } = look;
@@ -59,7 +55,7 @@ export function markShape(look: SlotStyle, x: number, y: number): string {
       : tone === 'warning'
         ? `<rect class="${kind}" x="${x - 7}" y="${y - 7}" width="14" height="14" rx="2"/>`
         : `<circle class="${kind}" cx="${x}" cy="${y}" r="6"/>`;
-  return id === 'foretold' ? shape : shape + text;
+  return isUpcoming(look) ? shape : shape + text;
 }
 
 function bar(kind: string, from: number, to: number, y: number): string {
@@ -91,10 +87,10 @@ function bandShape(
 ): string {
   const { id, tone, symbol } = look;
   const to = Math.max(from + 18, end);
-  const hollow = id !== 'foretold' && isHollow(look);
+  const hollow = !isUpcoming(look) && isHollow(look);
   const kind = provisional ? 'range' : hollow ? `mark hollow look-${id} tone-${tone}` : `mark tone-${tone}`;
   const ink = provisional || hollow ? `letter on-hollow tone-${tone}` : 'letter';
-  const text = id === 'foretold' || to - from < 36 ? String(count) : `${symbol} ${count}`;
+  const text = isUpcoming(look) || to - from < 36 ? String(count) : `${symbol} ${count}`;
   const middle = Math.round((from + to) * 5) / 10;
   return `${bar(kind, from, to, y)}<text class="${ink}" x="${middle}" y="${y + 3.5}">${text}</text>`;
 }
