@@ -1,7 +1,7 @@
-import { asObject } from '#api/field.ts';
 import type { Labels } from '#api/label-selector.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { asObject } from '#core/object/value-at.ts';
 
 /** A structural schema, as a CustomResourceDefinition holds it. */
 export type Schema = JsonObject;

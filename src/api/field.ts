@@ -27,11 +27,6 @@ export function isList(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 
-/** Treats anything but an object as an empty one. */
-export function asObject(value: Json | undefined): JsonObject {
-  return isObject(value) ? value : NOTHING;
-}
-
 export function pathOf({ up, key, check }: FieldCursor, keys: FieldPath): FieldPath {
   return up === undefined ? [...check.base, ...keys] : pathOf(up, [key, ...keys]);
 }

@@ -1,8 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { asObject, valueAt } from '#core/object/value-at.ts';
 import {
-  asObject,
   isAbsent,
   type ObjectField,
   readObject,

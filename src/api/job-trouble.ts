@@ -1,5 +1,6 @@
 import { isLivePod, jobCause, type PodCause } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { WARNING_EVENT } from '#core/object/resource.ts';
@@ -49,7 +50,7 @@ export function diagnoseJob(job: KubeObject, pods: readonly KubeObject[], live: 
   const { name, creationTimestamp = '' } = job.metadata;
   const events = warningEventReads(job, pods)
     .map(live.labelled)
-    .flatMap((read) => (read.state === 'read' ? read.objects : []))
+    .flatMap(objectsIfRead)
     // Older events are about an earlier Job of this name.
     .filter(({ metadata }) => (metadata.creationTimestamp ?? creationTimestamp) >= creationTimestamp);
   return jobCause(name, pods, events);

@@ -1,8 +1,8 @@
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { itemsAt, memberAt } from '#core/object/value-at.ts';
+import { asObject, itemsAt, memberAt } from '#core/object/value-at.ts';
 import { equalsIgnoringDefaults, withoutApiDefaults } from './api-defaults.ts';
-import { asObject, isList } from './field.ts';
+import { isList } from './field.ts';
 import { type FieldProblem, type Issue, issueAt } from './issue.ts';
 
 /** Immutable fields and their defaults. */

@@ -1,4 +1,5 @@
 import type { Live } from '#core/kind/driver.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -32,7 +33,7 @@ export function exceededLimit(
           valueAt(one, ['resources', ...(name.includes('.') ? name.split('.') : ['requests', name])]),
         );
   const lists = [QUOTA, LIMIT_RANGE].map((type) => labelled({ type, namespace, labels: {} }));
-  for (const object of lists.flatMap((one) => (one.state === 'read' ? one.objects : [])))
+  for (const object of lists.flatMap(objectsIfRead))
     for (const [name, maximum] of maximaOf(object)) {
       const excess = demandsOf(name).find((demand) => exceedsQuantity(demand, maximum));
       if (excess)

@@ -1,4 +1,5 @@
 import { type Diagnostic, isError, type Severity } from '#core/model/diagnostic.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 
 /** A remark about the call as a whole. A message names an option in backticks. */
@@ -91,10 +92,6 @@ export function didYouMean(name: string, known: readonly string[]): string {
 }
 
 /** Keeps one item per ID: the last, in the position of the first. */
-export function distinctBy<T>(items: readonly T[], idOf: (item: T) => string): T[] {
-  return [...new Map(items.map((item) => [idOf(item), item])).values()];
-}
-
 /** Joins the notices of several clusters or overlays. */
 export function distinctNotices(results: readonly Pick<UseCaseResult, 'notices'>[]): readonly Notice[] {
   return distinctBy(

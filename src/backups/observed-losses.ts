@@ -1,3 +1,4 @@
+import { objectsIfRead } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -44,7 +45,7 @@ export function withObservations<Backup extends RestorePoint>(
   referents: Referents,
 ): readonly Backup[] {
   const listed = referents.inNamespace(RESTORE_JOB, backups[0]?.key.namespace ?? '');
-  const restores = Map.groupBy(listed.state === 'read' ? listed.objects : [], backupNameOf);
+  const restores = Map.groupBy(objectsIfRead(listed), backupNameOf);
   const warned = backups.filter(({ warnings }) => warnings?.includes('://'));
   return backups.map((backup) => {
     const observation = [

@@ -1,7 +1,7 @@
 import type { Capture } from '#core/capture/capture.ts';
 import { labelledId, liveId } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { restrictToNamespaces, typeId } from '#core/model/observed.ts';
+import { objectsIfRead, restrictToNamespaces, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Listing, Store, WriteResult } from './port.ts';
 
@@ -43,7 +43,7 @@ export function replayStore(capture: Capture, description: string): ReplayStore 
       const listing = lists.get(typeId(type));
       if (listing === undefined) return { state: 'failed', message: notCaptured(`${type.plural} are`) };
       if (listing.state === 'unreadable') return { state: 'failed', message: listing.reason };
-      const objects = listing.state === 'read' ? listing.objects : [];
+      const objects = objectsIfRead(listing);
       const source = objects.find(({ object }) => keyId(keyOf(object)) === keyId(key));
       return source === undefined ? { state: 'missing' } : { state: 'found', object: source.object };
     },

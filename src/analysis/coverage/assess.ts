@@ -5,6 +5,7 @@ import type { Settings } from '#core/kind/kind.ts';
 import { allObjects, typeId } from '#core/model/observed.ts';
 import { toUnresolved } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { backupSettings } from './annotations.ts';
@@ -107,7 +108,7 @@ function rowReader(
         ({ schedule }) => !readBackup({ key: keyOf(claim), schedule }, claim).obstacle,
       ),
     );
-    return [...new Map(running.map((one) => [keyId(one.schedule), one])).values()];
+    return distinctBy(running, (one) => keyId(one.schedule));
   };
   const assess = (data: DataStore, subject: KubeObject, claims: readonly KubeObject[]): Assessment => {
     const { key, owner } = data;

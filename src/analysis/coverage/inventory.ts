@@ -1,5 +1,5 @@
 import { type Chart, CLAIM, type Inventory, type Mount, STATEFUL_SET } from '#core/kind/backup-rules.ts';
-import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import { type Observed, objectsIfRead, objectsOf, typeId } from '#core/model/observed.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -107,8 +107,7 @@ export function inventoryOf({
   const referents = referentsOf(all);
   const list: Inventory['list'] = (type, namespace) => {
     if (namespace === undefined) return objectsOf(all, type).map(({ object }) => object);
-    const found = referents.inNamespace(type, namespace);
-    return found.state === 'read' ? found.objects : [];
+    return objectsIfRead(referents.inNamespace(type, namespace));
   };
   const extra = observedOf(dependencies);
   const known = new Map<string, readonly KubeObject[]>([
@@ -119,7 +118,7 @@ export function inventoryOf({
     const listing = observed.get(id);
     const isPartial = listing?.state === 'read' && (listing.scope ?? listing.incomplete?.size);
     if (isLive && (listing === undefined || listing.state === 'unreadable' || isPartial)) return undefined;
-    const read = [listing, extra.get(id)].flatMap((one) => (one?.state === 'read' ? one.objects : []));
+    const read = [listing, extra.get(id)].flatMap(objectsIfRead);
     if (!known.has(id))
       known.set(
         id,

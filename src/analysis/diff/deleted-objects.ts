@@ -3,6 +3,7 @@ import { fieldOf } from '#analysis/merge/inventory.ts';
 import { isHeld, type ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { contentsKey } from '#analysis/merge/unrendered.ts';
 import type { Manifest } from '#core/model/manifest.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
@@ -148,7 +149,7 @@ export function deletedObjects(sources: DeletionSources): readonly DeletedObject
   const { outcomes, rows, isSchedule, placeOf } = sources;
   // A StatefulSet or a chart has one row for each of its volumes.
   const found = rows.flatMap((row) => deletedData(row, sources));
-  const data = new Map(found.map((one) => [keyId(one.key), one])).values();
+  const data = distinctBy(found, (one) => keyId(one.key));
   const schedules = [...outcomes.values()].flatMap((one): DeletedObject | [] => {
     const { key, after, deletion } = one;
     if (!after || !deletion || !isSchedule(key)) return [];

@@ -2,6 +2,7 @@ import { isLoss } from '#analysis/coverage/changes.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { nextSlotOfVerdict } from '#core/model/verdict.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { type Acknowledgement, coversGuard, coversObject, trailersFor } from './acknowledgement.ts';
@@ -118,9 +119,7 @@ export function expandGuards(chosen: readonly (Guard | GuardPreset)[]): readonly
     one.name === 'recommended' ? RECOMMENDED_GUARDS.map((name) => ({ name })) : [one],
   );
   const named = new Set(chosen.map(({ name }) => name));
-  return [
-    ...new Map(guards.map((guard) => [guard.name === 'peak' ? guard.above : guard.name, guard])).values(),
-  ].map((guard) =>
+  return distinctBy(guards, (guard) => (guard.name === 'peak' ? guard.above : guard.name)).map((guard) =>
     LENIENT.includes(guard.name) && !named.has(guard.name) ? { ...guard, sparesNew: true } : guard,
   );
 }

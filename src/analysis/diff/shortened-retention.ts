@@ -1,6 +1,7 @@
 import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { retentionLosses } from '#analysis/coverage/retention.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
 import type { DeletedObject } from './deleted-objects.ts';
@@ -36,5 +37,5 @@ export function shortenedRetention(
       return { key, place, effect: 'shortens-retention', isCertain: true, message, fix };
     });
   });
-  return [...new Map(found.map((one) => [keyId(one.key), one])).values()];
+  return distinctBy(found, (one) => keyId(one.key));
 }

@@ -1,6 +1,8 @@
 /** Finds the claims and Secrets that a change leaves a workload without. Its pods then never start. */
+
 import type { Manifest } from '#core/model/manifest.ts';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { FieldPath, ObjectKey } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Fate } from './deletions.ts';
@@ -131,5 +133,5 @@ export function missingMounts(input: MountInput): readonly Problem[] {
     .filter((one) => base.get(one) || !input.wasHidden(one))
     .flatMap((one) => mountsOf(one).flatMap((mount) => problemOf(one, mount, removed, input)));
   // A release and the workloads of its chart name the same object.
-  return [...new Map(problems.map((one) => [`${one.object.key.namespace} ${one.what}`, one])).values()];
+  return distinctBy(problems, (one) => `${one.object.key.namespace} ${one.what}`);
 }

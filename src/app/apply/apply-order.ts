@@ -14,7 +14,7 @@ import {
 } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { mapAt } from '#source/repository/fields.ts';
+import { asObject } from '#core/object/value-at.ts';
 import type { WriteFailure, WriteResult } from '#store/port.ts';
 import { applyPodBatch, type PodWrites, podBatchAt, removeFinalizersOrDelete } from './apply-pods.ts';
 import {
@@ -194,7 +194,7 @@ async function applyCreatedStatus({ progress, made }: OrderProgress, change: Ord
     return false;
   }
   const { type, key, fields } = change;
-  if (hasFields(mapAt(made.status), fields)) {
+  if (hasFields(asObject(made.status), fields)) {
     recordChange(progress, change, 'unnecessary', 'already up to date');
     return true;
   }
@@ -247,7 +247,7 @@ async function endOrder(order: OrderProgress, changes: OrderChanges, end: OrderE
   const { object } = work.source;
 
   // A repeated rejection is already recorded.
-  if (hasFields({ ...mapAt(object.status), ...written }, end.status)) return true;
+  if (hasFields({ ...asObject(object.status), ...written }, end.status)) return true;
   const change: OrderApply = {
     verb: 'apply',
     type: changes.type,

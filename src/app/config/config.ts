@@ -7,12 +7,11 @@ import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagno
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { asObject, memberAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseData } from '#source/parse-data.ts';
-import { mapAt } from '#source/repository/fields.ts';
 import { configSchema, type MODES, type SettingProblem } from './config-schema.ts';
 import { type LabelPredicate, type LeaseName, readLeaseName, readSelector } from './parsers.ts';
 
@@ -86,7 +85,7 @@ function retentionOf(registry: Registry, value: JsonObject): Config['retention']
 function kindDefaultsOf(registry: Registry, value: JsonObject): Config['kindDefaults'] {
   const defaults: Record<string, Record<string, string>> = {};
   for (const { id, deadlineSection = '', settings = {} } of registry.kinds) {
-    const given = Object.entries(mapAt(value[deadlineSection])).filter(([name]) => name in settings);
+    const given = Object.entries(asObject(value[deadlineSection])).filter(([name]) => name in settings);
     if (given.length > 0) defaults[id] = Object.fromEntries(given.map(([name, one]) => [name, String(one)]));
   }
   return Object.keys(defaults).length === 0 ? undefined : defaults;

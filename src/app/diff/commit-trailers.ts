@@ -1,5 +1,6 @@
 import { readTrailers, type Trailers } from '#analysis/diff/trailers.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { DiffRequest } from './request.ts';
 import { revisionOf, type SideSource } from './side.ts';
 
@@ -29,7 +30,7 @@ export async function readCommitTrailers(
   const ranges = await Promise.all(tips.map((tip) => readCommitRange(from, tip, place)));
   const commits = ranges.flatMap((range) => ('fault' in range ? [] : range.commits));
   return {
-    ...readTrailers([...new Map(commits.map((one) => [one.commit, one])).values()]),
+    ...readTrailers(distinctBy(commits, (one) => one.commit)),
     gaps: ranges.flatMap((range): readonly Diagnostic[] => {
       if ('fault' in range)
         return [

@@ -18,6 +18,7 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { knownTypes, scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { EVENT, isOfType, type ResourceType } from '#core/object/resource.ts';
@@ -258,7 +259,7 @@ function isUnread(side: SideInput, other: SideInput): boolean {
 }
 
 function distinct(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
-  return [...new Map(diagnostics.map((one) => [`${one.code} ${one.what}`, one])).values()];
+  return distinctBy(diagnostics, (one) => `${one.code} ${one.what}`);
 }
 
 /** Collects the read errors of both sides, without duplicates. */

@@ -6,6 +6,7 @@ import { sourceNotices } from '#app/load/installed-settings.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';
 import { distinctNotices, type Notice, notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { ConfiguredSide } from './side-settings.ts';
 
@@ -18,9 +19,10 @@ export function configurationNotices(heads: readonly ConfiguredSide[]): readonly
 /** Reports an empty comparison, so that a mistyped path or selector does not look like "no change". */
 export function nothingComparedNotices(selection: Selection, ticks: readonly Tick[]): Notice[] {
   const schedules = ticks.flatMap(({ reconciliation }) => reconciliation.changeSet.schedules);
-  const leftOut = [
-    ...new Map(ticks.flatMap((tick) => tick.leftOut).map((key) => [keyId(key), key])).values(),
-  ];
+  const leftOut = distinctBy(
+    ticks.flatMap((tick) => tick.leftOut),
+    keyId,
+  );
   if (schedules.length > 0 || selection.namespaces !== undefined)
     return emptySelectionNotices(selection, schedules, leftOut);
   const which = selection.selector === undefined ? '' : ' with these labels';

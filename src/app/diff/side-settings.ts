@@ -7,7 +7,8 @@ import {
 } from '#app/load/installation.ts';
 import { ignoredBy, installedSettings } from '#app/load/installed-settings.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
-import { mapAt, omit, pick } from '#source/repository/fields.ts';
+import { asObject } from '#core/object/value-at.ts';
+import { omit, pick } from '#source/repository/fields.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
 
@@ -65,7 +66,7 @@ function comparable({ configMap, data }: Pick<Candidate, 'configMap' | 'data'>):
     kind,
     metadata: { namespace = 'default', name },
   } = configMap.object;
-  const permissions = pick(mapAt(configMap.object['data'] as Json), 'handover', 'workloadNamespaces');
+  const permissions = pick(asObject(configMap.object['data'] as Json), 'handover', 'workloadNamespaces');
   return {
     ...configMap,
     object: {

@@ -1,6 +1,6 @@
 import type { OpenedStore, Registry } from '#app/ports.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
-import type { Listing } from '#core/model/observed.ts';
+import { type Listing, objectsIfRead } from '#core/model/observed.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
@@ -59,7 +59,7 @@ async function chooseTrusted(
   const usual = all.filter(({ name }) => name === DEFAULT_INSTALLATION);
   if (usual.length === all.length) return chooseInstallation(usual, namespace);
   const listing = await store.list(CLUSTER_ROLE_BINDING, { optional: true });
-  const bindings = listing.state === 'read' ? listing.objects : [];
+  const bindings = objectsIfRead(listing);
   const bound = all.filter(
     ({ cronJob }) => cronJob && bindings.some(({ object }) => authorizes(object, cronJob)),
   );
@@ -120,7 +120,7 @@ export async function findInstallation(
     getConfigMap(store, DEFAULT_INSTALLATION),
     listTickCronJobs(store),
   ]);
-  const cronJobs = listing.state === 'read' ? listing.objects : [];
+  const cronJobs = objectsIfRead(listing);
   const mounted = new Set(cronJobs.flatMap(({ object }) => mountedConfigMaps(object)));
   mounted.delete(DEFAULT_INSTALLATION);
   const reads = [...(await Promise.all([...mounted].map((id) => getConfigMap(store, id)))), usual];

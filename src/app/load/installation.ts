@@ -8,9 +8,8 @@ import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import { parseData } from '#source/parse-data.ts';
-import { mapAt } from '#source/repository/fields.ts';
 
 export const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
 export const TICK_LABELS = { 'app.kubernetes.io/name': 'minutehand' };
@@ -111,7 +110,7 @@ export function readCandidate(
   const text = textAt(files, file);
   if (text === undefined) return undefined;
   const { value, placeOf } = parseData(file, text);
-  const data = withFlags(mapAt(value), flags);
+  const data = withFlags(asObject(value), flags);
   const written = parseConfig(registry, file, text);
   const read = written.ok ? readConfigData(registry, data, placeOf) : written;
   const candidate = { name, configMap, cronJob, data, errors: [] };

@@ -2,7 +2,7 @@ import { whyIgnored } from '#analysis/merge/controllers.ts';
 import type { TickSettings } from '#app/config/settings.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { diagnosticError, distinctBy, invalidOptions, MinutehandError } from '#app/result.ts';
+import { diagnosticError, invalidOptions, MinutehandError } from '#app/result.ts';
 import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import {
@@ -14,6 +14,7 @@ import {
   type UnresolvedInput,
 } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';

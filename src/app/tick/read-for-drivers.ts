@@ -8,7 +8,7 @@ import {
   liveId,
   type RenderTemplate,
 } from '#core/kind/driver.ts';
-import { incompleteReason, type Listing } from '#core/model/observed.ts';
+import { incompleteReason, type Listing, objectsIfRead } from '#core/model/observed.ts';
 import type { ReferentList } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { driverInput, NO_LIVE_READS, type OrdersInput } from '#core/reconcile/orders.ts';
@@ -71,7 +71,7 @@ export async function readForDrivers(store: Store, input: OrdersInput): Promise<
     for (const [id, result] of read) labelled.set(id, result);
     lists = wants.flatMap((one) => one.followUp?.(live) ?? []).filter((one) => !labelled.has(searchId(one)));
   } while (lists.length > 0);
-  const besides = [...labelled.values()].flatMap((one) => (one.state === 'read' ? one.objects : []));
+  const besides = [...labelled.values()].flatMap(objectsIfRead);
   const needed = wants.findIndex((one) =>
     typeof one.templates === 'function' ? one.templates(live) : one.templates,
   );

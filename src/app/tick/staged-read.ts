@@ -7,7 +7,6 @@ import {
   type Reader,
   SMALL,
 } from '#app/load/list.ts';
-import { distinctBy } from '#app/result.ts';
 import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';
@@ -25,6 +24,7 @@ import {
 } from '#core/model/observed.ts';
 import { isPartialListing, nameId, withPartialRead } from '#core/model/partial-listing.ts';
 import { referentsOf } from '#core/model/referents.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';

@@ -1,10 +1,10 @@
 import { resolveBackups } from '#analysis/coverage/resolve-backups.ts';
 import { observeManifests } from '#app/coverage/objects.ts';
-import { distinctBy } from '#app/result.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { allObjects, objectsOf } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';

@@ -10,7 +10,7 @@ import { declaredNextRuns, withStartDiagnostics } from '#app/next-run/declared-n
 import { schedulerOf } from '#app/next-run/read-scheduler.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { distinctBy, distinctNotices, type UseCaseResult } from '#app/result.ts';
+import { distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import type { DiagnosticDocument } from '#core/change/schema-parts.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
@@ -24,6 +24,7 @@ import {
 } from '#core/model/diagnostic.ts';
 import { observedOf } from '#core/model/referents.ts';
 import type { Unresolved, UnresolvedInput } from '#core/model/unresolved.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';

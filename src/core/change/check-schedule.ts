@@ -1,7 +1,7 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import type { AnnotateChange, ApplyChange, Change, CreateChange, DeleteChange } from '#core/model/change.ts';
-import { typeId } from '#core/model/observed.ts';
+import { objectsIfRead, typeId } from '#core/model/observed.ts';
 import { SLOT_ANNOTATION, UNRECORDED_ANNOTATION } from '#core/object/annotations.ts';
 import { sameValue, textMember } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
@@ -115,7 +115,7 @@ function supersededTest(
   const { namespace, name } = keyOf(owner);
   const deleted = new Set(deletes.map(({ key }) => key.name));
   const runs = referents.inNamespace(type, namespace);
-  const remaining = (runs.state === 'read' ? runs.objects : [])
+  const remaining = objectsIfRead(runs)
     .filter((run) => retention?.governs(run) === `${namespace}/${name}`)
     .filter(({ metadata }) => !deleted.has(metadata.name) && metadata.deletionTimestamp === undefined)
     .flatMap((run) => retention?.restorePoint(owner, run) ?? []);

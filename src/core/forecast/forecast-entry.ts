@@ -7,6 +7,7 @@ import { keyFindings } from '#core/kind/key-findings.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { possibleSlotRange } from '#core/slot/range.ts';
 import { type CompiledTrigger, mergedSlots } from './triggers.ts';
@@ -69,7 +70,7 @@ function evaluate(kind: ForecastKind, source: SourcedObject, context: OpenContex
     ...keyFindings(source.object),
   ];
   // Triggers that share a time zone report the same problem.
-  const findings = [...new Map(all.map((one) => [`${one.path} ${one.what}`, one])).values()];
+  const findings = distinctBy(all, (one) => `${one.path} ${one.what}`);
   const base = { kind, source, schedule, findings, triggers: [] };
   if (findings.some(isError)) return { ...base, verdict: { code: 'invalid' } };
   if (compiled.length === 0) return { ...base, verdict: undefined };

@@ -1,5 +1,6 @@
 import type { Referents } from '#core/model/referents.ts';
 import { type JsonLeaf, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import type { GfsRule } from '#core/run/gfs.ts';
@@ -204,7 +205,7 @@ type WithBackups = readonly { readonly backups?: BackupRules | undefined }[];
 
 export function databaseKindsOf(kinds: WithBackups): readonly DatabaseKind[] {
   const all = kinds.flatMap(({ backups }) => backups?.database ?? []);
-  return [...new Map(all.map((one) => [`${one.resource.group}/${one.resource.kind}`, one])).values()];
+  return distinctBy(all, (one) => `${one.resource.group}/${one.resource.kind}`);
 }
 
 /** The types that hold data. */

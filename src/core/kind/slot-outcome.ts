@@ -1,6 +1,5 @@
 import type { VerdictCode } from '#core/model/verdict.ts';
-import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Decision, EventDraft, Finding, Outcomes, Settled } from './kind.ts';
 
@@ -21,16 +20,6 @@ export function specEvent({ metadata }: KubeObject, reason: string, note: string
 
 export function nameTakenFinding(what: string, why: string, fix: string): Finding {
   return { code: 'NameTaken', severity: 'error', path: ['metadata', 'name'], what, why, fix };
-}
-
-/** Picks those of the fields that the status has. */
-export function storedFields(status: Json | undefined, fields: readonly string[]): JsonObject {
-  const stored: Record<string, Json> = {};
-  for (const field of fields) {
-    const value = memberAt(status, field);
-    if (value !== undefined) stored[field] = value;
-  }
-  return stored;
 }
 
 /** What a tick means for the status of a schedule that has one run per slot. */

@@ -1,11 +1,12 @@
 import { typeId } from '#core/model/observed.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Driver } from './driver.ts';
 import type { ForecastKind } from './forecast-kind.ts';
 import type { BaseKind, ScheduleKind } from './kind.ts';
 
 export function uniqueTypes(types: readonly ResourceType[]): readonly ResourceType[] {
-  return [...new Map(types.map((type) => [typeId(type), type])).values()];
+  return distinctBy(types, typeId);
 }
 
 /** Returns the types that a tick lists, possibly with duplicates. */

@@ -96,15 +96,21 @@ export function listingOf(observed: Observed, type: ResourceType): Listing {
   return observed.get(typeId(type)) ?? ABSENT;
 }
 
+/** Treats a list that was not read as empty. */
+export function objectsIfRead<T>(
+  list: { readonly state: string; readonly objects?: readonly T[] } | undefined,
+): readonly T[] {
+  return (list?.state === 'read' && list.objects) || [];
+}
+
 /** The objects that were read. An empty result does not mean that none exist. */
 export function objectsOf(observed: Observed, type: ResourceType): readonly SourcedObject[] {
-  const listing = listingOf(observed, type);
-  return listing.state === 'read' ? listing.objects : [];
+  return objectsIfRead(listingOf(observed, type));
 }
 
 /** The objects of all types that were read. */
 export function allObjects(observed: Observed): readonly SourcedObject[] {
-  return [...observed.values()].flatMap((listing) => (listing.state === 'read' ? listing.objects : []));
+  return [...observed.values()].flatMap(objectsIfRead);
 }
 
 /** Restricts a listing to these namespaces. */

@@ -1,4 +1,3 @@
-import { asObject } from '#api/field.ts';
 import { type BackupReport, newBackup } from '#backups/backup.ts';
 import type { BackupJobSpec } from '#backups/backup-class.ts';
 import { BACKUP } from '#backups/resources.ts';
@@ -10,7 +9,7 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { asObject, memberAt } from '#core/object/value-at.ts';
 import { isTerminating, type PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
 import { createRejection, failedRejection, planFailure } from './order-plan.ts';

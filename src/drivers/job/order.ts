@@ -1,9 +1,9 @@
-import { asObject } from '#api/field.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_RESTORE_JOB_NAME } from '#backups/name-limits.ts';
 import { BACKUP_JOB, BACKUP_JOB_LABEL, RESTORE_JOB } from '#backups/resources.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import type { JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { asObject } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { RESTORE_JOB_LABEL } from './resources.ts';
 

@@ -5,6 +5,7 @@ import { BACKUP } from '#backups/resources.ts';
 import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatIfSet } from '#core/time/instant.ts';
@@ -145,8 +146,7 @@ export function needsJobPods(
 
 /** Returns no pods if they could not be read, so that a failed read does not delay the result. */
 function knownPods({ order }: RunningOrder, { live }: OrderInput): readonly KubeObject[] {
-  const pods = live.labelled(podsOf(order));
-  return pods.state === 'read' ? pods.objects : [];
+  return objectsIfRead(live.labelled(podsOf(order)));
 }
 
 /** Creates the Backup before the BackupJob's status references it. */

@@ -22,6 +22,7 @@ import type {
 } from '#core/kind/driver.ts';
 import { orderCreate } from '#core/kind/order-parts.ts';
 import { nameTakenFinding } from '#core/kind/slot-outcome.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -261,7 +262,7 @@ export function planStart(start: StartableOrder, { live, render, referents }: Or
   const claims = claimReads(start).map(live.labelled);
   const context = templateContext(order, {
     strategyName: strategyRef.name,
-    claims: claims.flatMap((one) => (one.state === 'read' ? one.objects : [])),
+    claims: claims.flatMap(objectsIfRead),
     application: found.object,
     parameters,
     overrides,

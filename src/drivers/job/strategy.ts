@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import { asObject } from '#api/field.ts';
 import { type ParsedSpec, parseSpec } from '#api/zod-findings.ts';
 import { shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { asObject } from '#core/object/value-at.ts';
 import { PodSettings } from './pod-settings.ts';
 import { templateRuleFindings } from './templates/template-rules.ts';
 

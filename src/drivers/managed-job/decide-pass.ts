@@ -40,14 +40,10 @@ function withCause(
 }
 
 /** Tallies the pods, decides the outcome, adjusts the number of pods and counts the finished ones. */
-export function decidePass(
-  pass: JobPass,
-  takenNames: ReadonlySet<string>,
-  findCause?: () => string | undefined,
-): PassDecisions {
+export function decidePass(pass: JobPass, findCause?: () => string | undefined): PassDecisions {
   const tally = tallyOf(pass);
   const decided = withCause(pass, verdictOf(pass, tally), findCause);
-  const managed = decided === undefined ? managePods(pass, tally, takenNames) : UNMANAGED;
+  const managed = decided === undefined ? managePods(pass, tally) : UNMANAGED;
   const stopped = decided === undefined || pass.deleting ? [] : pass.active;
   const gone = [...managed.removals, ...stopped];
   const active = pass.active.length - gone.length + managed.creates.length;

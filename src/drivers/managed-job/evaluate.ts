@@ -125,9 +125,9 @@ function stateOf({ spec }: JobPass, { verdict }: PassDecisions, after: JobStatus
 }
 
 function unfinishedJob(input: EvaluationInput, { spec, status }: ReadJob): JobEvaluation {
-  const { job, pods, now, takenNames = new Set() } = input;
+  const { job, pods, now } = input;
   const pass = newJobPass({ job, now, spec, status }, pods);
-  const decisions = decidePass(pass, takenNames, input.findCause);
+  const decisions = decidePass(pass, input.findCause);
   const next = nextStatus(pass, decisions);
   return {
     state: stateOf(pass, decisions, next.after),

@@ -15,8 +15,6 @@ export interface EvaluationInput {
   readonly managedBy?: string;
   /** Returns the pods' problem. A failure that deletes the pods keeps it in its message. */
   readonly findCause?: () => string | undefined;
-  /** Names of other pods in the namespace. */
-  readonly takenNames?: ReadonlySet<string>;
 }
 
 /** One write. The process may crash after any step. */

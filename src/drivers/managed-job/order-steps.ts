@@ -1,4 +1,3 @@
-import { asObject } from '#api/field.ts';
 import { JOB, POD } from '#api/resources.ts';
 import type { OrderStep, PartStep } from '#core/kind/driver.ts';
 import { orderApply, orderCreate, orderDelete } from '#core/kind/order-parts.ts';
@@ -6,6 +5,7 @@ import { type OrderDeleteReason, preconditionOf } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isControlledBy } from '#core/object/owner.ts';
+import { asObject } from '#core/object/value-at.ts';
 import type { JobEvaluation, JobStep } from './evaluation.ts';
 import { isPodFinished, readPod } from './pods/pod.ts';
 import { BACKOFF_ANNOTATION, TRACKING_FINALIZER } from './resources.ts';

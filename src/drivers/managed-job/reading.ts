@@ -1,9 +1,9 @@
-import { asObject } from '#api/field.ts';
 import { invalidField } from '#api/issue.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { readTime, type TimeField } from '#core/object/time-field.ts';
+import { asObject } from '#core/object/value-at.ts';
 
 /** A position in an object, with the invalid fields found so far. */
 export interface FieldReader {

@@ -23,6 +23,7 @@ import type {
   RestoreInquiry,
   Verification,
 } from '#core/kind/restore-evidence.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
@@ -72,7 +73,7 @@ function failedRestore(
     if (backup.state === 'found') return planNameOf(backup.object) === name;
     return planOfRunName(backupNameOf(restore)) === name;
   };
-  const [last] = (restores.state === 'read' ? restores.objects : [])
+  const [last] = objectsIfRead(restores)
     .filter((one) => ['succeeded', 'failed'].includes(orderPhase(one)) && isOwn(one))
     .map((restore) => ({
       restore,

@@ -1,9 +1,10 @@
 import type { Finding, Settled, SettledSlot, SettleInput } from '#core/kind/kind.ts';
 import { scheduleTimes } from '#core/kind/schedule-times.ts';
-import { nameTakenFinding, storedFields } from '#core/kind/slot-outcome.ts';
+import { nameTakenFinding } from '#core/kind/slot-outcome.ts';
 import { unknownPhaseFindings } from '#core/kind/unknown-phase.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { storedFields } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { type Instant, later } from '#core/time/instant.ts';
 import { computeActiveJobs, startedJob } from './active.ts';

@@ -7,7 +7,6 @@ import {
   type StartReasons,
   settledBy,
   startOutcome,
-  storedFields,
 } from '#core/kind/slot-outcome.ts';
 import { unknownPhaseFindings } from '#core/kind/unknown-phase.ts';
 import { withCondition } from '#core/object/condition.ts';
@@ -15,6 +14,7 @@ import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { storedFields } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { formatInstant, type Instant, later } from '#core/time/instant.ts';
 

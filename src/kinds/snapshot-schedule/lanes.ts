@@ -1,4 +1,5 @@
 import { isObject } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { type PolicyRepository, repositoryOf } from './policy.ts';
 import { SCHEDULE } from './resources.ts';
@@ -27,7 +28,7 @@ export function lanesOf(targets: Targets, run: KubeObject | undefined): readonly
       : [],
   );
   const wanted = own === undefined ? repositories : [own];
-  return [...new Map(wanted.map((one) => [one.key, one])).values()].map(({ kind, namespace, name }) => {
+  return distinctBy(wanted, (one) => one.key).map(({ kind, namespace, name }) => {
     return { group: SCHEDULE.group, kind, namespace, name };
   });
 }

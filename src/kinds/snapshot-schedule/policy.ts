@@ -1,5 +1,6 @@
 import { readLabelSelector } from '#api/label-selector.ts';
 import type { Referent, Referents } from '#core/model/referents.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { CLUSTER_REPOSITORY, POLICY, REPOSITORY } from './resources.ts';
@@ -39,7 +40,8 @@ export function repositoryOf(ref: RepositoryRef, namespace: string): PolicyRepos
 
 function repositoriesOf({ repository, repositories }: PolicySpec, namespace: string): PolicyRepository[] {
   const refs = repositories ?? (repository === undefined ? [] : [repository]);
-  return [...new Map(refs.map((ref) => repositoryOf(ref, namespace)).map((one) => [one.key, one])).values()];
+  const resolved = refs.map((ref) => repositoryOf(ref, namespace));
+  return distinctBy(resolved, (one) => one.key);
 }
 
 /** An invalid selector must not select anything. */

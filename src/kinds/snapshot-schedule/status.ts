@@ -1,10 +1,10 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import { allRunsExist, slotStillDue } from '#core/decide/still-due.ts';
 import type { SettledSlot, SettleInput } from '#core/kind/kind.ts';
-import { storedFields } from '#core/kind/slot-outcome.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { storedFields } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import type { RunPlan } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';

@@ -9,6 +9,7 @@ import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isPostponed } from '#core/model/undeployed.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
@@ -249,7 +250,7 @@ export function looseProblems({ schedules, referents, broken }: Diff): readonly 
     .concat(broken)
     .filter(({ code }) => code !== 'Unresolved');
   // Overlays that share a file have the same problems.
-  return [...new Map(broken.map((one) => [JSON.stringify(one), one])).values()].filter(
+  return distinctBy(broken, (one) => JSON.stringify(one)).filter(
     ({ code, what }) => code !== 'Unresolved' || !specific.some((one) => what.includes(one.what)),
   );
 }

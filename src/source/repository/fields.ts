@@ -1,5 +1,6 @@
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
+import { asObject } from '#core/object/value-at.ts';
 
 // Lenient access to other tools' objects. Validating them is those tools' job.
 
@@ -30,8 +31,7 @@ export function textsAt(value: Json | undefined, ...path: FieldPath): readonly s
 }
 
 export function mapAt(value: Json | undefined, ...path: FieldPath): JsonObject {
-  const found = at(value, ...path);
-  return isObject(found) ? found : {};
+  return asObject(at(value, ...path));
 }
 
 export function pick(value: JsonObject, ...keys: readonly string[]): JsonObject {

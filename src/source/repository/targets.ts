@@ -1,6 +1,7 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
@@ -328,7 +329,7 @@ function toTarget(
   const found = shares.flatMap((share) =>
     share.root.collected.filter(({ cluster }) => cluster === share.cluster),
   );
-  const collected = [...new Map(found.map((one) => [idOf(one), one])).values()].map(
+  const collected = distinctBy(found, idOf).map(
     (one): Collected => ({
       key: one.key,
       value: one.value,

@@ -52,7 +52,7 @@ export function givenJob({ spec, status = {}, backoff, deleting }: JobCase): Kub
   return { ...job, metadata: { ...job.metadata, annotations }, status: { startTime: STARTED, ...status } };
 }
 
-export function evaluateCase(given: JobCase, takenNames?: ReadonlySet<string>): ByVerb {
+export function evaluateCase(given: JobCase): ByVerb {
   const { spec, pods = [], pod = (one: KubeObject) => one } = given;
   const row: CaseRow = {
     id: '',
@@ -68,7 +68,6 @@ export function evaluateCase(given: JobCase, takenNames?: ReadonlySet<string>): 
     job: givenJob(given),
     pods: podsOf(row).map(pod),
     now: at(NOW),
-    ...(takenNames === undefined ? {} : { takenNames }),
   });
   return byVerb(evaluation);
 }

@@ -4,6 +4,7 @@ import { openOrdersIn } from '#backups/open-restores.ts';
 import { planOfRunName } from '#backups/plan-backups.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { orderDelete, planOf } from '#core/kind/order-parts.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
@@ -63,7 +64,7 @@ export function planFinishedJobs(namespace: string, input: OrderInput): readonly
     return now - (jobEnd(job, end) ?? now) >= KEEP_SECONDS[end];
   };
   return [referents.inNamespace(JOB, namespace), ...finishedJobReads(namespace, input).map(live.labelled)]
-    .flatMap((list) => (list.state === 'read' ? list.objects : []))
+    .flatMap(objectsIfRead)
     .filter((job) => isFinishedOrderJob(job) && !unrecorded.has(controllerOf(job)?.uid))
     .filter((job) => isOld(job) && timeToLive(job) === null && !isTerminating(job))
     .filter((job) => input.isSelected?.(orderOfJob(job, input)) !== false)

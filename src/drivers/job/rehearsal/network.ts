@@ -3,6 +3,7 @@
 import { readLabelSelector } from '#api/label-selector.ts';
 import { type Engine, engineOf } from '#backups/target/engine.ts';
 import type { Live } from '#core/kind/driver.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
 import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
@@ -82,8 +83,7 @@ export function networkDoubts(
   if (!usesScripts(start) || !isShipped || !port || !memberAt(application.spec, 'template')) return [];
   const { name, namespace = '' } = application.metadata;
   const all = (type: ResourceType): readonly KubeObject[] => {
-    const list = labelled({ type, namespace, labels: {} });
-    return list.state === 'read' ? list.objects : [];
+    return objectsIfRead(labelled({ type, namespace, labels: {} }));
   };
   const service = all(SERVICE).find(({ metadata }) => metadata.name === (parameters['service'] || name));
   const policies = all(NETWORK_POLICY);

@@ -152,18 +152,13 @@ function plainPods(pass: JobPass, tally: Tally, count: number, taken: Set<string
   });
 }
 
-function createPods(
-  pass: JobPass,
-  tally: Tally,
-  missing: number,
-  names: ReadonlySet<string>,
-): PodAdjustments {
+function createPods(pass: JobPass, tally: Tally, missing: number): PodAdjustments {
   const { spec, now } = pass;
   const perIndex = spec.backoffLimitPerIndex !== undefined;
   const delaySeconds = perIndex ? 0 : remainingDelay(tally.backoff, now);
   if (delaySeconds > 0) return { ...NOTHING, delaySeconds };
   const count = Math.min(missing, MAX_PODS_PER_PASS);
-  const taken = new Set([...names, ...pass.pods.map(({ name }) => name)]);
+  const taken = new Set(pass.pods.map(({ name }) => name));
   if (!spec.indexed) return { ...NOTHING, creates: plainPods(pass, tally, count, taken) };
   const pending = pendingIndexes(pass, tally, count);
   const delayOf = (index: number): number => (perIndex ? remainingIndexDelay(tally.kept.get(index), now) : 0);
@@ -173,11 +168,8 @@ function createPods(
   return { ...NOTHING, creates: free.map((index) => indexedPod(pass, tally, index, taken)) };
 }
 
-/**
- * Decides which pods to create or delete.
- * @param names names of other pods in the namespace
- */
-export function managePods(pass: JobPass, tally: Tally, names: ReadonlySet<string>): PodAdjustments {
+/** Decides which pods to create or delete. */
+export function managePods(pass: JobPass, tally: Tally): PodAdjustments {
   if (pass.deleting) return NOTHING;
   const wanted = wantedActive(pass, tally);
   const removals = surplusPods(pass, wanted);
@@ -185,5 +177,5 @@ export function managePods(pass: JobPass, tally: Tally, names: ReadonlySet<strin
   if (removals.length > 0) return { ...NOTHING, removals };
   const stopping = pass.spec.replacesFailedOnly ? pass.terminating.length : 0;
   const missing = wanted - stopping - pass.active.length;
-  return missing > 0 ? createPods(pass, tally, missing, names) : NOTHING;
+  return missing > 0 ? createPods(pass, tally, missing) : NOTHING;
 }

@@ -1,6 +1,8 @@
 /** Renders a ResourceSet. Sources: internal/builder/resourceset.go and internal/inputs of the Flux Operator. */
+
 import { stringify } from 'yaml';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareText } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
@@ -50,7 +52,7 @@ function providedInputs(
   { find, content, inputs }: Scope,
 ): readonly Provided[] {
   const selected = selectedProviders(spec, object, find);
-  const providers = [...new Map(selected.flat().map((one) => [one.key.name, one])).values()].sort((a, b) =>
+  const providers = distinctBy(selected.flat(), (one) => one.key.name).sort((a, b) =>
     compareText(a.key.name, b.key.name),
   );
   for (const provider of providers) content[providerLabel(provider, content)] = pick(provider.value, 'spec');

@@ -1,4 +1,4 @@
-import { type Listing, typeId } from '#core/model/observed.ts';
+import { type Listing, objectsIfRead, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -10,7 +10,7 @@ export function createListCache() {
   function indexOf(id: string): ReadonlyMap<string, KubeObject> {
     const known = indexes.get(id);
     if (known !== undefined) return known;
-    const objects = (listings.get(id) ?? []).flatMap((one) => (one.state === 'read' ? one.objects : []));
+    const objects = (listings.get(id) ?? []).flatMap(objectsIfRead);
     const index = new Map(objects.map(({ object }) => [keyId(keyOf(object)), object]));
     indexes.set(id, index);
     return index;

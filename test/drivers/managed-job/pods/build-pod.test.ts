@@ -134,9 +134,6 @@ describe('the name of a pod', () => {
   });
 
   test('never reuses the name of an existing pod', () => {
-    const [first = ''] = names(evaluateCase({ spec: {} }).creates);
-    const others = evaluateCase({ spec: {} }, new Set([first]));
-    expect(names(others.creates)).not.toContain(first);
     const spec = { completionMode: 'Indexed', completions: 1 };
     const [before = ''] = names(evaluateCase({ spec }).creates);
     const retried = evaluateCase({ spec, pods: [failed(before, { index: 0 })] });
