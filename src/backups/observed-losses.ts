@@ -53,6 +53,6 @@ export function withObservations<Backup extends RestorePoint>(
       ...(restores.get(backup.key.name) ?? []).map((restore) => seenByRestore(restore, backup)),
       ...warned.map(({ warnings, takenAt }) => observationIn(warnings, takenAt, backup)),
     ].reduce(laterObservation, backup.observation);
-    return { ...backup, observation };
+    return observation === backup.observation ? backup : { ...backup, observation };
   });
 }

@@ -52,10 +52,10 @@ export interface ListOptions {
    */
   readonly without?: FieldValue;
   /**
-   * Which managedFields the caller needs (default: all). `status` means the status owners, and `edits` also the
-   * times of spec edits. A store may drop the rest.
+   * Which managedFields the caller needs (default: all). `owners` means the owners of the status. `status` adds
+   * the time of each write, and `edits` the edited fields of the spec. A store may drop the rest.
    */
-  readonly records?: 'none' | 'status' | 'edits';
+  readonly records?: 'none' | 'owners' | 'status' | 'edits';
   /** The type is often not installed. A store reports it as absent, not as unreadable, if it can tell. */
   readonly optional?: boolean;
   /** A store may give up on a longer list and report it as `tooLarge`. */

@@ -135,7 +135,7 @@ function listInNamespaces(
   more: ListOptions = {},
 ): Promise<Listing> {
   const bounds = namespaces === 'all' ? {} : { namespaces: [...namespaces].sort() };
-  return listType(reader, type, { ...bounds, records: isOfOrders ? 'status' : 'none', ...more });
+  return listType(reader, type, { ...bounds, records: isOfOrders ? 'owners' : 'none', ...more });
 }
 
 /** Reads the named objects that partial listings lack. A failed lookup makes its namespace unreadable. */

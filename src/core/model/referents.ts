@@ -42,13 +42,17 @@ function indexOf({ objects }: ReadListing, namespace: string): NamespaceIndex {
   return indexes.get(objects)?.get(namespace) ?? { objects: [] };
 }
 
+export function objectNamed(listing: ReadListing, namespace: string, name: string): KubeObject | undefined {
+  const index = indexOf(listing, namespace);
+  index.byName ??= new Map(index.objects.map((one) => [one.metadata.name, one]));
+  return index.byName.get(name);
+}
+
 function findIn(listing: ReadListing, namespace: string, name: string): Referent {
   const id = nameId({ namespace, name });
   const damaged = listing.unreadable?.find(({ source }) => nameId(source.object.metadata) === id);
   if (damaged !== undefined) return { state: 'unreadable', reason: damaged.reason };
-  const index = indexOf(listing, namespace);
-  index.byName ??= new Map(index.objects.map((one) => [one.metadata.name, one]));
-  const object = index.byName.get(name);
+  const object = objectNamed(listing, namespace, name);
   if (object !== undefined) return { state: 'found', object };
   const reason = listing.scope?.names?.has(id) ? undefined : incompleteReason(listing, namespace);
   return reason === undefined ? { state: 'missing' } : { state: 'unreadable', reason };

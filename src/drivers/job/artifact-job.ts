@@ -13,7 +13,7 @@ import { orderCreate } from '#core/kind/order-parts.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { controllerReference, isControlledBy } from '#core/object/owner.ts';
+import { controllerKeys, controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { type ArtifactMode, artifactContext, sourceOf } from './context.ts';
 import { type JobBuildResult, renderJobSpec } from './job.ts';
@@ -61,10 +61,23 @@ export function artifactJobsOf(
   return { type: JOB, namespace, labels: { [MODE_LABEL]: mode } };
 }
 
+/** Keyed by one tick's list, which is searched once for each expired Backup. */
+const jobsByOwner = new WeakMap<
+  readonly KubeObject[],
+  ReadonlyMap<string | undefined, readonly KubeObject[]>
+>();
+
 /** The Backup's Jobs of this mode, if they were read. */
 export function ownArtifactJobs(backup: KubeObject, mode: ArtifactMode, live: Live): readonly KubeObject[] {
   const jobs = live.labelled(artifactJobsOf(backup, mode));
-  return jobs.state === 'read' ? jobs.objects.filter((one) => isControlledBy(one, backup.metadata.uid)) : [];
+  const { uid } = backup.metadata;
+  if (jobs.state !== 'read' || uid === undefined) return [];
+  if (!jobsByOwner.has(jobs.objects))
+    jobsByOwner.set(
+      jobs.objects,
+      Map.groupBy(jobs.objects, (job) => controllerKeys(job)[0]),
+    );
+  return jobsByOwner.get(jobs.objects)?.get(uid) ?? [];
 }
 
 export function artifactJobName(backup: KubeObject, suffix: string): string {

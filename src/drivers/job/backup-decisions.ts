@@ -8,6 +8,7 @@ import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from
 import type { Finding } from '#core/kind/kind.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
 import { isPartialListing } from '#core/model/partial-listing.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import {
   ALL_CLASSES,
@@ -17,7 +18,12 @@ import {
   ownArtifactJobs,
 } from './artifact-job.ts';
 import { type BackupGroup, groupBackups } from './backup-groups.ts';
-import { backupsToDelete, decideDeletions, lossesSeenByDeleteJobs } from './cleanup/deletion.ts';
+import {
+  backupsToDelete,
+  countStarted,
+  decideDeletions,
+  lossesSeenByDeleteJobs,
+} from './cleanup/deletion.ts';
 import { planBackupRelease } from './finalizers.ts';
 import { isTerminating } from './job-state.ts';
 import { decideRestoreTest, jobOfTest, readsOfTest, restoreTestsOf } from './restore-test.ts';
@@ -49,17 +55,21 @@ export function needsWork(backup: KubeObject): boolean {
 }
 
 export function backupReads(input: DriverInput): BackupReads {
-  const groups = groupBackups(input);
-  const deletions = groups.flatMap(backupsToDelete);
-  const tests = groups.flatMap((group) => restoreTestsOf(group, input));
-  const checks = groups.flatMap((group) => pendingStorageChecks(group, input));
+  const groups = Array.from(groupBackups(input), (group) => ({
+    deletions: backupsToDelete(group),
+    tests: restoreTestsOf(group, input),
+    checks: pendingStorageChecks(group, input).map(({ backups: _, ...job }) => job),
+  }));
+  const deletions = groups.flatMap((group) => group.deletions);
+  const tests = groups.flatMap((group) => group.tests);
+  const checks = groups.flatMap((group) => group.checks);
   const startsJobs = deletions.length + tests.length > 0;
   return {
     first: [
       ...(startsJobs || checks.length > 0 ? [ALL_STRATEGIES] : []),
       ...(startsJobs ? [ALL_CLASSES] : []),
       ...tests.flatMap(readsOfTest),
-      ...deletions.map((one) => artifactJobsOf(one, 'delete')),
+      ...distinctBy(deletions, (one) => one.metadata.namespace).map((one) => artifactJobsOf(one, 'delete')),
     ],
     next: (live) => checks.filter((check) => canRun(check, live)).flatMap(readsOfCheck),
     jobs: (live) => [
@@ -109,19 +119,21 @@ function merged(
 }
 
 export function planBackups(input: OrderInput): readonly OrderPlan[] {
-  const groups = groupBackups(input);
-  const decisions = Map.groupBy(
-    [
-      ...decideDeletions(groups, input),
-      ...groups
-        .flatMap((group) => restoreTestsOf(group, input))
-        .map((test) => [test.backup, decideRestoreTest(test, input)] as const),
+  const decided: (readonly [KubeObject, BackupDecision])[] = [];
+  const warnings = new Map<KubeObject, Finding>();
+  let budget = input.settings.maxDeletes ?? Number.POSITIVE_INFINITY;
+  for (const group of groupBackups(input)) {
+    const deletions = decideDeletions(group, budget, input);
+    budget -= countStarted(deletions);
+    decided.push(
+      ...deletions,
+      ...restoreTestsOf(group, input).map((test) => [test.backup, decideRestoreTest(test, input)] as const),
       // These writes come last because they tolerate a changed resourceVersion, and a deletion must not.
-      ...groups.flatMap((group) => decideStorage(group, input)),
-    ],
-    ([backup]) => backup,
-  );
-  const warnings = new Map(groups.flatMap((group) => retentionWarnings(group, input)));
+      ...decideStorage(group, input),
+    );
+    for (const [backup, warning] of retentionWarnings(group, input)) warnings.set(backup, warning);
+  }
+  const decisions = Map.groupBy(decided, ([backup]) => backup);
   // If there are too many Backups to list, only those that need attention get a plan.
   const isLarge = isPartialListing(listingOf(input.observed, BACKUP));
   return objectsOf(input.observed, BACKUP)

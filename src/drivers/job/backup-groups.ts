@@ -22,24 +22,24 @@ export interface BackupGroup {
   readonly settings: PlanSettings;
 }
 
-export function groupBackups(input: DriverInput): readonly BackupGroup[] {
-  if (!isManaged(input)) return [];
+/** Yields one Plan at a time, because the parsed Backups of a whole namespace take a lot of memory. */
+export function* groupBackups(input: DriverInput): Generator<BackupGroup> {
+  if (!isManaged(input)) return;
   const own = objectsOf(input.observed, BACKUP)
     .map(({ object }) => object)
     .filter((one) => isJobBackup(one) && !isTerminating(one));
-  return [...Map.groupBy(own, (one) => `${one.metadata.namespace ?? ''}/${planNameOf(one) ?? ''}`)]
-    .sort(([a], [b]) => compareText(a, b))
-    .flatMap(([id, backups]) => {
-      const [namespace = '', name = ''] = id.split('/');
-      const found = input.referents.find(PLAN, namespace, name);
-      // Without the Plan's settings, a test would skip its check and a deletion would ignore a suspension.
-      if (name !== '' && found.state === 'unreadable') return [];
-      const plan = found.state === 'found' ? found.object : undefined;
-      const isPlanGone = name !== '' && found.state === 'missing' && input.observed.has(typeId(PLAN));
-      const ready = backupsIn(input.referents, namespace)
-        ? readyBackups(backups, input.referents, input.now)
-        : [];
-      const expired = new Set(plan ? expiredBackups(plan, input) : []);
-      return { backups, ready, expired, plan, isPlanGone, settings: planSettings(plan, input.settings) };
-    });
+  const groups = Map.groupBy(own, (one) => `${one.metadata.namespace ?? ''}/${planNameOf(one) ?? ''}`);
+  for (const [id, backups] of [...groups].sort(([a], [b]) => compareText(a, b))) {
+    const [namespace = '', name = ''] = id.split('/');
+    const found = input.referents.find(PLAN, namespace, name);
+    // Without the Plan's settings, a test would skip its check and a deletion would ignore a suspension.
+    if (name !== '' && found.state === 'unreadable') continue;
+    const plan = found.state === 'found' ? found.object : undefined;
+    const isPlanGone = name !== '' && found.state === 'missing' && input.observed.has(typeId(PLAN));
+    const ready = backupsIn(input.referents, namespace)
+      ? readyBackups(backups, input.referents, input.now)
+      : [];
+    const expired = new Set(plan ? expiredBackups(plan, input) : []);
+    yield { backups, ready, expired, plan, isPlanGone, settings: planSettings(plan, input.settings) };
+  }
 }

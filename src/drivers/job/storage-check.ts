@@ -44,14 +44,17 @@ const MAX_BACKUPS = 200;
 /** The TTL exceeds the interval of the hourly sweep. If it deletes a Job before a tick sees it, the check repeats. */
 const JOB_DEFAULTS = { activeDeadlineSeconds: 4 * 3600, ttlSecondsAfterFinished: 3 * 3600 };
 
-/** A check that is due or has no result yet. */
-interface OpenCheck {
-  /** The newest of the Backups. It owns the Job. */
+interface CheckJob {
+  /** The newest of the checked Backups. */
   readonly owner: ReadyBackup;
-  readonly backups: readonly ReadyBackup[];
-  readonly request: StorageCheck;
   readonly namespace: string;
   readonly jobName: string;
+}
+
+/** A check that is due or has no result yet. */
+interface OpenCheck extends CheckJob {
+  readonly backups: readonly ReadyBackup[];
+  readonly request: StorageCheck;
 }
 
 /** The next writes of a storage check, and the artifact states that its Job reported. */
@@ -103,11 +106,11 @@ export function pendingStorageChecks(
  * Whether the check can proceed. One that is already requested needs a result even if the strategy has lost its
  * template.
  */
-export function canRun({ owner }: OpenCheck, live: Live): boolean {
+export function canRun({ owner }: CheckJob, live: Live): boolean {
   return isBeingChecked(owner) || Boolean(memberAt(strategyOf(owner.object, live)?.spec, 'checkTemplate'));
 }
 
-export function readsOfCheck(check: OpenCheck): readonly LabelledReference[] {
+export function readsOfCheck(check: CheckJob): readonly LabelledReference[] {
   const { owner } = check;
   return [
     ALL_CLASSES,
@@ -116,7 +119,7 @@ export function readsOfCheck(check: OpenCheck): readonly LabelledReference[] {
   ];
 }
 
-export function jobOfCheck({ owner, jobName }: OpenCheck, live: Live): KubeObject | undefined {
+export function jobOfCheck({ owner, jobName }: CheckJob, live: Live): KubeObject | undefined {
   return ownArtifactJobs(owner.object, 'check', live).find(({ metadata }) => metadata.name === jobName);
 }
 

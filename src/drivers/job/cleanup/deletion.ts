@@ -211,7 +211,8 @@ function startDeletions(
   return deletions;
 }
 
-function decideGroup(
+/** Decides the next step for each of a Plan's Backups that is expired or being deleted. */
+export function decideDeletions(
   group: BackupGroup,
   budget: number,
   input: OrderInput,
@@ -233,17 +234,9 @@ function decideGroup(
   return new Map([...deletions, ...startDeletions(waiting, group, capacity, input)]);
 }
 
-/** Decides the next step for each Backup that is expired or being deleted. */
-export function decideDeletions(
-  groups: readonly BackupGroup[],
-  input: OrderInput,
-): readonly (readonly [KubeObject, BackupDecision])[] {
-  let budget = input.settings.maxDeletes ?? Number.POSITIVE_INFINITY;
-  return groups.flatMap((group) => {
-    const deletions = [...decideGroup(group, budget, input)];
-    budget -= deletions.filter(
-      ([backup, { reason }]) => reason === 'DeleteStarted' && !isMarkedDeleting(backup),
-    ).length;
-    return deletions;
-  });
+/** The part of the delete budget that these decisions use. */
+export function countStarted(deletions: ReadonlyMap<KubeObject, BackupDecision>): number {
+  return [...deletions].filter(
+    ([backup, { reason }]) => reason === 'DeleteStarted' && !isMarkedDeleting(backup),
+  ).length;
 }

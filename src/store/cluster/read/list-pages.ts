@@ -85,12 +85,15 @@ function trimRecords(object: KubeObject, records: PagedListRequest['records']): 
   const { managedFields } = object.metadata;
   if (!records || !managedFields) return object;
   const trim = (entry: ManagedFieldsEntry) =>
-    records === 'edits' && isEdit(entry) ? compactEdit(entry) : statusOwner(entry);
+    records === 'edits' && isEdit(entry) ? compactEdit(entry) : statusOwner(entry, records !== 'owners');
   Object.assign(object.metadata, { managedFields: records === 'none' ? undefined : managedFields.map(trim) });
   return object;
 }
 
-function statusOwner({ manager, operation, subresource, time, fieldsV1 }: ManagedFieldsEntry): object {
+/** Without their times, the entries of neighbouring objects are equal and share their memory. */
+function statusOwner(entry: ManagedFieldsEntry, isTimed: boolean): object {
+  const { manager, operation, subresource, fieldsV1 } = entry;
+  const time = isTimed ? entry.time : undefined;
   const status = fieldsV1?.['f:status'];
   return { manager, operation, subresource, time, fieldsV1: status && { 'f:status': status } };
 }
