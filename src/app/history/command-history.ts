@@ -24,7 +24,7 @@ function problemOf(
   rows: readonly ScheduleHealth[],
 ): Required<HistoryState> | undefined {
   if (!rows.some(({ key }) => history.homes.has(keyId(key))))
-    return { state: 'missing', message: 'no tick with health has recorded a run history' };
+    return { state: 'missing', message: 'no tick keeps a run history (see health.enabled in the chart)' };
   const oldest = rows.reduce((at, { historyStaleSince = at }) => Math.min(at, historyStaleSince), Infinity);
   return oldest === Infinity
     ? undefined

@@ -85,7 +85,7 @@ describe('run restorejob with unfinished jobs on the target application', () => 
 
   test('proceeds with --despite-running, and names the application that it overwrites', async () => {
     const { code, stdout } = await restore('--target', 'Redis/sessions-staging', '--despite-running');
-    expect(stdout).toContain('It overwrites Redis sessions-staging of apps.cozystack.io.');
+    expect(stdout).toContain('It overwrites the data of Redis sessions-staging of apps.cozystack.io.');
     expect(code).toBe(0);
   });
 });

@@ -40,7 +40,7 @@ describe('run restorejob on files', () => {
     expect(made).toEqual({
       code: 0,
       stderr: '',
-      stdout: `RestoreJob tenant-shop/${NAME} was created. It overwrites Redis sessions-staging of apps.cozystack.io. To follow it: minutehand explain restorejob/${NAME} -f manifests --state state\n`,
+      stdout: `RestoreJob tenant-shop/${NAME} was created. It overwrites the data of Redis sessions-staging of apps.cozystack.io. To follow it: minutehand explain restorejob/${NAME} -f manifests --state state\n`,
     });
     const again = await restore('--target', 'Redis/sessions-staging');
     expect([again.code, again.stderr]).toEqual([
@@ -82,7 +82,7 @@ describe('run restorejob on files', () => {
     expect(code).toBe(0);
     const [said, shown = ''] = stdout.split('\n\n');
     expect(said).toBe(
-      'RestoreJob tenant-shop/undo would be created; nothing was written. It overwrites Redis sessions-staging of apps.cozystack.io.',
+      'RestoreJob tenant-shop/undo would be created; nothing was written. It overwrites the data of Redis sessions-staging of apps.cozystack.io.',
     );
     expect(parse(shown)).toEqual({
       apiVersion: 'backups.cozystack.io/v1alpha1',
@@ -231,7 +231,7 @@ describe('run restorejob on a cluster', () => {
       code: 0,
       stderr: '',
       stdout:
-        'RestoreJob shop/undo was created. It overwrites Redis staging of apps.cozystack.io. ' +
+        'RestoreJob shop/undo was created. It overwrites the data of Redis staging of apps.cozystack.io. ' +
         'To follow it: minutehand explain restorejob/undo -n shop ' +
         "--kubeconfig '/home/me/my kubeconfig' --context test\n",
     });
@@ -254,7 +254,7 @@ describe('run restorejob on a cluster', () => {
     const { stdout } = await restore('--backup', 'sessions-1', '--name', 'undo', '--dry-run=server');
     const [said, shown = ''] = stdout.split('\n\n');
     expect(said).toBe(
-      'RestoreJob shop/undo was checked by the server; nothing was stored. It overwrites Redis sessions of apps.cozystack.io.',
+      'RestoreJob shop/undo was checked by the server; nothing was stored. It overwrites the data of Redis sessions of apps.cozystack.io.',
     );
     expect(parse(shown)).toMatchObject({ kind: 'RestoreJob', spec: { backupRef: { name: 'sessions-1' } } });
   });
