@@ -21,7 +21,13 @@ export function later(a: Instant | undefined, b: Instant | undefined): Instant |
   return a > b ? a : b;
 }
 
-const RFC3339 = /^(\d{4})-(\d{2})-(\d{2})[Tt ](\d{2}):(\d{2}):(\d{2})(?:\.\d+)?([Zz]|[+-]\d{2}:\d{2})$/;
+const RFC3339 = /^\d{4}-\d{2}-\d{2}[Tt ]\d{2}:\d{2}:\d{2}(?:\.\d+)?(?:[Zz]|[+-]\d{2}:\d{2})$/;
+const ZERO = '0'.charCodeAt(0);
+
+/** Capture groups are much slower. A tick parses several timestamps per object. */
+function twoDigits(text: string, at: number): number {
+  return (text.charCodeAt(at) - ZERO) * 10 + text.charCodeAt(at + 1) - ZERO;
+}
 
 /** Days since the epoch, or NaN if there is no such date. */
 function epochDay(year: number, month: number, day: number): number {
@@ -35,9 +41,10 @@ function secondOfDay(hour: number, minute: number, second: number): number {
   return hour <= 23 && minute <= 59 && second <= 59 ? hour * 3600 + minute * 60 + second : Number.NaN;
 }
 
-function offsetSeconds(zone: string): number {
-  if (zone === 'Z' || zone === 'z') return 0;
-  const seconds = secondOfDay(Number(zone.slice(1, 3)), Number(zone.slice(4, 6)), 0);
+function offsetSeconds(text: string): number {
+  if (text.endsWith('Z') || text.endsWith('z')) return 0;
+  const zone = text.slice(-6);
+  const seconds = secondOfDay(twoDigits(zone, 1), twoDigits(zone, 4), 0);
   return zone.startsWith('-') ? -seconds : seconds;
 }
 
@@ -46,11 +53,10 @@ function offsetSeconds(zone: string): number {
  * @returns undefined for anything else: other shapes, dates that do not exist, years outside 1 to 9999
  */
 export function parseInstant(text: string): Instant | undefined {
-  const match = RFC3339.exec(text);
-  if (match === null) return undefined;
-  const part = (index: number): number => Number(match[index]);
-  const local = epochDay(part(1), part(2), part(3)) * 86_400 + secondOfDay(part(4), part(5), part(6));
-  const seconds = local - offsetSeconds(match[7] ?? '');
+  if (!RFC3339.test(text)) return undefined;
+  const day = epochDay(twoDigits(text, 0) * 100 + twoDigits(text, 2), twoDigits(text, 5), twoDigits(text, 8));
+  const time = secondOfDay(twoDigits(text, 11), twoDigits(text, 14), twoDigits(text, 17));
+  const seconds = day * 86_400 + time - offsetSeconds(text);
   return seconds >= MIN_SECONDS && seconds <= MAX_SECONDS ? (seconds as Instant) : undefined;
 }
 

@@ -90,6 +90,7 @@ export function sidecarStatuses(pod: Pod): readonly JsonObject[] {
   const sidecars = itemsAt(pod.object.spec, 'initContainers').filter(
     (one) => textMember(one, 'restartPolicy') === 'Always',
   );
+  if (sidecars.length === 0) return [];
   const names = new Set(sidecars.map((container) => textMember(container, 'name')));
   return statusList(pod, 'initContainerStatuses').filter(({ name }) => names.has(`${name}`));
 }
