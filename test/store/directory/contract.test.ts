@@ -55,7 +55,7 @@ async function directoryWorld(state: string, manifests: readonly KubeObject[]): 
     replace: (_type, key) => editFile(state, key, { resourceVersion: '900001', uid: 'uid-of-the-namesake' }),
     end: async () => {
       await store.close();
-      await rm(state, { recursive: true, force: true });
+      await rm(dirname(state), { recursive: true, force: true });
     },
   };
 }
