@@ -82,6 +82,11 @@ async function measure(
     runs['next, cold'].push(next);
     runs['diff, cold'].push(cold);
     runs['diff of one app, warm'].push(warm);
+    // A warm run is short, so its median needs more samples.
+    for (const minute of [31, 32, 33, 34]) {
+      writeFiles(cwd, world.edit(0, `${minute} 12 * * *`));
+      runs['diff of one app, warm'].push(await diff('warm'));
+    }
   }
   return Object.entries(runs).map(([subject, all]) => ({
     scenario: `Flux repository of ${apps} ${world.unit}`,
