@@ -40,6 +40,8 @@ WORKDIR /app
 COPY --from=cache /app ./
 COPY --from=cache --chown=65532:65532 /home/nonroot/cache /home/nonroot/cache
 ENV NODE_COMPILE_CACHE=/home/nonroot/cache
+# glibc's default threshold grows with each large buffer, and it then keeps the freed pages of long lists.
+ENV MALLOC_MMAP_THRESHOLD_=131072
 USER 65532:65532
 ENTRYPOINT ["/nodejs/bin/node", "/app/minutehand.mjs"]
 # One tick on the cluster that the pod runs in, with the permissions of its ServiceAccount.
