@@ -91,7 +91,6 @@ export function didYouMean(name: string, known: readonly string[]): string {
   return nearest === undefined ? '' : `; did you mean ${nearest}?`;
 }
 
-/** Keeps one item per ID: the last, in the position of the first. */
 /** Joins the notices of several clusters or overlays. */
 export function distinctNotices(results: readonly Pick<UseCaseResult, 'notices'>[]): readonly Notice[] {
   return distinctBy(

@@ -136,8 +136,8 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
     const job = result.document();
     const ref = `restorejob/${job.metadata.name}`;
     const part = parameters['into'] ?? parameters['database'];
-    const only = part ? `only the database ${part} in ` : 'the data of ';
-    const remark = result.target && ` It overwrites ${escapeText(only + referenceText(result.target))}.`;
+    const scope = part ? `only the database ${part} in ` : 'the data of ';
+    const remark = result.target && ` It overwrites ${escapeText(scope + referenceText(result.target))}.`;
     return flags.wait === undefined
       ? createdText(flags, [job], result, ref, remark)
       : awaitedText(flags, job, orderPhase(job), ref);

@@ -58,6 +58,7 @@ export function backupReads(input: DriverInput): BackupReads {
   const groups = Array.from(groupBackups(input), (group) => ({
     deletions: backupsToDelete(group),
     tests: restoreTestsOf(group, input),
+    // Keeping each check's Backups would hold those of all Plans in memory.
     checks: pendingStorageChecks(group, input).map(({ backups: _, ...job }) => job),
   }));
   const deletions = groups.flatMap((group) => group.deletions);

@@ -82,9 +82,8 @@ export function networkDoubts(
   const port = engine && PORTS[engine];
   if (!usesScripts(start) || !isShipped || !port || !memberAt(application.spec, 'template')) return [];
   const { name, namespace = '' } = application.metadata;
-  const all = (type: ResourceType): readonly KubeObject[] => {
-    return objectsIfRead(labelled({ type, namespace, labels: {} }));
-  };
+  const all = (type: ResourceType): readonly KubeObject[] =>
+    objectsIfRead(labelled({ type, namespace, labels: {} }));
   const service = all(SERVICE).find(({ metadata }) => metadata.name === (parameters['service'] || name));
   const policies = all(NETWORK_POLICY);
   return [
