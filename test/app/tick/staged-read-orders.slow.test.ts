@@ -104,7 +104,7 @@ describe('BackupJobs in a staged read', () => {
     [
       'are listed again in the namespace of a Plan with a due slot',
       [plan('gold', YESTERDAY), plan('silver', TODAY), ended],
-      ['backupjobs of gold, with status'],
+      ['backupjobs of gold, with owners'],
     ],
     [
       'cause only a list of Jobs if one is unfinished',
@@ -114,7 +114,7 @@ describe('BackupJobs in a staged read', () => {
     [
       'are listed before Jobs if both lists are needed',
       [plan('gold', YESTERDAY), backupJob('silver', 'by-hand', { phase: 'Running' })],
-      ['backupjobs of gold, with status', 'jobs of silver, with none'],
+      ['backupjobs of gold, with owners', 'jobs of silver, with none'],
     ],
   ])('%s', async (_what, objects, further) => {
     const { store, asked } = watched(memoryStore({ objects, now: NOW }));
@@ -129,7 +129,7 @@ describe('BackupJobs in a staged read', () => {
       const { store, asked } = watched(memoryStore({ objects, now }));
       await planTick(store, now, SETTINGS, 'needed');
       const swept = ['gold', 'silver'].filter((namespace) => isSweepDue(namespace, now));
-      expect(asked).toEqual([FIRST, ...(swept.length === 0 ? [] : [`backupjobs of ${swept}, with status`])]);
+      expect(asked).toEqual([FIRST, ...(swept.length === 0 ? [] : [`backupjobs of ${swept}, with owners`])]);
     }
   });
 
@@ -158,7 +158,7 @@ describe('BackupJobs in a staged read', () => {
     const inner = memoryStore({ objects: [plan('gold', YESTERDAY), BACKUP_CLASS], now: NOW });
     const { store, asked } = watched(inner, (one) => one.put(backupJob('gold', 'sudden')));
     const { changeSet } = await planTick(store, NOW, SETTINGS, 'needed');
-    expect(asked).toEqual([FIRST, 'backupjobs of gold, with status', 'jobs of gold, with none']);
+    expect(asked).toEqual([FIRST, 'backupjobs of gold, with owners', 'jobs of gold, with none']);
     const wanted = 'BackupClass daily has no strategy for Redis of apps.cozystack.io';
     expect(changeSet.works).toMatchObject([{ key: { name: 'sudden' }, state: 'failed', detail: wanted }]);
   });
