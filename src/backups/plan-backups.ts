@@ -1,6 +1,7 @@
 import type { Referents } from '#core/model/referents.ts';
 import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { backupStatus, isJobBackup } from './backup-status.ts';
@@ -30,7 +31,7 @@ export function planNameOf({ spec }: KubeObject): string | undefined {
 export function backupsIn(referents: Referents, namespace = ''): NamespaceBackups | undefined {
   const listed = referents.inNamespace(BACKUP, namespace);
   if (listed.state !== 'read') return undefined;
-  if (!indexes.has(listed.objects)) {
+  return memoized(indexes, listed.objects, () => {
     const uriUses = new Map<string | undefined, number>();
     for (const object of listed.objects) {
       const uri = textMember(backupStatus(object).artifact, 'uri');
@@ -39,9 +40,8 @@ export function backupsIn(referents: Referents, namespace = ''): NamespaceBackup
     const owners = new Set(
       listed.objects.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? []),
     );
-    indexes.set(listed.objects, { byPlan: Map.groupBy(listed.objects, planNameOf), uriUses, owners });
-  }
-  return indexes.get(listed.objects);
+    return { byPlan: Map.groupBy(listed.objects, planNameOf), uriUses, owners };
+  });
 }
 
 /** The Job driver's restorable Backups, newest first. A Backup dated in the future must not displace real ones. */

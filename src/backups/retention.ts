@@ -2,6 +2,7 @@ import type { DriverInput } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
@@ -51,6 +52,9 @@ export function sizeCollapses(
   return found;
 }
 
+/** Matching a misspelling is slow, and most Backups have the same keys. */
+const pinKeys = new Map<string, boolean>();
+
 function isPin(key: string): boolean {
   if (key === PINNED_ANNOTATION) return true;
   const name = intendedName(key) ?? '';
@@ -63,7 +67,9 @@ function isPin(key: string): boolean {
  */
 export function isPinnedBackup({ metadata: { annotations, labels } }: KubeObject): boolean {
   return [annotations, labels].some((marks) =>
-    Object.entries(marks ?? {}).some(([key, value]) => value !== 'false' && isPin(key)),
+    Object.entries(marks ?? {}).some(
+      ([key, value]) => value !== 'false' && memoized(pinKeys, key, () => isPin(key)),
+    ),
   );
 }
 

@@ -3,6 +3,7 @@ import { type Observed, objectsIfRead, objectsOf, typeId } from '#core/model/obs
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
@@ -118,13 +119,9 @@ export function inventoryOf({
     const listing = observed.get(id);
     const isPartial = listing?.state === 'read' && (listing.scope ?? listing.incomplete?.size);
     if (isLive && (listing === undefined || listing.state === 'unreadable' || isPartial)) return undefined;
-    const read = [listing, extra.get(id)].flatMap(objectsIfRead);
-    if (!known.has(id))
-      known.set(
-        id,
-        read.map(({ object }) => object),
-      );
-    return known.get(id);
+    return memoized(known, id, () =>
+      [listing, extra.get(id)].flatMap(objectsIfRead).map(({ object }) => object),
+    );
   };
   const types = [POD, CRON_JOB, ...(isLive ? [] : WORKLOAD_TYPES)];
   const running = (some: readonly Pod[]): KubeObject[] =>

@@ -11,6 +11,7 @@ import {
 import type { BaseKind } from '#core/kind/kind.ts';
 import { incompleteReason, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { CoverageReason } from './coverage.ts';
@@ -131,9 +132,9 @@ export function unknownBackupFinder(
   const unread = new Map<string, string | undefined>();
   return (key) => {
     const { namespace, name } = key;
-    if (!unread.has(namespace))
-      unread.set(namespace, kinds.map((kind) => unreadOf(kind, namespace)).find(Boolean));
-    const message = unread.get(namespace);
+    const message = memoized(unread, namespace, () =>
+      kinds.map((kind) => unreadOf(kind, namespace)).find(Boolean),
+    );
     if (message !== undefined) return { reason: 'Unreadable', message };
     const link = vague.find((one) => mayEqual(one.key.namespace, namespace) && mayEqual(one.key.name, name));
     if (link)

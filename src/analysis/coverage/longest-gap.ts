@@ -1,4 +1,5 @@
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
+import { memoized } from '#core/object/memoized.ts';
 import { ALL_MONTHS } from '#core/slot/fields.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
@@ -56,8 +57,7 @@ export function longestGapFinder(now: Instant): GapMeter {
         [seconds, shiftsGap],
       ]),
     );
-    if (!known.has(id)) known.set(id, search(plain, now));
-    const gap = known.get(id);
+    const gap = memoized(known, id, () => search(plain, now));
     return gap === undefined ? [] : [gap + Math.max(...group.map(jitterOf))];
   };
   return (triggers) => {

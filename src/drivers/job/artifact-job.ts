@@ -12,6 +12,7 @@ import type { EventDraft } from '#core/kind/kind.ts';
 import { orderCreate } from '#core/kind/order-parts.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerKeys, controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
@@ -72,12 +73,10 @@ export function ownArtifactJobs(backup: KubeObject, mode: ArtifactMode, live: Li
   const jobs = live.labelled(artifactJobsOf(backup, mode));
   const { uid } = backup.metadata;
   if (jobs.state !== 'read' || uid === undefined) return [];
-  if (!jobsByOwner.has(jobs.objects))
-    jobsByOwner.set(
-      jobs.objects,
-      Map.groupBy(jobs.objects, (job) => controllerKeys(job)[0]),
-    );
-  return jobsByOwner.get(jobs.objects)?.get(uid) ?? [];
+  const byOwner = memoized(jobsByOwner, jobs.objects, () =>
+    Map.groupBy(jobs.objects, (job) => controllerKeys(job)[0]),
+  );
+  return byOwner.get(uid) ?? [];
 }
 
 export function artifactJobName(backup: KubeObject, suffix: string): string {

@@ -1,5 +1,6 @@
 import type { RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { JOB_NAME_LABEL, type PodSelector, type Run } from '#core/run/phase.ts';
@@ -134,12 +135,10 @@ export function newRunSource(record: ForecastRecord, settings: RunSettings): Run
     read: ({ metadata: { name, namespace = '' } }, referents) => {
       const listed = referents.inNamespace(type, namespace);
       if (listed.state !== 'read') return listed;
-      if (!indexes.has(listed.objects))
-        indexes.set(
-          listed.objects,
-          Map.groupBy(listed.objects, (run) => shortened(String(namesOf(run)[0]))),
-        );
-      const own = indexes.get(listed.objects)?.get(shortened(name)) ?? [];
+      const index = memoized(indexes, listed.objects, () =>
+        Map.groupBy(listed.objects, (run) => shortened(String(namesOf(run)[0]))),
+      );
+      const own = index.get(shortened(name)) ?? [];
       return {
         state: 'read',
         runs: own.map((run) => readRun(run, settings)).filter(({ phase }) => phase !== 'inert'),

@@ -3,6 +3,7 @@
 import { type Chart, type Inventory, isChart, isUncertain, keyIn } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
 import { keyOf } from '#core/object/key.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { fieldsAt } from '#operators/forecast/paths.ts';
 
@@ -149,13 +150,11 @@ const found = new WeakMap<Inventory, Map<string, readonly Provider[] | undefined
 export function providersOf(target: Target, inventory: Inventory): readonly Provider[] | undefined {
   const { group, kind, program, values, matches, except } = target;
   const id = [group, kind, program, values, matches, except].join(' ');
-  const known = found.get(inventory) ?? new Map<string, readonly Provider[] | undefined>();
-  found.set(inventory, known);
+  const known = memoized(found, inventory, () => new Map());
   const fits = ({ source }: Provider): boolean =>
     (matches === undefined || matchesIn(source, matches).length > 0) &&
     (except === undefined || matchesIn(source, except).length === 0);
-  if (!known.has(id)) known.set(id, search(target, inventory)?.filter(fits));
-  return known.get(id);
+  return memoized(known, id, () => search(target, inventory)?.filter(fits));
 }
 
 const byName = new WeakMap<readonly Provider[], ReadonlyMap<string, readonly Provider[]>>();

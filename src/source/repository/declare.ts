@@ -2,11 +2,12 @@
  * Building blocks for declaring other tools' objects. A missing or null field is empty, and other fields are ignored.
  * Scalars are read leniently, because variables and templates can change their type.
  */
+
 import * as z from 'zod/mini';
 import { isObject } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { buildFailed } from './errors.ts';
-import { memoized } from './fields.ts';
 
 function orElse<T extends z.ZodMiniType>(empty: Json, schema: T) {
   return z.pipe(

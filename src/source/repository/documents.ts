@@ -1,5 +1,6 @@
 import { parse } from 'yaml';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { KINDS_WITHOUT_RUNS, parseIfYaml } from '#source/comparable.ts';
 import { defaultLimits } from '#source/limits.ts';
@@ -9,7 +10,7 @@ import { parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
 import { buildFailed } from './errors.ts';
-import { mapAt, memoized, textAt } from './fields.ts';
+import { mapAt, textAt } from './fields.ts';
 import { digest, type Workspace } from './workspace.ts';
 
 export interface DocumentOrigin {

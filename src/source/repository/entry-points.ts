@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { memoized } from '#core/object/memoized.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
@@ -17,7 +18,7 @@ import { ancestors, type Checkout, chartOf, isTestData, isWithin, joinPaths } fr
 import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
 import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
 import { catchUnresolvable } from './errors.ts';
-import { at, memoized, textAt, textsAt } from './fields.ts';
+import { at, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
 import { pathInBootstrapArtifact } from './flux/sources.ts';
 import type { RenderOutput, RenderStep, Scope } from './rendered-object.ts';

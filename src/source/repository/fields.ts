@@ -53,11 +53,3 @@ export function deepMerge(base: JsonObject, patch: JsonObject): JsonObject {
   ]);
   return { ...base, ...Object.fromEntries(entries) };
 }
-
-export function memoized<K, V>(cache: Map<K, V>, key: K, compute: () => V): V {
-  const known = cache.get(key);
-  if (known !== undefined || cache.has(key)) return known as V;
-  const value = compute();
-  cache.set(key, value);
-  return value;
-}

@@ -1,9 +1,10 @@
 import { builtInResource } from '#core/object/built-in-resources.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { parseMap, type RenderedDocument } from './documents.ts';
-import { deepMerge, mapAt, memoized, omit, textAt } from './fields.ts';
+import { deepMerge, mapAt, omit, textAt } from './fields.ts';
 import { substitute } from './flux/substitute.ts';
 import type { RenderedObject } from './rendered-object.ts';
 import type { Workspace } from './workspace.ts';

@@ -1,9 +1,10 @@
 import { leavesOf } from '#core/model/unresolved.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
 import { type DataDocument, parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
-import { at, memoized } from './fields.ts';
+import { at } from './fields.ts';
 import type { RenderedObject } from './rendered-object.ts';
 
 /** Traces rendered objects back to the lines that a person would edit. */

@@ -1,6 +1,7 @@
 import pLimit, { type LimitFunction } from 'p-limit';
 import { manifestFaults } from '#core/model/manifest.ts';
 import { isTimingLeaf, leavesOf } from '#core/model/unresolved.ts';
+import { memoized } from '#core/object/memoized.ts';
 import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import { planApplicationRender } from './argo-cd/application.ts';
@@ -13,7 +14,7 @@ import {
   shouldCollect,
 } from './documents.ts';
 import { buildFailed, catchUnresolvable, RepositoryError, Unresolvable } from './errors.ts';
-import { memoized, pick } from './fields.ts';
+import { pick } from './fields.ts';
 import { planHelmReleaseRender } from './flux/helm-release.ts';
 import { planKustomizationRender } from './flux/kustomization.ts';
 import { planResourceSetRender } from './flux/resource-set.ts';

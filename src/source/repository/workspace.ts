@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import pLimit from 'p-limit';
+import { memoized } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type ProgramOptions, runProgram } from '#source/run-program.ts';
 import { openResultCache } from './builders/result-cache.ts';
 import type { Checkout } from './checkout.ts';
 import { buildFailed, RepositoryError } from './errors.ts';
-import { memoized } from './fields.ts';
 
 export const MAX_DEPTH = 32;
 const TIMEOUT_MS = 120_000;

@@ -1,5 +1,7 @@
 /** Finds the values files of the charts in a repository by their content, and the order in which they are layered. */
+
 import { posix } from 'node:path';
+import { memoized } from '#core/object/memoized.ts';
 import { isValuesVariant } from '#source/repository/builders/helm.ts';
 import {
   ancestors,
@@ -11,7 +13,6 @@ import {
   joinPaths,
 } from '#source/repository/checkout.ts';
 import { ENVIRONMENT_WORD } from '#source/repository/clusters.ts';
-import { memoized } from '#source/repository/fields.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
 
 type Context = Pick<WalkContext, 'checkout' | 'workspace' | 'isExcluded'>;

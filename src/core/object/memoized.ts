@@ -1,0 +1,11 @@
+interface Cache<K, V> {
+  has(key: K): boolean;
+  get(key: K): V | undefined;
+  set(key: K, value: V): unknown;
+}
+
+/** Returns the value that a Map or WeakMap has for the key. Computes and stores it first, if there is none. */
+export function memoized<K, V>(cache: Cache<K, V>, key: K, compute: () => V): V {
+  if (!cache.has(key)) cache.set(key, compute());
+  return cache.get(key) as V;
+}
