@@ -88,8 +88,12 @@ export async function siteOf(spec: ImageSpec) {
         REDISCLI_AUTH: restricted ? 'pass' : PASSWORD,
       } as Record<string, string>,
       /** Redis's own digest of all keys and values, and what it leaves out. The scripts do not use it. */
-      state: () =>
-        send('debug digest', 'pexpiretime expiring', 'xpending stream3 workers', 'function list withcode'),
+      state: async () => {
+        const keys = await send('debug digest', 'pexpiretime expiring', 'xpending stream3 workers');
+        // Redis lists its libraries in the order of a hash table, which can change when they are loaded again.
+        const libraries = (await send('function list withcode')).split(/^\d+\) /m).map((one) => one.trim());
+        return [keys, ...libraries.sort()].join('\n');
+      },
       shows: (text: string) =>
         until(`INFO shows ${text}`, async () => (await send('info')).includes(text) || undefined),
       stop: () => running.stop('SIGKILL'),
