@@ -6,6 +6,9 @@ interface Cache<K, V> {
 
 /** Returns the value that a Map or WeakMap has for the key. Computes and stores it first, if there is none. */
 export function memoized<K, V>(cache: Cache<K, V>, key: K, compute: () => V): V {
-  if (!cache.has(key)) cache.set(key, compute());
-  return cache.get(key) as V;
+  const known = cache.get(key);
+  if (known !== undefined || cache.has(key)) return known as V;
+  const value = compute();
+  cache.set(key, value);
+  return value;
 }

@@ -162,7 +162,8 @@ const byName = new WeakMap<readonly Provider[], ReadonlyMap<string, readonly Pro
 /** Narrows a list of `providersOf` to those whose name may be that of the key. */
 export function candidatesFor(all: readonly Provider[], key: ObjectKey | undefined): readonly Provider[] {
   if (!key?.name) return all;
-  const index = byName.get(all) ?? Map.groupBy(all, ({ key: { name } }) => (isUncertain(name) ? '' : name));
-  byName.set(all, index);
+  const index = memoized(byName, all, () =>
+    Map.groupBy(all, ({ key: { name } }) => (isUncertain(name) ? '' : name)),
+  );
   return index.has('') ? all : (index.get(key.name) ?? []);
 }

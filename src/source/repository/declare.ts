@@ -59,8 +59,7 @@ function safeParseCached<T extends z.ZodMiniType>(
   value: Json | undefined,
 ): z.util.SafeParseResult<z.output<T>> {
   if (!isObject(value)) return schema.safeParse(value);
-  const known = results.get(value) ?? new Map();
-  results.set(value, known);
+  const known = memoized(results, value, () => new Map());
   return memoized(known, schema, () => schema.safeParse(value));
 }
 
