@@ -100,7 +100,7 @@ describeOnServer(
         expect(await names('cronjobs')).toEqual(['cronjob.batch/minutehand']);
         const image = 'jsonpath={.spec.jobTemplate.spec.template.spec.containers[*].image}';
         expect(await kubectl('get', '-n', 'minutehand', 'cronjob/minutehand', '-o', image)).toBe(
-          'registry.example/minutehand:0.4.0',
+          'registry.example/minutehand:0.5.0',
         );
       },
       PATIENCE,

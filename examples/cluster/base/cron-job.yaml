@@ -52,7 +52,7 @@ spec:
               type: RuntimeDefault
           containers:
             - name: tick
-              image: minutehand:0.4.0
+              image: minutehand:0.5.0
               args: [reconcile, --config, /config/config.yaml]
               # Also show the error in the pod's status.
               terminationMessagePolicy: FallbackToLogsOnError
