@@ -5,3 +5,10 @@ description: "Declarative reconciler for scheduled work on Kubernetes: a process
   that starts every minute, creates the runs that are due and exits."
 version: 0.5.0
 appVersion: 0.5.0
+dependencies:
+  - name: backup-class-crd
+    version: 1.0.0
+    condition: crds.backupClass,rbac.create
+  - name: job-backup-strategy-crd
+    version: 1.0.0
+    condition: crds.jobBackupStrategy,rbac.create

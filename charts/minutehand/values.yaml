@@ -67,7 +67,7 @@ backups:
   # priorityClassName, imagePullSecrets, securityContext, labels, annotations, env, caBundle, workVolume and
   # activeDeadlineSeconds.
   pods: {}
-  # Each class has a type and an image, and can have its own parameters and pods. null removes a class.
+  # Each class has a type and an image, and can have its own parameters and pods. enabled: false removes a class.
   # The types are postgres, redis, mariadb, mysql, sqlite and command.
   classes:
     postgres-14: { type: postgres, image: "docker.io/library/postgres:14" }
@@ -121,7 +121,12 @@ admissionPolicies:
   objects: false
 
 crds:
-  # Install only the groups that no operator provides. An uninstall keeps the CRDs.
+  # The chart always installs the CRDs of BackupClass and JobBackupStrategy, unless rbac.create is false. These two
+  # values override that. On Cozystack, set backupClass to false before you install or upgrade.
+  # backupClass: true
+  # jobBackupStrategy: true
+
+  # Also install the CRDs of these groups, unless an operator provides them. An uninstall keeps all CRDs.
   install: false
   groups:
     - backups.cozystack.io

@@ -71,7 +71,10 @@ const CREATES: Readonly<Record<string, string>> = {
 function define(): void {
   test('installs on an empty cluster, and a tick succeeds', async () => {
     await install('');
-    expect(await names('crd')).toEqual([]);
+    expect(await names('crd')).toEqual([
+      expect.stringContaining('/backupclasses.'),
+      expect.stringContaining('/jobbackupstrategies.'),
+    ]);
     await tick();
   });
 

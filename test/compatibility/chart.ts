@@ -36,7 +36,7 @@ function classSettings({ application, parameters }) {
 async function renderedFacts(root: string, values: string): Promise<Facts> {
   const { stdout } = await execa({
     cwd: root,
-  })`helm template minutehand charts/minutehand -n minutehand --kube-version 1.34.0 -f ${values}`;
+  })`helm template minutehand charts/minutehand -n minutehand --kube-version 1.34.0 --include-crds -f ${values}`;
   const objects = parseAllDocuments(stdout).flatMap((document) => document.toJS() ?? []);
   return Object.fromEntries(
     objects.map((object) => [

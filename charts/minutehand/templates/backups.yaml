@@ -10,7 +10,7 @@
 {{- end }}
 
 {{- range $name, $class := $backups.classes }}
-{{- if $class }}
+{{- if and $class (dig "enabled" true ($class | default dict)) }}
 {{- $type := get $source.types $class.type }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
 {{- $pods := mergeOverwrite dict (deepCopy ($backups.pods | default dict)) (deepCopy ($class.pods | default dict)) }}
@@ -25,7 +25,7 @@
 {{- range $backups.applications }}
 {{- $entries = append $entries (dict "application" (pick . "apiGroup" "kind") "strategyRef" $strategy "parameters" $parameters) }}
 {{- end }}
-{{- $_ := set $classes $name (dict "strategies" $entries | toYaml) }}
+{{- $_ := set $classes $name (dict "strategies" $entries) }}
 {{- end }}
 {{- end }}
 
@@ -33,7 +33,7 @@
 {{- range $name, $spec := $source.strategies }}
 {{- $scripts := dict }}
 {{- range $spec.scripts }}{{ $_ := set $scripts . ($.Files.Get (print "scripts/" .)) }}{{ end }}
-{{- $_ := set $strategies $name (set $spec "scripts" $scripts | toYaml | replace $source.defaults.storageImage $backups.storageImage) }}
+{{- $_ := set $strategies $name (set $spec "scripts" $scripts | toYaml | replace $source.defaults.storageImage $backups.storageImage | fromYaml) }}
 {{- end }}
 
 {{- if $.Values.rbac.create }}
@@ -45,7 +45,18 @@
 {{- end }}
 {{- end }}
 
-{{- include "minutehand.customResources" (dict "root" $ "apiVersion" "backups.cozystack.io/v1alpha1" "kind" "BackupClass" "specs" $classes) }}
-{{- /* More copies of the strategies would not fit Helm's record of 1 MiB. Ticks find this deadline invalid, and wait. */}}
-{{- $placeholder := "{ activeDeadlineSeconds: 9007199254740992, template: { spec: { containers: [{}] } } }" }}
-{{- include "minutehand.customResources" (dict "root" $ "apiVersion" "jobdriver.backups.cozystack.io/v1alpha1" "kind" "JobBackupStrategy" "specs" $strategies "placeholder" $placeholder) }}
+{{- $specs := dict "backups.cozystack.io/v1alpha1/BackupClass" $classes "jobdriver.backups.cozystack.io/v1alpha1/JobBackupStrategy" $strategies }}
+{{- include "minutehand.checkCozystack" . }}
+{{- /* Without rbac.create, Helm may be limited to a namespace. */}}
+{{- if or $strategies .Values.rbac.create }}{{ include "minutehand.checkUpdates" (dict "root" $ "specs" $specs) }}{{ end }}
+{{- range $api, $byName := $specs }}
+{{- range $name, $spec := $byName }}
+---
+apiVersion: {{ dir $api }}
+kind: {{ base $api }}
+{{ include "minutehand.metadata" (dict "root" $ "name" $name "labels" (dict "app.kubernetes.io/component" "backups")) }}
+  annotations:
+    kustomize.toolkit.fluxcd.io/substitute: disabled
+spec: {{- toYaml $spec | nindent 2 }}
+{{- end }}
+{{- end }}

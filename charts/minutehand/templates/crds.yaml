@@ -1,48 +1,50 @@
+{{- /* Renders the CRDs that the values need and nobody else provides. The subcharts install two more from crds/. */}}
 {{- $backups := include "minutehand.destination" . }}
-{{- $looksUp := include "minutehand.looksUpBackups" . }}
-{{- $installed := list }}
-{{- $previous := lookup "v1" "ConfigMap" .Release.Namespace "minutehand-crds" | dig "data" "names" "" | splitList " " | compact }}
-{{- if or .Values.crds.install $looksUp }}
+{{- $rendered := list }}
+{{- $toApply := list }}
+{{- $previous := lookup "v1" "ConfigMap" .Release.Namespace "minutehand-crds" | dig "data" "names" "" | splitList " " }}
+{{- $oldVersion := lookup "v1" "ConfigMap" .Release.Namespace "minutehand" | dig "metadata" "labels" "app.kubernetes.io/version" "" }}
+
 {{- range .Files.Get "files/crds.yaml" | fromYamlArray }}
-{{- $wanted := and $.Values.crds.install (has .spec.group $.Values.crds.groups) }}
-{{- if and $looksUp (not $wanted) (hasSuffix "backups.cozystack.io" .spec.group) }}
-{{- /* Backups install the CRDs that nobody else provides. A rendering without a cluster sees only the API groups. */}}
-{{- $existing := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" .metadata.name }}
-{{- $ofCozystack := and (eq .spec.group "backups.cozystack.io") ($.Capabilities.APIVersions.Has "strategy.backups.cozystack.io/v1alpha1") }}
-{{- /* They stay in the release without backups too, because Helm 3 cannot roll back to an object that it has let go. */}}
-{{- $wanted = and (not $ofCozystack) (or (include "minutehand.owns" (dict "root" $ "object" $existing)) (and $backups (not $existing))) }}
-{{- /* Earlier charts kept no list. A CRD that was replaced has lost its owner, but still names Helm as a field manager. */}}
-{{- if and $.Release.IsUpgrade (not $ofCozystack) (not (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $existing)) }}
-{{- range dig "metadata" "managedFields" list $existing }}
-{{- if hasPrefix "helm" .manager }}{{ $previous = append $previous $existing.metadata.name }}{{ end }}
+{{- $name := .crd.metadata.name }}
+{{- $isListed := and $.Values.crds.install (has .crd.spec.group $.Values.crds.groups) }}
+{{- $isNeeded := or $isListed (and $backups .forBackups) }}
+{{- /* Argo CD cannot look a CRD up, but it sees an API that only the operator serves. */}}
+{{- $hasOperator := $.Capabilities.APIVersions.Has .operatorApi }}
+{{- $isInSubchart := or (hasKey $.Subcharts .subchart) (hasKey $.Values.crds .condition) }}
+{{- $live := dict }}
+{{- if or $isNeeded (has $name $previous) (and .forBackups $.Values.rbac.create) }}{{ $live = lookup .crd.apiVersion .crd.kind "" $name }}{{ end }}
+{{- $isOwned := include "minutehand.owns" (dict "root" $ "object" $live) }}
+
+{{- /* An upgrade ignores crds/. Only a cluster lists subresources such as Scale: helm template and Argo CD do not. */}}
+{{- if and $backups .subchart ($.Capabilities.APIVersions.Has "apps/v1/Scale") (not $isOwned) }}
+{{- $isMissing := and (not $live) (or $.Release.IsUpgrade (not (hasKey $.Subcharts .subchart))) }}
+{{- $isOld := and $live (hasPrefix "jobbackupstrategies" $name) (not (contains "planParameters" (toJson $live))) }}
+{{- if or $isMissing $isOld }}{{ $toApply = append $toApply .file }}{{ end }}
 {{- end }}
-{{- end }}
-{{- if and $backups (not $wanted) (eq .spec.names.kind "JobBackupStrategy") (not (contains "planParameters" (toJson $existing))) }}
-{{- fail (printf "the CRD %s is too old for these backups; run kubectl apply --server-side -f policies/crd/jobdriver.backups.cozystack.io_jobbackupstrategies.yaml" .metadata.name) }}
-{{- end }}
-{{- end }}
-{{- if $wanted }}
-{{- $installed = append $installed .metadata.name }}
-{{- /* Deleting a CRD deletes all of its objects. */}}
-{{- $_ := set .metadata "annotations" (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Delete=false,Prune=false") }}
+
+{{- /* A backup CRD stays in the release, because Helm 3 cannot roll back to an object that it has let go. */}}
+{{- $stays := and $isOwned (or $isListed .forBackups) }}
+{{- if and (not $hasOperator) (or $stays (and $isNeeded (not $live) (not $isInSubchart))) }}
+{{- $rendered = append $rendered $name }}
 ---
-{{ toYaml . }}
+{{ toYaml .crd }}
+{{- else if $live }}
+{{- /* Charts before 0.4.0 kept no list. A CRD of theirs that was replaced still names Helm as a field manager. */}}
+{{- $wasUnlisted := and (regexMatch "^0\\.[23]\\." $oldVersion) (or $isListed (not $hasOperator)) (contains `"manager":"helm` (toJson $live.metadata)) }}
+{{- /* Helm deletes a CRD that leaves the release unless the live object says "keep". Replacing a CRD removes that. */}}
+{{- if and (or (has $name $previous) $wasUnlisted) (ne (dig "annotations" "helm.sh/resource-policy" "" $live.metadata) "keep") }}
+{{- fail (printf "the CRD %s was replaced, and this upgrade would delete it with all its objects; run kubectl annotate crd %s helm.sh/resource-policy=keep" $name $name) }}
 {{- end }}
 {{- end }}
 {{- end }}
 
-{{- /* Helm deletes a CRD that leaves the release unless the live object says "keep". Replacing a CRD removes that. */}}
-{{- range $previous }}
-{{- $leaving := and (not (has . $installed)) (lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" .) }}
-{{- if and $leaving (ne (dig "metadata" "annotations" "helm.sh/resource-policy" "" $leaving) "keep") }}
-{{- fail (printf "the CRD %s was replaced, and this upgrade would delete it with all its objects; run kubectl annotate crd %s helm.sh/resource-policy=keep" . .) }}
-{{- end }}
-{{- end }}
-{{- if and $installed (include "minutehand.onCluster" .) }}
+{{- with $toApply }}{{ fail (print "backups need CRDs that are missing or too old; in Minutehand's repository, run kubectl apply --server-side --force-conflicts -f " (join " -f " .)) }}{{ end }}
+{{- with $rendered }}
 ---
 apiVersion: v1
 kind: ConfigMap
-{{ include "minutehand.metadata" (dict "root" $ "name" "minutehand-crds" "namespace" .Release.Namespace) }}
+{{ include "minutehand.metadata" (dict "root" $ "name" "minutehand-crds" "namespace" $.Release.Namespace) }}
 data:
-  names: {{ join " " $installed | quote }}
+  names: {{ join " " . | quote }}
 {{- end }}

@@ -1,4 +1,5 @@
 {{- if .Values.rbac.create }}
+{{- include "minutehand.checkNamespaces" . }}
 {{- $config := include "minutehand.config" . | fromYaml }}
 {{- $prefix := include "minutehand.prefix" . }}
 {{- $source := .Files.Get "files/rbac.yaml" | fromYaml }}

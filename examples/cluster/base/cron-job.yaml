@@ -17,6 +17,8 @@ spec:
     spec:
       # Ends a Job whose pod never reaches a node. This deadline deletes the pod.
       activeDeadlineSeconds: 110
+      # Alerts on failed Jobs, such as KubeJobFailed, fire for as long as the Job exists, after 15 minutes.
+      ttlSecondsAfterFinished: 600
       # The next tick serves as the retry.
       backoffLimit: 0
       podFailurePolicy:

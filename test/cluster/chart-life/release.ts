@@ -1,9 +1,13 @@
 import { execa } from 'execa';
-import { expect, onTestFinished } from 'vitest';
+import { beforeEach, describe, expect, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
+import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { request } from '#test/cluster/support/request.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { HELM } from '#test/support/helm.ts';
+import { otherVersion } from '#test/support/other-version.ts';
 
 export const CURRENT = 'charts/minutehand';
 /** Made with `git archive COMMIT:charts`. */
@@ -11,9 +15,27 @@ export const released = (version: string) => `test/fixtures/released-charts/${ve
 
 export const CLASSES = '/apis/backups.cozystack.io/v1alpha1/backupclasses';
 export const STRATEGIES = '/apis/jobdriver.backups.cozystack.io/v1alpha1/jobbackupstrategies';
+export const BACKUPS = '/apis/backups.cozystack.io/v1alpha1/backups';
+export const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const CONFIG = '/api/v1/namespaces/minutehand/configmaps?fieldSelector=metadata.name=minutehand';
 const NAME = ['minutehand', '--namespace=minutehand'];
 const VALUES = ['--set=image.repository=registry.example/minutehand', '--values=-'];
+
+export const FIRST = 'backups: { bucket: first }';
+export const SECOND = `backups: { bucket: second, storageImage: mirror.example/rclone,
+  parameters: { encryptionSecret: key }, classes: { sqlite: { enabled: false } } }`;
+export const NONE = 'suspend: false';
+
+const BACKUP = {
+  apiVersion: 'backups.cozystack.io/v1alpha1',
+  kind: 'Backup',
+  metadata: { name: 'stored', namespace: 'default' },
+  spec: {
+    applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name: 'db' },
+    strategyRef: { kind: 'JobBackupStrategy', name: 'postgres-s3' },
+    takenAt: '2026-11-29T03:00:00Z',
+  },
+};
 
 /** The server adds the default of `backoffLimit`. */
 const contentOf = (objects) =>
@@ -31,13 +53,14 @@ async function rendered(program: string, values: string) {
     const { stdout } = await execa(program, ['template', ...NAME, CURRENT, ...VALUES], { input: values });
     const wanted = /^kind: (BackupClass|JobBackupStrategy|ConfigMap)$/m;
     const documents = `${stdout}\n`.split(/^---$/m).filter((text) => wanted.test(text));
-    renderings.set(values, contentOf(documents.map((text) => parse(text))));
+    const objects = documents.map((text) => parse(text));
+    renderings.set(values, contentOf(objects.filter(({ metadata }) => metadata.name !== 'minutehand-crds')));
   }
   return renderings.get(values);
 }
 
 /** Starts an empty server for this test, and returns the commands for a release on it. */
-export async function newRelease(program: string) {
+async function newRelease(program: string) {
   const server = await startApiServer();
   onTestFinished(server.stop);
   const log: string[] = [];
@@ -54,8 +77,9 @@ export async function newRelease(program: string) {
     return all;
   }
   async function deploy(chart: string, values: string, ...flags: string[]) {
-    // As in the guide, wait for new CRDs. Waiting in every revision would only take time.
-    const wait = (await request(server, 'GET', CLASSES)).status === 404 ? ['--wait'] : [];
+    // The hooks of earlier charts need their new CRDs to be served.
+    const needsWait = chart !== CURRENT && (await request(server, 'GET', CLASSES)).status === 404;
+    const wait = needsWait ? ['--wait'] : [];
     return helm('upgrade', [chart, '--install', '--create-namespace', ...wait, ...VALUES, ...flags], values);
   }
 
@@ -65,6 +89,33 @@ export async function newRelease(program: string) {
     for (const name of Object.keys(found)) expect(found[name], log.join('\n')).toEqual(wanted[name]);
   }
 
+  /** The uid of each class and strategy, by name. */
+  async function uids() {
+    const objects = [...(await list(CLASSES)), ...(await list(STRATEGIES))];
+    return Object.fromEntries(objects.map(({ metadata }) => [metadata.name, metadata.uid]));
+  }
+
+  /** Upgrades, or returns the command with which the chart stops. Then it checks that nothing has changed. */
+  async function upgradeOrStop(values: string, ...flags: string[]): Promise<string | undefined> {
+    const before = await live();
+    const error = await deploy(CURRENT, values, ...flags).then(
+      () => undefined,
+      (failure) => failure,
+    );
+    if (error === undefined) return expectLive(values).then(() => undefined);
+    const [, command] = /run ((?:kubectl|helm) .*)/.exec(error.message) ?? [];
+    if (command === undefined) throw error;
+    expect(await live()).toEqual(before);
+    return command;
+  }
+
+  async function follow(command: string) {
+    log.push(command);
+    const [name, ...words] = command.split(' ');
+    if (name === 'kubectl') await mustKubectl(server, words);
+    else await execa(program, [...words, '--kubeconfig', server.kubeconfig]);
+  }
+
   return {
     kubeconfig: server.kubeconfig,
     kubectl,
@@ -72,7 +123,20 @@ export async function newRelease(program: string) {
     live,
     helm,
     deploy,
-    expectLive,
+    uids,
+    /** Runs the one command that the chart asks for, if any, and returns it. */
+    async upgradeAsTold(values: string, ...flags: string[]) {
+      const command = await upgradeOrStop(values, ...flags);
+      if (command === undefined) return undefined;
+      await follow(command);
+      expect(await upgradeOrStop(values, ...flags), log.join('\n')).toBeUndefined();
+      return command;
+    },
+    async storeBackup() {
+      await kubectl('wait crd/backups.backups.cozystack.io --for=condition=Established');
+      await kubectl('create -f -', BACKUP);
+      return until('the Backup is listed', async () => (await list(BACKUPS))[0]);
+    },
     /** Like the next two, this compares the cluster with the values afterwards. */
     upgrade: (values: string, ...flags: string[]) =>
       deploy(CURRENT, values, ...flags).then(() => expectLive(values)),
@@ -83,3 +147,21 @@ export async function newRelease(program: string) {
 }
 
 export type Release = Awaited<ReturnType<typeof newRelease>>;
+
+/** Defines the tests once for each major version of Helm. Each test gets an empty server. */
+export function describeWithEachHelm(title: string, define: (major: number, current: () => Release) => void) {
+  const programs = [
+    [3, otherVersion('helm-3', 'helm')],
+    [4, HELM],
+  ] as const;
+  describe.skipIf(missingReason(readAssets()))(`${title} (needs npm run cluster:setup)`, () => {
+    for (const [major, program] of programs)
+      describe.skipIf(!program)(`with Helm ${major}`, () => {
+        let release: Release;
+        beforeEach(async () => {
+          release = await newRelease(program);
+        });
+        define(major, () => release);
+      });
+  });
+}

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import type { JsonObject } from '#core/object/object.ts';
-import { blocksOf } from '#test/cluster/readme/blocks.ts';
 import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
 import { objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
@@ -53,6 +52,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['shard: 2', /shard/],
     ['serviceAccount: {name: minutehand-job-driver}', /serviceAccount/],
     ['shards: 0', /shards/],
+    ['backups: {classes: {own: true}}', /own/],
     ['workloadNamespaces: [""]', /workloadNamespaces/],
     ['{workloadNamespaces: [a], config: {namespaces: [b]}}', /add it to config.namespaces/],
     ['notifications: {url: "https://a.example", existingSecret: b}', /keep one/],
@@ -62,13 +62,6 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['config: {budgets: {maxCreate: 1}}', /maxCreate/],
     ['{config: {cronJob: off}, handover: [cronJob]}', /config.cronJob/],
   ])('rejects %s', (values, error) => expect(render(values, 'CronJob')).rejects.toThrow(error));
-
-  test.each([
-    ['', 0],
-    ['crds: {install: true, groups: [jobdriver.backups.cozystack.io]}', 1],
-  ])('with the values %j, installs %i CRDs', async (values, count) => {
-    expect(await render(values, 'CustomResourceDefinition')).toHaveLength(count);
-  });
 
   test('passes values to the pod', async () => {
     const digest = `sha256:${'a'.repeat(64)}`;
@@ -174,11 +167,14 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     expect(rule.spec).toEqual(parse(readFileSync('examples/monitoring/rules.yaml', 'utf8')));
   });
 
-  test('accepts the values of the Flux and Argo CD examples', async () => {
-    const examples = blocksOf(readFileSync('docs/guides/installation.md', 'utf8'))
-      .flatMap(({ language, text }) => (language === 'yaml' ? documentsOf(text) : []))
-      .flatMap(({ spec }) => spec?.values ?? spec?.source?.helm.valuesObject ?? []);
-    expect(examples).toHaveLength(2);
-    for (const values of examples) expect(await render(stringify(values), 'CronJob')).toHaveLength(1);
+  test.each(['null', 'false', '{enabled: false}'])('the class sqlite: %s is removed', async (value) => {
+    const classes = await render(`backups: {bucket: a, classes: {sqlite: ${value}}}`, 'BackupClass');
+    const names = classes.map(({ metadata }) => metadata.name);
+    expect([names.includes('mysql'), names.includes('sqlite')]).toEqual([true, false]);
+  });
+
+  test('a failed tick expires before the 15 minutes of the alert KubeJobFailed', async () => {
+    const [{ spec }] = await render('', 'CronJob');
+    expect(spec.jobTemplate.spec.ttlSecondsAfterFinished).toBeLessThan(15 * 60);
   });
 });

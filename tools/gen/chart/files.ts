@@ -4,6 +4,7 @@ import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
 import { compactYaml } from '#tools/gen/strategies.ts';
 import { chartBackups } from './backups.ts';
+import { chartCrds, dependencyOn, SUBCHARTS, subchartCrd, subchartFile } from './crds.ts';
 import { chartRbac } from './rbac.ts';
 import { valuesSchema } from './values-schema.ts';
 
@@ -28,17 +29,18 @@ function admissionPolicies(forAccount: boolean): string {
 export const CHART: readonly Generated[] = [
   file('Chart.yaml', 'package.json', (source) => {
     const { name, description, version } = JSON.parse(read(source));
-    return stringify({ apiVersion: 'v2', name, description, version, appVersion: version });
+    const dependencies = SUBCHARTS.map(dependencyOn);
+    return stringify({ apiVersion: 'v2', name, description, version, appVersion: version, dependencies });
   }),
   file('values.schema.json', 'values-schema.ts', () => `${JSON.stringify(valuesSchema(), undefined, 2)}\n`),
   file('files/rbac.yaml', 'policies/rbac', () => stringify(chartRbac())),
   file('files/admission-account.yaml', 'policies/admission', () => admissionPolicies(true)),
   file('files/admission-objects.yaml', 'policies/admission', () => admissionPolicies(false)),
-  file('files/crds.yaml', 'policies/crd', () =>
-    policyFiles('crd')
-      .map(({ documents }) => `- ${JSON.stringify(documents[0])}\n`)
-      .join(''),
-  ),
+  file('files/crds.yaml', 'policies/crd', chartCrds),
+  ...SUBCHARTS.flatMap((subchart) => [
+    file(`charts/${subchart.name}/Chart.yaml`, 'tools/gen/chart/crds.ts', () => subchartFile(subchart)),
+    file(`charts/${subchart.name}/crds/crd.yaml`, 'policies/crd', () => subchartCrd(subchart)),
+  ]),
   file('files/backups.yaml', 'tools/gen/strategies.ts', () => compactYaml(chartBackups())),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),

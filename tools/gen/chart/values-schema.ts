@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { SINK_TYPES } from '#app/config/parsers.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { CLASS_TYPES } from './backups.ts';
+import { SUBCHARTS } from './crds.ts';
 import { KIND_SETTINGS, MODE_SETTINGS } from './rbac.ts';
 
 const string = { type: 'string' };
@@ -54,17 +55,20 @@ function backupsSchema(): object {
     workVolume: object,
     activeDeadlineSeconds: { type: 'integer', minimum: 1 },
   });
-  const backupClass = fields(
-    { type: { enum: Object.keys(CLASS_TYPES) }, image: string, parameters: strings, pods },
-    ['type', 'image'],
-  );
+  const type = { enum: Object.keys(CLASS_TYPES) };
+  const backupClass = {
+    ...fields({ enabled: boolean, type, image: string, parameters: strings, pods }, ['type', 'image']),
+    // Like `enabled: false`, null and false remove a class.
+    type: ['object', 'null', 'boolean'],
+    not: { const: true },
+  };
   return fields({
     bucket: { ...string, pattern: '^[^:]*$' },
     claim: string,
     storageImage: string,
     parameters: strings,
     pods,
-    classes: { ...object, additionalProperties: { ...backupClass, type: ['object', 'null'] } },
+    classes: { ...object, additionalProperties: backupClass },
     applications: list(
       fields({ apiGroup: string, kind: string, resource: string }, ['apiGroup', 'kind', 'resource']),
     ),
@@ -79,6 +83,8 @@ export function valuesSchema(): object {
         // A parent chart passes these two.
         global: object,
         enabled: boolean,
+        // Helm adds the values of each subchart.
+        ...Object.fromEntries(SUBCHARTS.map((subchart) => [subchart.name, object])),
         image: fields({
           repository: string,
           tag: string,
@@ -110,6 +116,7 @@ export function valuesSchema(): object {
         rbac: fields({ create: boolean }),
         admissionPolicies: fields({ account: boolean, objects: boolean }),
         crds: fields({
+          ...Object.fromEntries(SUBCHARTS.map(({ condition }) => [condition, boolean])),
           install: boolean,
           groups: list({ enum: [...new Set(CUSTOM_RESOURCES.map(({ resource }) => resource.group))] }),
         }),

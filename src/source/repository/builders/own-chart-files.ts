@@ -15,6 +15,8 @@ declare const IS_BUILT: true | undefined;
 export function canCheckValues(chart: string | FileContents, values: readonly string[]): boolean {
   if (typeof chart === 'string' || values.some((text) => text.includes(PLACEHOLDER_PREFIX))) return false;
   const [schema, own] = [chart.get('values.schema.json'), join(OWN_CHART, 'values.schema.json')];
-  const hasSubcharts = [...chart.keys()].some((file) => file.startsWith('charts/'));
-  return !!schema && !hasSubcharts && existsSync(own) && readFileSync(own).equals(Buffer.from(schema));
+  const mayHaveOthers = [...chart.keys()].some((file) =>
+    /^charts\/.*(?:\.tgz|values\.schema\.json)$/.test(file),
+  );
+  return !!schema && !mayHaveOthers && existsSync(own) && readFileSync(own).equals(Buffer.from(schema));
 }

@@ -1,0 +1,64 @@
+{{/* Takes root and a live object. Not empty if the object belongs to this release. */}}
+{{- define "minutehand.owns" -}}
+{{- $annotations := dig "metadata" "annotations" dict .object }}
+{{- if and (eq (get $annotations "meta.helm.sh/release-name") .root.Release.Name) (eq (get $annotations "meta.helm.sh/release-namespace") .root.Release.Namespace) }}true{{ end }}
+{{- end }}
+
+{{/* Flux uninstalls a release that failed halfway, but waits for one that cannot be rendered. A parent chart can add namespaces. */}}
+{{- define "minutehand.checkNamespaces" -}}
+{{- $wanted := concat (.Values.workloadNamespaces | default list) (.Values.config.namespaces | default list) }}
+{{- $missing := without $wanted .Release.Namespace | uniq }}
+{{- with and $missing .Chart.IsRoot (lookup "v1" "Namespace" "" "").items }}
+{{- range . }}{{ $missing = without $missing .metadata.name }}{{ end }}
+{{- range $missing }}{{ fail (printf "the namespace %s does not exist; create it, or remove it from workloadNamespaces and config.namespaces" .) }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* Argo CD and Flux apply crds/ over an existing CRD. Only Argo CD renders first, and it names every served kind. */}}
+{{- define "minutehand.checkCozystack" -}}
+{{- if and (hasKey .Subcharts "backup-class-crd") (.Capabilities.APIVersions.Has "strategy.backups.cozystack.io/v1alpha1") }}
+{{- $live := lookup "apiextensions.k8s.io/v1" "CustomResourceDefinition" "" "backupclasses.backups.cozystack.io" }}
+{{- if eq (dig "metadata" "labels" "app.kubernetes.io/part-of" "" $live) "minutehand" }}
+{{- fail "the chart's BackupClass CRD has taken the place of Cozystack's; set crds.backupClass=false, and apply Cozystack's CRD again" }}
+{{- else if and (not $live) (or (.Capabilities.APIVersions.Has "apps/v1/Deployment") (include "minutehand.destination" .)) }}
+{{- fail "Cozystack provides the BackupClass CRD, and the chart would replace it; set crds.backupClass=false" }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/*
+Takes root, and the specs of the classes and strategies by API and name. Without server-side apply, Helm patches a custom
+resource only with the difference between two of its own manifests. It would succeed and leave any other content as it is.
+*/}}
+{{- define "minutehand.checkUpdates" -}}
+{{- $release := .root.Release }}
+{{- $failedSince := "" }}
+{{- $goodRevision := 0 }}
+{{- range untilStep (sub $release.Revision 1 | int) 0 -1 }}
+{{- $record := lookup "v1" "Secret" $release.Namespace (printf "sh.helm.release.v1.%s.v%d" $release.Name .) }}
+{{- if ne (dig "metadata" "labels" "status" "" $record) "failed" }}{{ $goodRevision = . }}{{ break }}{{ end }}
+{{- $failedSince = $record.metadata.creationTimestamp }}
+{{- end }}
+
+{{- $outside := list }}
+{{- range $api, $specs := .specs }}
+{{- range and ($.root.Capabilities.APIVersions.Has $api) (lookup (dir $api) (base $api) "" "").items | default list }}
+{{- $spec := get $specs .metadata.name }}
+{{- $annotations := .metadata.annotations | default dict }}
+{{- $isApplied := and (hasPrefix "v4" $.root.Capabilities.HelmVersion.Version) (regexMatch `"manager":"helm[^"]*","operation":"Apply"` (toJson .metadata)) }}
+{{- /* The server adds the default of backoffLimit. */}}
+{{- $differs := and $spec (not $isApplied) (ne (toJson (omit .spec "backoffLimit")) (toJson $spec)) }}
+{{- $isOwned := include "minutehand.owns" (dict "root" $.root "object" .) }}
+{{- /* The first revision with backups of 0.3.0 and 0.4.0 left its objects out of the manifest. */}}
+{{- $isLeftOut := and $isOwned (hasKey $annotations "helm.sh/hook") (not (and $spec $isApplied)) }}
+{{- if or $isLeftOut (and $differs (not (hasKey $annotations "meta.helm.sh/release-name"))) }}
+{{- $outside = append $outside (print (lower .kind) "/" .metadata.name) }}
+{{- else if and $differs $failedSince $goodRevision }}
+{{- range .metadata.managedFields }}
+{{- if ge .time $failedSince }}{{ fail (printf "a failed upgrade has changed the classes or strategies, and Helm cannot patch them from there; run helm rollback %s %d -n %s" $release.Name $goodRevision $release.Namespace) }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- with $outside }}{{ fail (print "Helm cannot update classes and strategies that are not in the release's manifest; to let it create them, which keeps all Backups, run kubectl delete " (join " " .)) }}{{ end }}
+{{- end }}

@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import {
+  BACKUPS,
+  CLASSES,
+  CRDS,
+  CURRENT,
+  describeWithEachHelm,
+  FIRST,
+  NONE,
+  released,
+  SECOND,
+} from './release.ts';
+
+const REJECTED_CRON_JOB = 'resources: { limits: { memory: 1Mi } }';
+
+describeWithEachHelm('upgrades', (major, current) => {
+  test('without backups only two CRDs are installed, and turning backups on needs no command', async () => {
+    const release = current();
+    await release.upgrade(NONE);
+    const plurals = (await release.list(CRDS)).map(({ spec }) => spec.names.plural);
+    expect(plurals).toEqual(['backupclasses', 'jobbackupstrategies']);
+    await release.upgrade(SECOND);
+    expect(await release.helm('get hooks')).toBe('');
+    const live = await release.live();
+    expect(live.mysql.strategies[0].parameters).toMatchObject({ bucket: 'second', encryptionSecret: 'key' });
+    expect(JSON.stringify(live['redis-s3'])).toContain('mirror.example/rclone');
+    expect(live).not.toHaveProperty('sqlite');
+  });
+
+  test('turning backups on in a release of 0.4.0 stops with the command that adds the two CRDs', async () => {
+    const release = current();
+    await release.deploy(released('0.4.0'), NONE);
+    await release.upgrade(NONE);
+    expect(await release.upgradeAsTold(FIRST)).toMatch(
+      /^kubectl apply .*_backupclasses.*_jobbackupstrategies/,
+    );
+  });
+
+  test("an upgrade that removes a class of 0.4.0's first revision stops, and the class goes", async () => {
+    const release = current();
+    await release.deploy(released('0.4.0'), FIRST);
+    const command = await release.upgradeAsTold(SECOND);
+    expect(command).toMatch(
+      major === 4 ? /^kubectl delete backupclass\/sqlite$/ : /backupclass\/postgres-17/,
+    );
+    expect(JSON.stringify(await release.list(CLASSES))).not.toContain('helm.sh/hook');
+  });
+
+  test('after a failed upgrade has changed the bucket, an upgrade with the earlier values restores it', async () => {
+    const release = current();
+    await release.upgrade(FIRST);
+    const failing = `backups: { bucket: typo }\n${REJECTED_CRON_JOB}`;
+    await expect(release.deploy(CURRENT, failing)).rejects.toThrow('memory');
+    expect((await release.live()).mysql.strategies[0].parameters.bucket).toBe('typo');
+    const command = await release.upgradeAsTold(FIRST);
+    expect(command).toBe(major === 3 ? 'helm rollback minutehand 1 -n minutehand' : undefined);
+  });
+
+  test('an upgrade from 0.4.0 can be rolled back', async () => {
+    const release = current();
+    for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);
+    const stored = await release.storeBackup();
+    const before = await release.live();
+    await release.upgrade(SECOND);
+    await release.helm('rollback', ['2']);
+    expect(await release.live()).toEqual(before);
+    expect(await release.list(BACKUPS)).toEqual([stored]);
+  });
+});
