@@ -101,3 +101,10 @@ test.each([
     expect(stdout + stderr, command).toContain(shown);
   }
 });
+
+test.each(['flux', 'argo-cd'])('each manifest in the guide %s is a file of its example', (name) => {
+  const files = globSync(`examples/gitops/${name}/**/*.yaml`).map((file) => read(file).trimEnd());
+  const quoted = tokensOf(`docs/guides/${name}.md`, 'code').filter(({ lang }) => lang === 'yaml');
+  expect(quoted).not.toEqual([]);
+  for (const { text } of quoted) expect(files).toContain(text);
+});

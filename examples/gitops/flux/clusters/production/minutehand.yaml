@@ -1,0 +1,10 @@
+apiVersion: kustomize.toolkit.fluxcd.io/v1
+kind: Kustomization
+metadata: { name: minutehand, namespace: flux-system }
+spec:
+  interval: 10m
+  retryInterval: 1m
+  sourceRef: { kind: GitRepository, name: flux-system }
+  path: ./minutehand
+  prune: true
+  wait: true
