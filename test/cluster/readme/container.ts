@@ -29,12 +29,10 @@ async function mount(server: ApiServer, { metadata, spec }: Pod): Promise<Readon
 }
 
 /**
- * Carries the container of a pod out as a process: the bundle of its image with its arguments, the files of its
- * ConfigMaps, and a token of its ServiceAccount. The token comes in a kubeconfig, since the folder where a pod finds it
- * is not ours to write.
- * @param images where `docker push` puts them
+ * Starts Minutehand's container as a process: the bundle of its image with its arguments, the files of its ConfigMaps,
+ * and a token of its ServiceAccount. The token comes in a kubeconfig, because a test cannot write to the pod's usual path.
  */
-export async function startContainer(server: ApiServer, pod: Pod, images: string): Promise<Container> {
+async function startMinutehand(server: ApiServer, pod: Pod, images: string) {
   const { metadata, spec } = pod;
   const [{ image, args }] = spec.containers;
   const folders = await mount(server, pod);
@@ -45,11 +43,20 @@ export async function startContainer(server: ApiServer, pod: Pod, images: string
   const token = await server.tokenFor(metadata.namespace, spec.serviceAccountName);
   const kubeconfig = await server.kubeconfigFor(token);
   const bundle = join(images, 'pushed', image, 'minutehand.mjs');
-  const child = spawn(process.execPath, [bundle, ...here], {
+  return spawn(process.execPath, [bundle, ...here], {
     cwd: server.folder,
     // The kubelet tells every pod where the API server is; a kubeconfig wins over it.
     env: { KUBECONFIG: kubeconfig, KUBERNETES_SERVICE_HOST: '10.0.0.1', KUBERNETES_SERVICE_PORT: '443' },
   });
+}
+
+/**
+ * A container with its own command runs that program of the host.
+ * @param images where `docker push` puts them
+ */
+export async function startContainer(server: ApiServer, pod: Pod, images: string): Promise<Container> {
+  const [program, ...args] = pod.spec.containers[0].command ?? [];
+  const child = program === undefined ? await startMinutehand(server, pod, images) : spawn(program, args);
   let text = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding('utf8').on('data', (piece: string) => {

@@ -8,6 +8,10 @@ case "$*" in
   mkdir -p "$IMAGES/built/$3"
   cp -R dist/. "$IMAGES/built/$3/"
   ;;
+"build --push -t ${4-} .")
+  "$0" build -t "$4" .
+  "$0" push "$4"
+  ;;
 "push ${2-}")
   mkdir -p "$IMAGES/pushed/$2"
   cp -R "$IMAGES/built/$2/." "$IMAGES/pushed/$2/"

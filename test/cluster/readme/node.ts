@@ -10,9 +10,9 @@ import { bind, forget, listPods, type Pod, register, tellState } from './pods.ts
 const NAME = 'stand-in';
 const PAUSE = 200;
 
-/** Stands for the scheduler and for a node with its kubelet: pods of one namespace run as processes. */
+/** Stands for the scheduler and for a node with its kubelet: pods of some namespaces run as processes. */
 export interface Node {
-  /** From now on pods are started, where words are given until one of them says them. */
+  /** Starts the first namespace's pods from now on, until one of them logs these words. Others always start. */
   startPods(until?: string): void;
   /** @throws what went wrong since it was started */
   stop(): Promise<void>;
@@ -53,7 +53,11 @@ function keyOf({ metadata: { namespace, name } }: Pod): string {
 }
 
 /** @param images where `docker push` puts them */
-export async function startNode(server: ApiServer, namespace: string, images: string): Promise<Node> {
+export async function startNode(
+  server: ApiServer,
+  namespaces: readonly string[],
+  images: string,
+): Promise<Node> {
   const containers = new Map<string, Container>();
   const kubelet = await serveLogs(server, containers);
   await register(server, NAME, kubelet.port);
@@ -74,10 +78,12 @@ export async function startNode(server: ApiServer, namespace: string, images: st
   }
 
   async function look(): Promise<void> {
-    for (const pod of await listPods(server, namespace)) {
-      if (pod.metadata.deletionTimestamp !== undefined) await forget(server, pod);
-      else if (pod.spec.nodeName === undefined && isStarting) await start(pod);
-    }
+    for (const namespace of namespaces)
+      for (const pod of await listPods(server, namespace)) {
+        const mayStart = isStarting || namespace !== namespaces[0];
+        if (pod.metadata.deletionTimestamp !== undefined) await forget(server, pod);
+        else if (pod.spec.nodeName === undefined && mayStart) await start(pod);
+      }
   }
 
   async function work(): Promise<void> {

@@ -26,6 +26,7 @@ export interface Pod {
       {
         readonly name: string;
         readonly image: string;
+        readonly command?: readonly string[];
         readonly args: readonly string[];
         readonly volumeMounts: readonly { readonly name: string; readonly mountPath: string }[];
       },
