@@ -5,14 +5,14 @@ import { invalidOptions } from './result.ts';
 /** Makes every member optional, and allows an explicit `undefined`. */
 export type Optional<T> = { readonly [K in keyof T]?: T[K] | undefined };
 
-/** The options of every use case. They take precedence over the configuration. */
+/** The options of every use case. They take precedence over the configuration, but only narrow an installation. */
 export type CommonOptions = Optional<{
   /** The path of a configuration file, or its content. */
   config: string | JsonObject;
   /** Default: the time of the capture, if there is one, or the clock. */
   now: Date;
   namespace: string;
-  /** Ignores `namespace` and the configured namespaces. */
+  /** Ignores `namespace`, and the namespaces in `config`. It does not widen an installation. */
   allNamespaces: boolean;
   /** A label selector, such as `app=web,tier in (a,b)`. */
   selector: string;

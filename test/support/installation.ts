@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { parseAllDocuments } from 'yaml';
 import { typesOf } from '#core/kind/types-of.ts';
 import { EVENT, LEASE, resourceType } from '#core/object/resource.ts';
 import { TEMPLATE } from './manifests.ts';
@@ -44,6 +46,34 @@ export function installation(
     { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { 'config.yaml': JSON.stringify(config) } },
     { apiVersion: 'batch/v1', kind: 'CronJob', metadata, spec },
   ];
+}
+
+export function binding(namespace: string, role = `minutehand.${namespace}.reconcile`) {
+  return {
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'ClusterRoleBinding',
+    metadata: { name: namespace },
+    roleRef: { kind: 'ClusterRole', name: role },
+    subjects: [{ kind: 'ServiceAccount', name: 'ticks', namespace }],
+  };
+}
+
+/** An installation that is trusted in any namespace, and whose last tick succeeded on 2027-01-12 at 06:00. */
+export function authorizedInstallation(config: object, options: Parameters<typeof installation>[1]) {
+  const [configMap, cronJob] = installation(config, options);
+  const status = { lastSuccessfulTime: '2027-01-12T06:00:05Z' };
+  return [configMap, { ...cronJob, status }, binding(options.namespace)];
+}
+
+/** A PostgreSQL server with its class, strategy, Plan and Backups. The Plan has no retention of its own. */
+export function storedBackups() {
+  return ['backups', 'strategies/postgres-s3', 'strategies/statefulsets']
+    .flatMap((name) =>
+      parseAllDocuments(readFileSync(`test/compatibility/released/0.2.0/${name}.yaml`, 'utf8')),
+    )
+    .map((one) => one.toJS())
+    .map((one) => (one.kind === 'Plan' ? { ...one, metadata: { ...one.metadata, annotations: {} } } : one))
+    .filter(({ metadata }) => !/sessions|redis/.test(metadata.name));
 }
 
 /** A daily Plan, or a daily CronJob that is handed over to Minutehand. */

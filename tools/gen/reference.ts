@@ -64,7 +64,7 @@ ${BANNER}
 
 Each section is the output of \`minutehand COMMAND --help\`, without the
 [flags that several commands share](#shared-flags). Flags take precedence over the
-[configuration file](configuration.md).
+[configuration file](configuration.md), but \`-A\`, \`-n\` and \`-l\` [only narrow an installation](configuration-source.md#what-a-command-covers).
 
 | Command | Purpose |
 |---|---|

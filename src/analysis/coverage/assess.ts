@@ -2,6 +2,7 @@ import { triggersOf } from '#core/forecast/entries.ts';
 import { CLAIM, isUncertain } from '#core/kind/backup-rules.ts';
 import { retainerOf } from '#core/kind/claim-storage.ts';
 import type { Settings } from '#core/kind/kind.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import { allObjects, typeId } from '#core/model/observed.ts';
 import { toUnresolved } from '#core/model/unresolved.ts';
 import { textMember } from '#core/object/canonical.ts';
@@ -167,7 +168,7 @@ function retentionReader(
     );
     const referenced = schedule.references.flatMap(({ key }) => (key && sources.get(keyId(key))) ?? []);
     return [...new Set([schedule, ...referenced])].flatMap(({ object, placeOf }) => {
-      const rule = keeps(object, settings.kindDefaults ?? {});
+      const rule = keeps(object, settingsFor(settings, schedule.object).kindDefaults ?? {});
       return rule ? { key: keyOf(object), place: placeOf?.([]), rule, gapSeconds: gapOf(triggers) } : [];
     });
   };

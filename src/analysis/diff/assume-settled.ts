@@ -2,6 +2,7 @@ import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Settings } from '#core/kind/kind.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import { keyId } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
@@ -21,8 +22,9 @@ export interface AssumedState {
  * Whether slots stay due while the schedule is suspended, as they do under every native scheduler. The native
  * scheduler is assumed unless the schedule is handed over or its kind is set to `manage`.
  */
-function missesSlots({ kind, schedule }: Entry, { writers }: Settings): boolean {
+function missesSlots({ kind, schedule }: Entry, settings: Settings): boolean {
   if (!schedule.suspended) return false;
+  const { writers } = settingsFor(settings, schedule.object);
   const isOurs = writers[kind.id] === 'manage' || isHandedOver(kind, schedule.object);
   return kind.rules.suspendedSlots === 'owed' || (kind.rules.handover !== undefined && !isOurs);
 }

@@ -10,7 +10,7 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { RunPlan } from '#core/run/plan.ts';
 import { isCertainProblem, type Need, type StartProblem, startProblemText } from '#core/run/start-problem.ts';
-import { bindingNeeds, exclusionOf, outageOf, type Scheduler } from './scheduler.ts';
+import { bindingNeeds, exclusionOf, outageOf, type Scheduler, schedulerFor } from './scheduler.ts';
 
 export interface NextRunInput extends OrderInput {
   /** Includes those that are turned off. */
@@ -114,7 +114,8 @@ function withoutTargets(
 export function nextRun(open: OpenSchedule, input: NextRunInput): NextRun {
   const { kind, schedule } = open;
   const { object } = schedule;
-  const { scheduler, findNeeded, isAbsent } = input;
+  const { findNeeded, isAbsent } = input;
+  const scheduler = schedulerFor(input.scheduler, object);
   const plan = schedule.manualRuns(input.now);
   const candidate = rehearsingDriver(kind, input.drivers);
   const run = candidate || findNeeded ? plan.runs[0]?.build() : undefined;

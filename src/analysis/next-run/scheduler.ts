@@ -23,8 +23,14 @@ export interface Scheduler {
   /** In the head of a diff, the modes of the base. */
   readonly formerModes?: Scheduler['modes'];
   readonly isSelected?: (schedule: KubeObject) => boolean;
+  /** With several installations, what is known about the one that covers a schedule. Read it with `schedulerFor`. */
+  readonly bySchedule?: (schedule: KubeObject) => Scheduler;
   /** The chart's values. Empty `workloadNamespaces` permit Jobs in every namespace. */
   readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;
+}
+
+export function schedulerFor(scheduler: Scheduler, schedule: KubeObject): Scheduler {
+  return scheduler.bySchedule?.(schedule) ?? scheduler;
 }
 
 export interface Scheduled {

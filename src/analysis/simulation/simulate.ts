@@ -55,7 +55,14 @@ export interface Simulation {
 /** Manages every kind and disables retention, which does not affect slots. */
 function simulatedSettings(settings: Settings, kinds: readonly ScheduleKind[]): Settings {
   const writers = Object.fromEntries(kinds.map(({ id }) => [id, 'manage'] as const));
-  return { ...settings, writers: { ...settings.writers, ...writers }, retention: {} };
+  const managed = (one: Settings): Settings => ({
+    ...one,
+    writers: { ...one.writers, ...writers },
+    retention: {},
+  });
+  const { byObject, ...shared } = settings;
+  if (byObject === undefined) return managed(shared);
+  return { ...managed(shared), byObject: (object) => managed(byObject(object) ?? shared) };
 }
 
 function initialSchedule(

@@ -4,6 +4,7 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { dueSlotsOf, latenessOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { Settings } from '#core/kind/kind.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import type { CreateChange } from '#core/model/change.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
@@ -107,7 +108,8 @@ function lookAhead(sim: SimState, id: string, entry: Entry, tick: Instant): void
   const isWaiting = entry.decision.state !== 'suspended' && dueSlotsOf(entry.decision) !== undefined;
   if (isWaiting) addToSetMap(waiting, type, id);
   else waiting.get(type)?.delete(id);
-  agenda.wake(id, tickAt(nextWakeTime(entry, input.settings.graceSeconds, tick)));
+  const { graceSeconds } = settingsFor(input.settings, entry.schedule.object);
+  agenda.wake(id, tickAt(nextWakeTime(entry, graceSeconds, tick)));
 }
 
 /** @param ids the schedules to decide (default: all) */

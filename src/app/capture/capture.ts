@@ -1,9 +1,9 @@
 import { withOptions } from '#app/config/overrides.ts';
 import { readSettings } from '#app/config/settings.ts';
-import { selectionOf } from '#app/load/select.ts';
-import { type Call, withSession } from '#app/load/session.ts';
+import { narrowingOptions, selectionOf } from '#app/load/select.ts';
+import { assertOneInstallation, type Call, withSession } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
-import { notice, type UseCaseResult } from '#app/result.ts';
+import { invalidOptions, notice, type UseCaseResult } from '#app/result.ts';
 import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/tick/tick.ts';
 import { VERSION } from '#app/version.ts';
 import type { Capture } from '#core/capture/capture.ts';
@@ -41,7 +41,13 @@ export async function capture(
   serialize: (document: unknown) => string = canonicalJson,
 ): Promise<CaptureResult> {
   return withSession({ ...call, scope: 'tick' }, async (session) => {
-    const { ports, options, input, now, origin, kinds, drivers, notices, config, settings } = session;
+    const { ports, input, now, origin, kinds, drivers, notices, config, settings } = session;
+    assertOneInstallation(session);
+    if (session.selection.namespaces?.length === 0)
+      throw invalidOptions(
+        'nothing to capture: the configuration excludes the namespace; pass `config` to go beyond it',
+      );
+    const options = session.hasConfig ? session.options : narrowingOptions(session.options, config);
     const recorder = recordingStore(session.store);
     const evaluation = await evaluate({ ...session, store: recorder.store });
     const recording: Capture = {

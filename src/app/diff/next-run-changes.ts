@@ -1,14 +1,15 @@
 import { inspectUnrendered, mayCreate } from '#analysis/coverage/unrendered.ts';
 import type { ComparedSide } from '#analysis/diff/lookup.ts';
-import type { Scheduler } from '#analysis/next-run/scheduler.ts';
+import { type Scheduler, schedulerFor } from '#analysis/next-run/scheduler.ts';
 import { fromCollected } from '#app/coverage/objects.ts';
 import { NOT_DECLARED } from '#app/load/installation.ts';
+import { foundIn } from '#app/load/releases.ts';
 import { declaredNextRuns, indexDeclared, withStartDiagnostics } from '#app/next-run/declared-next-runs.ts';
 import { schedulerOf } from '#app/next-run/read-scheduler.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import { keyOf } from '#core/object/key.ts';
-import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
+import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { idOf } from './live-state.ts';
 import type { TargetPair } from './merge-target.ts';
 import type { ConfiguredSide } from './side-settings.ts';
@@ -60,15 +61,14 @@ export async function withNextRuns(
     sides[1].complete && find(key).state === 'found' && !newInputs.some((one) => mayCreate(one, key));
   const [{ installation: before }, { installation: after }] = inputs;
   const isUninstalled =
-    before.state === 'found' && after === NOT_DECLARED && before.cronJob && isRemoved(keyOf(before.cronJob));
+    after === NOT_DECLARED && foundIn(before).some(({ cronJob }) => cronJob && isRemoved(keyOf(cronJob)));
+  const [former, current] = [schedulerOf(before), schedulerOf(after)];
+  const bySchedule = (schedule: KubeObject): Scheduler => ({
+    ...schedulerFor(current, schedule),
+    formerModes: schedulerFor(former, schedule).modes,
+  });
   return [
-    await check(0, schedulerOf(before), () => false),
-    await check(
-      1,
-      isUninstalled
-        ? { outage: 'removed' }
-        : { ...schedulerOf(after), formerModes: schedulerOf(before).modes },
-      isRemoved,
-    ),
+    await check(0, former, () => false),
+    await check(1, isUninstalled ? { outage: 'removed' } : { bySchedule }, isRemoved),
   ];
 }

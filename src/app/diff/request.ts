@@ -2,13 +2,13 @@ import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
 import { expandGuards } from '#analysis/diff/guard.ts';
 import { openCapture } from '#app/capture/read-capture.ts';
-import { readSettings, type TickSettings } from '#app/config/settings.ts';
+import { isConfigGiven, readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
 import { findInstallation } from '#app/load/cluster-installation.ts';
 import type { Installation } from '#app/load/installation.ts';
 import { usableFor } from '#app/load/installed-settings.ts';
 import { listTypes } from '#app/load/list.ts';
-import { type Selection, selectionOf } from '#app/load/select.ts';
+import { namespaceOf, narrowedSelection, type Selection, selectionOf } from '#app/load/select.ts';
 import {
   type ClusterStoreRef,
   connectCluster,
@@ -84,7 +84,7 @@ async function readCluster(
     return {
       // A kind that is not installed yet is compared from its manifests.
       observed: new Map([...observed, ...[...optional].filter(([, { state }]) => state !== 'absent')]),
-      installation: usableFor(await findInstallation(ports, store, options.namespace), 'forecast'),
+      installation: usableFor(await findInstallation(ports, store, namespaceOf(options)), 'forecast'),
     };
   } finally {
     await store.close();
@@ -119,7 +119,7 @@ export async function loadDiffRequest(
       collect: kindsNeededForCoverage(scheduleKinds(read)),
     },
     now,
-    selection: selectionOf(options, read.config),
+    selection: (isConfigGiven(options, read.config) ? selectionOf : narrowedSelection)(options, read.config),
     statuses,
     state,
     readLive: async () =>

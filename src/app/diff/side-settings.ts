@@ -1,11 +1,8 @@
 import { isConfigGiven } from '#app/config/settings.ts';
-import {
-  type Candidate,
-  chooseInstallation,
-  type Installation,
-  NOT_DECLARED,
-} from '#app/load/installation.ts';
-import { ignoredBy, installedSettings } from '#app/load/installed-settings.ts';
+import { type Candidate, type Installation, NOT_DECLARED } from '#app/load/installation.ts';
+import { installedSettings } from '#app/load/installed-settings.ts';
+import { chooseInstallation, foundIn } from '#app/load/releases.ts';
+import { namespaceOf } from '#app/load/select.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { asObject } from '#core/object/value-at.ts';
 import { omit, pick } from '#source/repository/fields.ts';
@@ -17,7 +14,7 @@ export interface ConfiguredSide extends SideInput {
   readonly installation: Installation;
   /** Has the side's settings. What the check reads and selects is the same on both sides. */
   readonly request: DiffRequest;
-  readonly isIgnored?: (schedule: KubeObject) => boolean;
+  readonly isIgnored?: ((schedule: KubeObject) => boolean) | undefined;
 }
 
 function configure(
@@ -27,19 +24,24 @@ function configure(
   request: DiffRequest,
 ): ConfiguredSide {
   const { ports, options, read } = request;
-  if (installation.state !== 'found' || isConfigGiven(options, read.config))
-    return { ...side, installation, request };
   const own = installedSettings(ports, installation, options, 'all');
+  if (own === undefined || isConfigGiven(options, read.config)) return { ...side, installation, request };
   // A change must not hide its own effects by turning off a forecast-only kind.
-  const { forecastKinds } = base.state === 'found' ? installedSettings(ports, base, options, 'all') : read;
+  const { forecastKinds } = installedSettings(ports, base, options, 'all') ?? read;
   // Budgets only delay a write, so they must not hide one either.
   const { maxCreates: _creates, maxCreatesPerLane: _lanes, maxDeletes: _deletes, ...settings } = own.settings;
   return {
     ...side,
     installation,
     request: { ...request, read: { ...read, forecastKinds, settings: { ...read.settings, ...settings } } },
-    isIgnored: ignoredBy(ports, own),
+    isIgnored: own.isIgnored,
   };
+}
+
+function isUnusable(installation: Installation): boolean {
+  if (installation.state === 'several')
+    return installation.releases.some((one) => isUnusable(one.installation));
+  return installation.state === 'unusable';
 }
 
 /** Each side has the installation that it declares, or else that of the cluster which supplies the statuses. */
@@ -50,10 +52,10 @@ export function configureSides(
   live: Installation = NOT_DECLARED,
 ): readonly [ConfiguredSide, ConfiguredSide] {
   const installationOf = ({ input: { installations } }: SideInput): Installation =>
-    installations.length > 0 ? chooseInstallation(installations, request.options.namespace) : live;
+    installations.length > 0 ? chooseInstallation(installations, namespaceOf(request.options)) : live;
   // An invalid configuration is reported by itself. The defaults in its place would show changes that nobody made.
   const usable = (own: Installation, other: Installation): Installation =>
-    own.state === 'unusable' && other.state === 'found' ? other : own;
+    isUnusable(own) && !isUnusable(other) && foundIn(other).length > 0 ? other : own;
   const [old, fresh] = [installationOf(base), installationOf(head)];
   const [before, after] = [usable(old, fresh), usable(fresh, old)];
   return [configure(base, before, before, request), configure(head, after, before, request)];
@@ -85,7 +87,10 @@ export function configurationsOf(
   other: SideInput,
 ): readonly SourcedObject[] {
   if (source.kind !== 'cluster') return input.installations.map(comparable);
-  return installation.state === 'found' && other.input.installations.length > 0
-    ? [comparable({ configMap: installation.configMap, data: installation.config.data })]
-    : [];
+  const declared = new Set(other.input.installations.map(({ name }) => name));
+  const isCompared = (name: string): boolean =>
+    installation.state === 'several' ? declared.has(name) : declared.size > 0;
+  return foundIn(installation)
+    .filter(({ name }) => isCompared(name))
+    .map(({ configMap, config }) => comparable({ configMap, data: config.data }));
 }

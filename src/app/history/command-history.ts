@@ -3,16 +3,38 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
 import { DEFAULT_LEASE } from '#app/config/parsers.ts';
+import { foundIn } from '#app/load/releases.ts';
 import type { Session } from '#app/load/session.ts';
 import { keyId } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { openHistory, type StoredHistory } from './open-history.ts';
 import { openTenantHistory } from './tenant-history.ts';
 
+/** Joins the histories of two installations, for reading only. */
+function joinHistories(first: StoredHistory, second: StoredHistory): StoredHistory {
+  return {
+    ...first,
+    homes: new Map([...second.homes, ...first.homes]),
+    histories: new Map([...second.histories, ...first.histories]),
+    get: (id, uid) => first.get(id, uid) ?? second.get(id, uid),
+    problem: first.problem ?? second.problem,
+  };
+}
+
 /** Adds the run history to the session of a command, if its store can have one. */
 export async function withStoredHistory(session: Session): Promise<Session> {
   const { store, ref, origin, config, installation } = session;
   if (ref.kind === 'capture' || origin === 'manifests') return session;
+  const releases =
+    ref.kind === 'cluster' && installation.state === 'several' && !session.hasConfig
+      ? foundIn(installation)
+      : [];
+  if (releases.length > 0) {
+    const histories = await Promise.all(
+      releases.map((one) => openHistory(store, one.config.lease ?? DEFAULT_LEASE)),
+    );
+    return { ...session, history: histories.reduce(joinHistories) };
+  }
   const lease = (ref.kind === 'cluster' && config.lease) || DEFAULT_LEASE;
   const history = await openHistory(store, lease);
   const tenant = history.pages === undefined && installation.state === 'found' && installation.tenant;

@@ -9,7 +9,6 @@ import {
   type Candidate,
   CONFIG_MAP,
   candidatesAmong,
-  chooseInstallation,
   DEFAULT_INSTALLATION,
   type Installation,
   mountedConfigMaps,
@@ -17,6 +16,7 @@ import {
   readCandidate,
   TICK_LABELS,
 } from './installation.ts';
+import { chooseInstallation, namesOf } from './releases.ts';
 
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const CLUSTER_ROLE_BINDING = {
@@ -65,12 +65,14 @@ async function chooseTrusted(
   );
   if (bound.length + usual.length > 0) return chooseInstallation(bound.length > 0 ? bound : usual, namespace);
   const chosen = chooseInstallation(all, namespace);
-  if (chosen.state !== 'found') return { state: chosen.state, problem: chosen.problem };
+  if (chosen.state !== 'found' && chosen.state !== 'several')
+    return { state: chosen.state, problem: chosen.problem };
   const isUnauthorized = listing.state !== 'unreadable';
   const evidence = isUnauthorized
     ? 'no ClusterRoleBinding shows'
     : 'you may not list the ClusterRoleBindings that show';
-  return { ...chosen, isUnauthorized, doubt: `${evidence} that an administrator installed ${chosen.name}` };
+  const names = chosen.state === 'found' ? chosen.name : namesOf(chosen.releases);
+  return { ...chosen, isUnauthorized, doubt: `${evidence} that an administrator installed ${names}` };
 }
 
 const ROLE_BINDING = resourceType('rbac.authorization.k8s.io', 'v1', 'RoleBinding', 'rolebindings');

@@ -5,7 +5,7 @@ import { parseTickFlags, withFlags } from '#app/config/overrides.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Registry } from '#app/ports.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
-import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import { PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
@@ -16,7 +16,14 @@ export const TICK_LABELS = { 'app.kubernetes.io/name': 'minutehand' };
 export const DEFAULT_INSTALLATION = 'minutehand/minutehand';
 export const POD_SPEC = ['jobTemplate', 'spec', 'template', 'spec'];
 
-export interface FoundInstallation {
+interface Doubtful {
+  /** Why this may be the wrong installation. No run is started with its configuration then. */
+  readonly doubt?: string;
+  /** The caller can see that no administrator authorized it, so a tenant may have written it. */
+  readonly isUnauthorized?: boolean;
+}
+
+export interface FoundInstallation extends Doubtful {
   readonly state: 'found';
   /** `NAMESPACE/NAME` of the ConfigMap. */
   readonly name: string;
@@ -32,14 +39,20 @@ export interface FoundInstallation {
   readonly shards: number;
   /** Set if the caller sees only what the chart publishes for this namespace. */
   readonly tenant?: { readonly namespace: string; readonly tickLease: LeaseName };
-  /** Why this may be the wrong installation. No run is started with its configuration then. */
-  readonly doubt?: string;
-  /** The caller can see that no administrator authorized it, so a tenant may have written it. */
-  readonly isUnauthorized?: boolean;
+}
+
+/** Each object is judged by the release that covers it. */
+export interface SeveralInstallations extends Doubtful {
+  readonly state: 'several';
+  /** The first one wins where they overlap. */
+  readonly releases: readonly Candidate[];
+  /** Why a command that needs a single installation has none. */
+  readonly problem: string;
 }
 
 export type Installation =
   | FoundInstallation
+  | SeveralInstallations
   /** `none`: the cluster has none. `unknown`: it cannot be seen. `unusable`: it is invalid or ambiguous. */
   | {
       readonly state: 'none' | 'unknown' | 'unusable';
@@ -55,6 +68,8 @@ export interface Candidate {
   readonly cronJob: KubeObject | undefined;
   /** The settings as written, with the CronJob's flags. They may be invalid. */
   readonly data: JsonObject;
+  /** What its ticks read, or would read if the configuration were valid. */
+  readonly coverage: Pick<Config, 'namespaces' | 'selector'>;
   readonly installation: Installation;
   readonly errors: readonly Diagnostic[];
 }
@@ -97,6 +112,13 @@ export function permissionsOf(files: Json): FoundInstallation['permissions'] {
   return handover && { handover, workloadNamespaces };
 }
 
+/** An invalid configuration affects only its own namespaces, if these can be read. */
+function intendedCoverage(data: JsonObject): Candidate['coverage'] {
+  const namespaces = itemsAt(data, 'namespaces').map(String);
+  const isKnown = namespaces.length > 0 && !namespaces.some((name) => UNCERTAIN_TEXT.test(name));
+  return isKnown ? { namespaces } : {};
+}
+
 export function readCandidate(
   registry: Registry,
   configMap: SourcedObject,
@@ -113,7 +135,7 @@ export function readCandidate(
   const data = withFlags(asObject(value), flags);
   const written = parseConfig(registry, file, text);
   const read = written.ok ? readConfigData(registry, data, placeOf) : written;
-  const candidate = { name, configMap, cronJob, data, errors: [] };
+  const candidate = { name, configMap, cronJob, data, coverage: intendedCoverage(data), errors: [] };
   if (
     text.includes(PLACEHOLDER_PREFIX) ||
     (!read.ok && /\$\{\w+/.test(text) && !configMap.object.metadata.uid)
@@ -124,7 +146,7 @@ export function readCandidate(
   if (read.ok) {
     const ticks = { cronJob, suspended: isSuspended(cronJob), shards: shardsOf(cronJob) };
     const found = { name, configMap, config: read.config, permissions: permissionsOf(files), ...ticks };
-    return { ...candidate, installation: { state: 'found', ...found } };
+    return { ...candidate, coverage: read.config, installation: { state: 'found', ...found } };
   }
   const place = configMap.placeOf?.(['data', file]);
   const errors = read.diagnostics.filter(isError).map(
@@ -149,17 +171,4 @@ export function candidatesAmong(registry: Registry, objects: readonly SourcedObj
     if (users.length === 0 && name !== DEFAULT_INSTALLATION) return [];
     return readCandidate(registry, source, users.find((one) => !isSuspended(one)) ?? users[0]) ?? [];
   });
-}
-
-/** Of several installations, chooses the only one that covers the namespace. */
-export function chooseInstallation(all: readonly Candidate[], namespace: string | undefined): Installation {
-  const covering = all.filter(
-    ({ installation: one }) =>
-      !namespace || one.state !== 'found' || one.config.namespaces?.includes(namespace) !== false,
-  );
-  const [first, ...others] = covering.length > 0 ? covering : all;
-  if (others.length === 0) return first?.installation ?? NOT_DECLARED;
-  const usual = covering.find(({ name }) => name === DEFAULT_INSTALLATION)?.installation;
-  const doubt = `there are several installations: ${all.map(({ name }) => name).join(', ')}`;
-  return usual?.state === 'found' ? { ...usual, doubt } : { state: 'unusable', problem: doubt };
 }

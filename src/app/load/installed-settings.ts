@@ -1,16 +1,23 @@
 /** How a command uses the configuration of an installation. */
 
-import type { Config } from '#app/config/config.ts';
+import { type Config, NO_CONFIG } from '#app/config/config.ts';
 import { settingsOf, type TickSettings } from '#app/config/settings.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Registry } from '#app/ports.ts';
 import { type Notice, notice } from '#app/result.ts';
-import type { ScheduleKind } from '#core/kind/kind.ts';
+import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { writerOf } from '#core/kind/writer.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
-import { type FoundInstallation, type Installation, NOT_DECLARED } from './installation.ts';
-import { isSelected, type Selection, selectionOf } from './select.ts';
+import {
+  type FoundInstallation,
+  type Installation,
+  NOT_DECLARED,
+  type SeveralInstallations,
+} from './installation.ts';
+import { foundIn, haveOverlap, namesOf, releasesFor } from './releases.ts';
+import { isSelected, narrowedSelection, type Selection, selectionOf } from './select.ts';
 
 /**
  * Which schedules a command covers.
@@ -22,17 +29,19 @@ export type Scope = 'tick' | 'forecast' | 'all';
 
 export interface ScopedSettings extends TickSettings {
   readonly selection: Selection;
+  /** Whether nothing runs a schedule, in any scope. Undefined without an installation. */
+  readonly isIgnored?: (schedule: KubeObject) => boolean;
 }
 
 /** A doubtful installation starts no run. One that a tenant may have written is only used for reports. */
 export function usableFor(installation: Installation, scope: Scope, startsRuns = false): Installation {
-  if (installation.state !== 'found' || installation.doubt === undefined) return installation;
+  if (!('doubt' in installation) || installation.doubt === undefined) return installation;
   const isRejected = startsRuns || (installation.isUnauthorized && scope !== 'all');
   return isRejected ? { state: 'unusable', problem: installation.doubt } : installation;
 }
 
 /** Returns the test for a schedule that only Minutehand would run, and that its ticks do not read. */
-export function ignoredBy(
+function ignoredBy(
   registry: Registry,
   { config, settings }: TickSettings,
 ): (schedule: KubeObject) => boolean {
@@ -50,12 +59,12 @@ function withholdsDeletes({ suspended, cronJob }: FoundInstallation, scope: Scop
 }
 
 /** The installation's settings, without those that make a command contact or read something else. */
-export function installedSettings(
+function settingsOfOne(
   registry: Registry,
   installation: FoundInstallation,
   options: CommonOptions,
   scope: Scope,
-): ScopedSettings {
+): Required<Omit<ScopedSettings, 'selection'>> {
   const config: Config = {
     ...installation.config,
     telemetry: undefined,
@@ -66,14 +75,90 @@ export function installedSettings(
   };
   const limited = withholdsDeletes(installation, scope) ? { ...options, maxDeletes: 0 } : options;
   const settings = settingsOf(registry, limited, 'cluster', config);
-  if (scope === 'tick') return { ...settings, selection: selectionOf(options, config) };
-  const isIgnored = scope === 'forecast' ? ignoredBy(registry, settings) : undefined;
+  return { ...settings, isIgnored: ignoredBy(registry, settings) };
+}
+
+/** The settings that cannot differ between objects let every release's objects be read and judged. */
+function sharedSettings(registry: Registry, defaults: Settings, all: readonly Settings[]): Settings {
+  const active = registry.drivers.filter(({ id }) => all.some(({ writers }) => writers[id] === 'manage'));
+  return {
+    ...defaults,
+    graceSeconds: Math.max(defaults.graceSeconds, ...all.map(({ graceSeconds }) => graceSeconds)),
+    writers: { ...defaults.writers, ...Object.fromEntries(active.map(({ id }) => [id, 'manage'] as const)) },
+  };
+}
+
+/** Gives each object the settings of the release that covers it. The defaults apply to the others. */
+function settingsOfSeveral(
+  registry: Registry,
+  several: SeveralInstallations,
+  options: CommonOptions,
+): ReturnType<typeof settingsOfOne> {
+  const defaults = settingsOf(registry, options, 'cluster', NO_CONFIG);
+  const byName = new Map(
+    foundIn(several).map((one) => [one.name, settingsOfOne(registry, one, options, 'all')]),
+  );
+  const all = [...byName.values()];
+  const covering = (object: KubeObject): typeof all =>
+    releasesFor(several, object).flatMap(({ name }) => byName.get(name) ?? []);
+  const shared = sharedSettings(
+    registry,
+    defaults.settings,
+    all.map(({ settings }) => settings),
+  );
+  const isUnscheduled = ignoredBy(registry, { ...defaults, config: { ...NO_CONFIG, namespaces: [] } });
+  return {
+    ...defaults,
+    settings: { ...shared, byObject: (object) => covering(object)[0]?.settings },
+    drivers: registry.drivers.filter((driver) => all.some(({ drivers }) => drivers.includes(driver))),
+    forecastKinds: distinctBy(
+      (all.length > 0 ? all : [defaults]).flatMap(({ forecastKinds }) => forecastKinds),
+      ({ id }) => id,
+    ),
+    isIgnored: (object) => {
+      const own = covering(object);
+      return own.length > 0 ? own.every(({ isIgnored }) => isIgnored(object)) : isUnscheduled(object);
+    },
+  };
+}
+
+/** Undefined if the installation has no configuration to use. */
+export function installedSettings(
+  registry: Registry,
+  installation: Installation,
+  options: CommonOptions,
+  scope: Scope,
+): ScopedSettings | undefined {
+  if (installation.state !== 'found' && installation.state !== 'several') return undefined;
+  const settings =
+    installation.state === 'found'
+      ? settingsOfOne(registry, installation, options, scope)
+      : settingsOfSeveral(registry, installation, options);
+  if (scope === 'tick') return { ...settings, selection: narrowedSelection(options, settings.config) };
+  const isIgnored = scope === 'forecast' ? settings.isIgnored : undefined;
   return { ...settings, kinds: registry.kinds, selection: { ...selectionOf(options, {}), isIgnored } };
 }
 
-/** Names the source of the configuration in one line. Manifests without an installation need none. */
+function noticesOfSeveral(several: SeveralInstallations, scope: Scope): readonly Notice[] {
+  const { releases, doubt } = several;
+  const source = `using the configurations of several installations, each for the schedules that it covers: ${namesOf(releases)}`;
+  const overlap = 'they share a namespace, and the first one is used for a schedule that several cover';
+  const reservation = doubt ?? (haveOverlap(several) ? overlap : undefined);
+  const remarkable = releases.filter(
+    ({ installation: one }) => one.state !== 'found' || withholdsDeletes(one, scope),
+  );
+  return [
+    reservation
+      ? notice(`${source}, but ${reservation}; pass \`config\` to use another`, 'warning')
+      : notice(source),
+    ...remarkable.flatMap(({ installation }) => sourceNotices(installation, scope)),
+  ];
+}
+
+/** Names the source of the configuration. Manifests without an installation need none. */
 export function sourceNotices(installation: Installation, scope: Scope): readonly Notice[] {
   if (installation === NOT_DECLARED) return [];
+  if (installation.state === 'several') return noticesOfSeveral(installation, scope);
   if (installation.state !== 'found') {
     const severity = installation.state === 'unusable' ? 'warning' : 'note';
     return [notice(`using the default configuration, because ${installation.problem}`, severity)];

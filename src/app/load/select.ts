@@ -11,6 +11,7 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
+import { textAt } from '#core/object/value-at.ts';
 import type { KindsAndDrivers } from '#core/read-plan/reading.ts';
 import { listed, plural } from '#core/text/plural.ts';
 
@@ -20,6 +21,8 @@ export interface Selection {
   readonly selector?: LabelPredicate | undefined;
   /** Whether nothing runs a schedule, because the installed ticks do not read it. */
   readonly isIgnored?: ((schedule: KubeObject) => boolean) | undefined;
+  /** The configured selector, if the `selector` option narrows it. */
+  readonly narrowedSelector?: string | undefined;
 }
 
 /** The options take precedence over the configured namespaces and selector. */
@@ -36,6 +39,32 @@ export function selectionOf(
     selector:
       selector === undefined ? config.selector : parseOption('`selector`', () => readSelector(selector)),
   };
+}
+
+/** The namespace that the options ask for, if any. */
+export function namespaceOf({ namespace, allNamespaces }: CommonOptions): string | undefined {
+  return allNamespaces ? undefined : namespace;
+}
+
+/** Rewrites the options so that they add to the configured selector, and do not lift the configured namespaces. */
+export function narrowingOptions<Options extends CommonOptions>(options: Options, { data }: Config): Options {
+  const selectors = [textAt(data, 'selector'), options.selector];
+  const selector = selectors.filter((one) => one?.trim()).join(',') || undefined;
+  return { ...options, namespace: namespaceOf(options), allNamespaces: false, selector };
+}
+
+/** Selects what both the options and the configuration select. Only the caller's own configuration can be widened. */
+export function narrowedSelection(options: CommonOptions, config: Config): Selection {
+  const { namespaces, selector } = selectionOf(narrowingOptions(options, config), config);
+  return {
+    namespaces: namespaces?.filter((name) => coversNamespace(config, name)),
+    selector,
+    narrowedSelector: options.selector === undefined ? undefined : textAt(config.data, 'selector'),
+  };
+}
+
+export function coversNamespace({ namespaces }: Pick<Selection, 'namespaces'>, name: string): boolean {
+  return namespaces === undefined || namespaces.includes(name);
 }
 
 /**
@@ -127,6 +156,8 @@ export function orderFilter(
   };
 }
 
+const WIDEN = 'pass `config` to go beyond it';
+
 export function unselectedCountText(leftOut: readonly ObjectKey[]): string {
   return leftOut.length === 0
     ? ''
@@ -135,10 +166,18 @@ export function unselectedCountText(leftOut: readonly ObjectKey[]): string {
 
 /** Reports a selection that matches nothing, so that a typo does not look like an idle cluster. */
 export function emptySelectionNotices(
-  { namespaces, selector, isIgnored }: Selection,
+  { namespaces, selector, isIgnored, narrowedSelector }: Selection,
   schedules: readonly ScheduleChanges[],
   leftOut: readonly ObjectKey[],
 ): Notice[] {
+  if (namespaces?.length === 0)
+    return [
+      notice(`nothing is selected, because the configuration excludes the namespace; ${WIDEN}`, 'warning'),
+    ];
+  if (narrowedSelector !== undefined && schedules.length === 0) {
+    const why = `\`selector\` only narrows the configured selector ${narrowedSelector}`;
+    return [notice(`no schedule is selected, because ${why}; ${WIDEN}`, 'warning')];
+  }
   if (isIgnored && leftOut.length > 0 && !hasFilters({ namespaces, selector }))
     return [
       notice(`the configuration leaves out ${listed(leftOut.map(keyText))}; minutehand status says why`),

@@ -17,7 +17,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { findInstallation } from './cluster-installation.ts';
 import { type Input, NO_INPUT, readInput } from './input.ts';
-import { chooseInstallation, type Installation } from './installation.ts';
+import type { Installation } from './installation.ts';
 import {
   installedSettings,
   type Scope,
@@ -27,7 +27,8 @@ import {
 } from './installed-settings.ts';
 import type { Reader } from './list.ts';
 import type { ManifestSource } from './manifest-source.ts';
-import { namespacesToRead, selectionOf } from './select.ts';
+import { chooseInstallation } from './releases.ts';
+import { namespaceOf, namespacesToRead, narrowedSelection, narrowingOptions, selectionOf } from './select.ts';
 
 /** Manifests, plus a state directory for status, runs and events. Writing requires `state`. */
 export interface DirectoryStoreRef {
@@ -94,11 +95,10 @@ function originOf(ref: StoreRef): Origin {
   return ref.state === undefined ? 'manifests' : 'state';
 }
 
-function withInstallation(loaded: Loaded, found: Installation): Loaded {
+function withInstallation<L extends Loaded>(loaded: L, found: Installation): L {
   const { ports, options, hasConfig, startsRuns, scope = 'all' } = loaded;
   const installation = hasConfig ? found : usableFor(found, scope, startsRuns);
-  const settings =
-    !hasConfig && installation.state === 'found' && installedSettings(ports, installation, options, scope);
+  const settings = !hasConfig && installedSettings(ports, installation, options, scope);
   return { ...loaded, ...settings, installation };
 }
 
@@ -114,14 +114,14 @@ export async function loadCall(call: Call): Promise<Loaded> {
       : undefined;
   const origin = captured?.capture.origin ?? originOf(ref);
   const settings = await readSettings(ports, options, origin, captured?.config);
-  const selection = selectionOf(options, settings.config);
+  const hasConfig = isConfigGiven(options, settings.config);
+  const selection = (hasConfig ? selectionOf : narrowedSelection)(options, settings.config);
   const input =
     ref.kind === 'directory'
       ? await readInput(ports, ref.manifests, settings, { ...options, state: ref.state, focus })
       : (captured?.input ?? NO_INPUT);
   const now = resolveNow(ports, options, captured);
-  const installation = chooseInstallation(input.installations, options.namespace);
-  const hasConfig = isConfigGiven(options, settings.config);
+  const installation = chooseInstallation(input.installations, namespaceOf(options));
   const contextFallback = !options.allNamespaces;
   const read = { origin, input, now, selection, captured, installation, hasConfig, contextFallback };
   return withInstallation({ ...call, ...settings, ...read }, installation);
@@ -167,13 +167,25 @@ function fallbackWarning(store: OpenedStore, reported: readonly Diagnostic[]): r
 export async function installationOf(session: Session): Promise<Installation> {
   const { ports, ref, store, options, hasConfig, installation } = session;
   return ref.kind === 'cluster' && hasConfig
-    ? findInstallation(ports, store, options.namespace)
+    ? findInstallation(ports, store, namespaceOf(options))
     : installation;
 }
 
+/** Throws if the caller has to choose among several installations. */
+export function assertOneInstallation({ hasConfig, installation }: Loaded): void {
+  if (hasConfig || installation.state !== 'several') return;
+  throw new MinutehandError(
+    'InvalidConfig',
+    `nothing was written, because ${installation.problem}; pass \`namespace\` with a namespace that exactly one covers, or \`config\``,
+  );
+}
+
 /** Throws if the call starts runs, and the configuration of the ticks is invalid or ambiguous. */
-export function assertConfigIsCertain({ startsRuns, hasConfig, installation }: Loaded): void {
-  if (!startsRuns || hasConfig || installation.state !== 'unusable') return;
+export function assertConfigIsCertain(loaded: Loaded): void {
+  const { startsRuns, hasConfig, installation } = loaded;
+  if (!startsRuns || hasConfig) return;
+  assertOneInstallation(loaded);
+  if (installation.state !== 'unusable') return;
   const summary = `nothing was written, because ${installation.problem}`;
   if (installation.isOutage) throw new MinutehandError('Unavailable', summary);
   const fix = [
@@ -183,12 +195,19 @@ export function assertConfigIsCertain({ startsRuns, hasConfig, installation }: L
   throw new MinutehandError('InvalidConfig', summary, [], fix);
 }
 
-async function withClusterInstallation(loaded: Loaded, store: OpenedStore): Promise<Loaded> {
-  const { ports, ref, options, hasConfig, scope } = loaded;
-  if (ref.kind !== 'cluster' || hasConfig) return loaded;
-  const installed = withInstallation(loaded, await findInstallation(ports, store, options.namespace));
-  if (scope === 'tick') store.limitTo?.(namespacesToRead(options, installed.config));
+/** Continues a session with this installation. A tick then reads only the namespaces of that one. */
+export function useInstallation(session: Session, installation: Installation): Session {
+  const { store, options, scope } = session;
+  const installed = withInstallation(session, installation);
+  const { config } = installed;
+  if (scope === 'tick') store.limitTo?.(namespacesToRead(narrowingOptions(options, config), config));
   return installed;
+}
+
+async function withClusterInstallation(session: Session): Promise<Session> {
+  const { ports, ref, store, options, hasConfig } = session;
+  if (ref.kind !== 'cluster' || hasConfig) return session;
+  return useInstallation(session, await findInstallation(ports, store, namespaceOf(options)));
 }
 
 /**
@@ -209,7 +228,7 @@ export async function withSession<R extends UseCaseResult>(
     ...fallbackWarning(store, reported),
   ];
   try {
-    const session = { ...(await withClusterInstallation(loaded, store)), store, notices };
+    const session = await withClusterInstallation({ ...loaded, store, notices });
     // A script that is a cluster's only scheduler stays quiet.
     const isOnlyScheduler = call.startsRuns && session.installation.state === 'none';
     if (!session.hasConfig && !isOnlyScheduler)

@@ -18,6 +18,7 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
+import { assertCovered, exclusionText, isCovered } from './covered.ts';
 
 export interface AdoptDocument extends ObjectDocument {
   readonly formatVersion: 1;
@@ -61,13 +62,16 @@ export async function adoptMany(
     const { reconciliation, settings } = evaluation.tick;
     const isCandidate = ({ kind, schedule }: Entry): boolean => {
       const writer = writerOf(kind, schedule.object, settings);
-      return (
-        writer.state === 'observed' && writer.since === 'record' && types?.includes(kind.resource) !== false
-      );
+      const isForeign = writer.state === 'observed' && writer.since === 'record';
+      return isForeign && types?.includes(kind.resource) !== false;
     };
+    const candidates = refs === undefined ? decidedEntries(reconciliation).filter(isCandidate) : [];
+    const excluded = candidates.filter(({ schedule }) => !isCovered(evaluation, schedule.object));
+    if (excluded.length > 0)
+      evaluation.notices.push(notice(exclusionText(excluded.map(({ schedule }) => schedule.object))));
     const entries =
       refs === undefined
-        ? decidedEntries(reconciliation).filter(isCandidate)
+        ? candidates.filter(({ schedule }) => isCovered(evaluation, schedule.object))
         : [...new Set(refs.map((ref) => adoptable(evaluation, findSchedule(evaluation, ref))))];
     const schedules = await mapLimited(entries, evaluation.store.writesAtOnce, (entry) =>
       takeOwnership(evaluation, entry),
@@ -77,7 +81,8 @@ export async function adoptMany(
   });
 }
 
-function adoptable({ tick, diagnostics }: Evaluation, { key, verdict }: ScheduleChanges): Entry {
+function adoptable(evaluation: Evaluation, { key, verdict }: ScheduleChanges): Entry {
+  const { tick, diagnostics } = evaluation;
   const entry = decidedEntry(tick.reconciliation, key);
   if (entry === undefined)
     throw new MinutehandError(
@@ -86,6 +91,7 @@ function adoptable({ tick, diagnostics }: Evaluation, { key, verdict }: Schedule
       diagnosticsAbout(diagnostics, key),
     );
   const { kind, schedule } = entry;
+  assertCovered(evaluation, schedule.object);
   const writer = writerOf(kind, schedule.object, tick.settings);
   if (writer.state === 'ours' || writer.since === 'record') return entry;
   const handover = handoverAdvice(kind);

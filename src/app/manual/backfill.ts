@@ -19,6 +19,7 @@ import {
 import { diagnosticsAbout } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { assertCovered } from './covered.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { blockedByRunsError, lockForWriting, type RunOptions, startableEntry } from './run.ts';
 
@@ -71,7 +72,8 @@ export async function backfill(call: Call<BackfillOptions>, name: string): Promi
 
 function decide(evaluation: Evaluation, ref: ObjectRef, range: Range): Backfill {
   const { tick, now, diagnostics } = evaluation;
-  const { changes } = findStoredSchedule(evaluation, ref);
+  const { changes, source } = findStoredSchedule(evaluation, ref);
+  assertCovered(evaluation, source.object);
   const { key, verdict } = changes;
   if (verdict.code === 'observed') {
     const actor = verdict.actor ?? 'another controller';

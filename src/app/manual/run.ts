@@ -18,6 +18,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
 import { startProblemText } from '#core/run/start-problem.ts';
 import { listed } from '#core/text/plural.ts';
+import { exclusionText, isCovered } from './covered.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';
 
@@ -85,6 +86,8 @@ export async function runSchedule(call: Call<RunOptions & WaitOptions>, name: st
     if (decision.state === 'held') throw blockedByRunsError(entry, decision.by);
     if (!despiteRunning) for (const run of decision.runs) await assertNoConflictingOrder(store, run.build());
     if (decision.runs.length > 0) await assertCanStart(evaluation, entry);
+    if (!isCovered(evaluation, entry.schedule.object))
+      notices.push(notice(`${exclusionText([entry.schedule.object])}; running it once anyway`, 'warning'));
     if (entry.schedule.suspended)
       notices.push(notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`));
     return createRuns(evaluation, entry, decision, options);

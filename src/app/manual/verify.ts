@@ -12,6 +12,7 @@ import { planSettings } from '#backups/plan-settings.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#backups/restore-point.ts';
 import { testParameters } from '#backups/verification.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
@@ -49,7 +50,7 @@ async function assertTestable({ store }: Session, { key, strategy }: RestorePoin
 async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: RestorePoint): Promise<void> {
   const read = plan ? await store.get(PLAN, { ...key, kind: PLAN.kind, name: plan }) : undefined;
   if (read?.state !== 'found') return;
-  const typo = planSettings(read.object, settings).findings.find(({ path }) =>
+  const typo = planSettings(read.object, settingsFor(settings, read.object)).findings.find(({ path }) =>
     /verif|check/i.test(`${path.at(-1)}`),
   );
   if (typo) throw rejected(`Plan ${plan}: ${typo.what}; ${typo.fix}`);

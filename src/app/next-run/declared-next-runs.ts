@@ -2,6 +2,7 @@
 
 import type { NextRunInput, OpenSchedule, StartProblems } from '#analysis/next-run/next-run.ts';
 import { mayRun, nextRun, startFinding } from '#analysis/next-run/next-run.ts';
+import { schedulerFor } from '#analysis/next-run/scheduler.ts';
 import { APPLICATION_GROUP, applicationGroup } from '#backups/reference.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
 import { isChart } from '#core/kind/backup-rules.ts';
@@ -81,7 +82,7 @@ export async function declaredNextRuns(
     findNeeded: find,
     isAbsent: () => true,
   };
-  const withEvidence = (problem: StartProblem, { spec }: KubeObject): StartProblem | [] => {
+  const withEvidence = (problem: StartProblem, schedule: KubeObject): StartProblem | [] => {
     const { missing, effect, fix } = problem;
     if (missing === undefined || isRemoved?.(missing)) return problem;
     if (effect === 'doubt' || missing.name === '') return [];
@@ -89,8 +90,8 @@ export async function declaredNextRuns(
     // The chart brings the classes and strategies, except those of Cozystack's applications.
     const isOfChart =
       missing.namespace === '' &&
-      scheduler.permissions &&
-      applicationGroup(textAt(spec, 'applicationRef', 'apiGroup')) !== APPLICATION_GROUP;
+      schedulerFor(scheduler, schedule).permissions &&
+      applicationGroup(textAt(schedule.spec, 'applicationRef', 'apiGroup')) !== APPLICATION_GROUP;
     if (!(missing.namespace === '' ? isOfChart : meant)) return [];
     const what = `${missing.kind} ${missing.name} is not in the manifests`;
     const advice = isOfChart ? fix : `did you mean ${meant}?`;

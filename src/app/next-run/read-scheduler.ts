@@ -8,10 +8,13 @@ import {
   CONFIG_MAP,
   type Installation,
   isSuspended,
+  mountedConfigMaps,
   permissionsOf,
+  type SeveralInstallations,
   TICK_LABELS,
 } from '#app/load/installation.ts';
 import { objectsIn } from '#app/load/list.ts';
+import { releasesFor } from '#app/load/releases.ts';
 import { isSelected } from '#app/load/select.ts';
 import { installationOf, type Session } from '#app/load/session.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
@@ -33,8 +36,26 @@ function pauseOf(cronJob: KubeObject | undefined): Scheduler['outage'] {
   return memberAt(cronJob?.spec, 'suspend') === true ? 'suspended' : 'preview';
 }
 
+const NOT_COVERED: Scheduler = { isSelected: () => false };
+
+/** Nothing is known about a schedule if another installation may be responsible. */
+function schedulerOfSeveral(several: SeveralInstallations, schedulers: readonly Scheduler[]): Scheduler {
+  if (several.doubt) return {};
+  return {
+    bySchedule: (schedule) => {
+      const [first, ...others] = releasesFor(several, schedule);
+      if (first === undefined) return NOT_COVERED;
+      return others.length > 0 ? {} : (schedulers[several.releases.indexOf(first)] ?? {});
+    },
+  };
+}
+
 /** Nothing is known if another installation may be responsible. */
 export function schedulerOf(installation: Installation): Scheduler {
+  if (installation.state === 'several') {
+    const schedulers = installation.releases.map((one) => schedulerOf(one.installation));
+    return schedulerOfSeveral(installation, schedulers);
+  }
   if (installation.state !== 'found' || installation.doubt) return {};
   const { name, config, permissions, cronJob } = installation;
   return {
@@ -74,11 +95,10 @@ async function readLeaseOutage(
   return now - (lastSuccess ?? -Infinity) <= MAX_TICK_AGE ? undefined : { lastSuccess };
 }
 
-export async function readScheduler(session: Session): Promise<Scheduler> {
-  const { ref, store, hasConfig, config } = session;
-  const installation = await installationOf(session);
+/** Reads whether the ticks of one installation on a cluster are running. */
+async function readInstalled(session: Session, installation: Installation): Promise<Scheduler> {
+  const { store, hasConfig, config } = session;
   const installed = { ...schedulerOf(installation), hasConfig };
-  if (ref.kind !== 'cluster') return installed;
   if (installation.state === 'unusable' && installation.isInvalid && !hasConfig)
     return { configError: installation.problem };
   if (installation.state === 'found' && installation.tenant && !hasConfig) {
@@ -87,7 +107,10 @@ export async function readScheduler(session: Session): Promise<Scheduler> {
     return { ...installed, outage };
   }
   const listing = await listTickCronJobs(store);
-  const outages = await Promise.all(objectsIn(listing).map((cronJob) => readOutage(session, cronJob)));
+  // The ticks of another release do not stand in for those of this one.
+  const own = !hasConfig && installation.state === 'found' && installation.cronJob && installation.name;
+  const cronJobs = objectsIn(listing).filter((one) => !own || mountedConfigMaps(one).includes(own));
+  const outages = await Promise.all(cronJobs.map((cronJob) => readOutage(session, cronJob)));
   const isComplete = listing.state === 'read' && !listing.scope && !listing.incomplete;
   const outage = outages.includes(undefined) ? undefined : (outages[0] ?? 'missing');
   return {
@@ -95,6 +118,20 @@ export async function readScheduler(session: Session): Promise<Scheduler> {
     ...(isComplete && { outage }),
     ...(hasConfig && { isSelected: (schedule) => isSelected(schedule, config) }),
   };
+}
+
+export async function readScheduler(session: Session): Promise<Scheduler> {
+  const { ref, hasConfig } = session;
+  const installation = await installationOf(session);
+  if (ref.kind !== 'cluster') return { ...schedulerOf(installation), hasConfig };
+  if (installation.state !== 'several') return readInstalled(session, installation);
+  // It is not known for which release the caller's configuration stands.
+  if (hasConfig || installation.doubt)
+    return readInstalled(session, { state: 'unknown', problem: installation.problem });
+  const schedulers = await Promise.all(
+    installation.releases.map((one) => readInstalled(session, one.installation)),
+  );
+  return schedulerOfSeveral(installation, schedulers);
 }
 
 /** A tick knows that it runs, and what it selects. The chart's ConfigMap, named like the Lease, has its permissions. */

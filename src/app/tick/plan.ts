@@ -1,7 +1,15 @@
 import { readShard } from '#app/config/parsers.ts';
 import { objectsIn } from '#app/load/list.ts';
+import { foundIn } from '#app/load/releases.ts';
 import { hasFilters } from '#app/load/select.ts';
-import { type Call, type Loaded, withSession } from '#app/load/session.ts';
+import {
+  assertOneInstallation,
+  type Call,
+  type Loaded,
+  type Session,
+  useInstallation,
+  withSession,
+} from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { OrphanRemoval, Ports } from '#app/ports.ts';
 import {
@@ -32,6 +40,7 @@ import type { Shard } from '#core/reconcile/shard.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
+import { joinDiagnostics, joinPlans } from './join-plans.ts';
 import {
   type EvaluateOptions,
   type Evaluation,
@@ -92,22 +101,43 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
   return { reading: origin === 'cluster' && !full ? 'needed' : 'whole', shard };
 }
 
-/** Makes the same decision as `reconcile`, without writing. */
+async function planTick(session: Session, options: PlanOptions): Promise<PlanResult> {
+  const evaluation = await evaluate(session, evaluateOptionsOf(session, options));
+  if (session.saved) assertPlanIsCurrent(session.saved, evaluation, false);
+  if (options.shard === undefined) noteEmptySelection(evaluation);
+  const { tick, failedReads } = evaluation;
+  const { changeSet, problems } = dropUnsafeChanges(evaluation.changeSet, tick);
+  const diagnostics = [...evaluation.diagnostics, ...problems];
+  if (changeSet === undefined) throw diagnosticError('SelfCheckFailed', diagnostics);
+  const status = problems.length > 0 ? 'partial' : resultStatusOfReads(evaluation);
+  const reconciliation = { ...tick.reconciliation, changeSet };
+  const document = () => toChangeSetDocument(changeSet);
+  return { status, diagnostics, failedReads, reconciliation, document };
+}
+
+function joinResults(first: PlanResult, second: PlanResult): PlanResult {
+  const reconciliation = joinPlans(first.reconciliation, second.reconciliation);
+  return {
+    status: first.status === second.status ? first.status : 'partial',
+    diagnostics: joinDiagnostics(first.diagnostics, second.diagnostics),
+    failedReads: first.failedReads || second.failedReads,
+    reconciliation,
+    document: () => toChangeSetDocument(reconciliation.changeSet),
+  };
+}
+
+/** Makes the same decision as `reconcile`, without writing. Several installations each get their own tick. */
 export async function plan(call: Call<PlanOptions>): Promise<PlanResult> {
   const { options } = call;
   const beforeOpen = (loaded: Loaded) => loadTickOptions(loaded, options, true);
   return withSession({ ...call, scope: 'tick', beforeOpen }, async (session) => {
-    const evaluation = await evaluate(session, evaluateOptionsOf(session, options));
-    if (session.saved) assertPlanIsCurrent(session.saved, evaluation, false);
-    if (options.shard === undefined) noteEmptySelection(evaluation);
-    const { tick, failedReads } = evaluation;
-    const { changeSet, problems } = dropUnsafeChanges(evaluation.changeSet, tick);
-    const diagnostics = [...evaluation.diagnostics, ...problems];
-    if (changeSet === undefined) throw diagnosticError('SelfCheckFailed', diagnostics);
-    const status = problems.length > 0 ? 'partial' : resultStatusOfReads(evaluation);
-    const reconciliation = { ...tick.reconciliation, changeSet };
-    const document = () => toChangeSetDocument(changeSet);
-    return { status, diagnostics, failedReads, reconciliation, document };
+    const { hasConfig, installation, saved } = session;
+    if (hasConfig || installation.state !== 'several') return planTick(session, options);
+    const releases = foundIn(installation);
+    if (saved || releases.length === 0) assertOneInstallation(session);
+    const results: PlanResult[] = [];
+    for (const release of releases) results.push(await planTick(useInstallation(session, release), options));
+    return results.reduce(joinResults);
   });
 }
 

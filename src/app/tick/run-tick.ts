@@ -13,12 +13,12 @@ import { type ChangeSet, countChanges } from '#core/change/change-set.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { dropUnsafeChanges } from '#core/change/check.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { isReported } from '#core/reconcile/orders.ts';
 import type { Store } from '#store/port.ts';
+import { joinDiagnostics } from './join-plans.ts';
 import type { HeldLease } from './lease.ts';
 import { assertPlanIsCurrent, type PlanResult } from './plan.ts';
 import { keepSchedules } from './reuse-schedules.ts';
@@ -200,12 +200,6 @@ function joined<Field extends string, T extends Readonly<Record<Field, readonly 
     byKey.set(id, earlier ? { ...earlier, [field]: [...earlier[field], ...entry[field]] } : entry);
   }
   return [...byKey.values()].sort((a, b) => compareKeys(keyOf(a), keyOf(b)));
-}
-
-function joinDiagnostics(first: readonly Diagnostic[], second: readonly Diagnostic[]): readonly Diagnostic[] {
-  const idOf = ({ object, what }: Diagnostic): string => `${object && keyId(object)} ${what}`;
-  const known = new Set(first.map(idOf));
-  return [...first, ...second.filter((one) => !known.has(idOf(one)))];
 }
 
 function joinChangeSets(first: ChangeSet, second: ChangeSet): ChangeSet {

@@ -2,6 +2,7 @@ import type { TickPhase } from '#analysis/telemetry/tick-record.ts';
 import type { Input } from '#app/load/input.ts';
 import type { Installation } from '#app/load/installation.ts';
 import { listType, listTypes, type PassOptions, type Reader } from '#app/load/list.ts';
+import { chooseInstallation } from '#app/load/releases.ts';
 import {
   emptySelectionNotices,
   hasFilters,
@@ -9,7 +10,13 @@ import {
   selectSchedules,
   unselectedSchedules,
 } from '#app/load/select.ts';
-import { assertConfigIsCertain, type Call, type Session, withSession } from '#app/load/session.ts';
+import {
+  assertConfigIsCertain,
+  type Call,
+  type Session,
+  useInstallation,
+  withSession,
+} from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { diagnosticError, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
@@ -20,7 +27,7 @@ import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { compareDiagnostics, type Diagnostic, diagnosticsByObject, isError } from '#core/model/diagnostic.ts';
-import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
+import { allObjects, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -263,7 +270,20 @@ export function resultStatusOfReads({
 }
 
 export function noteEmptySelection({ selection, changeSet, tick, failedReads, notices }: Evaluation): void {
-  if (!failedReads) notices.push(...emptySelectionNotices(selection, changeSet.schedules, tick.leftOut));
+  if (failedReads) return;
+  const found = emptySelectionNotices(selection, changeSet.schedules, tick.leftOut);
+  notices.push(...found.filter(({ message }) => !notices.some((known) => known.message === message)));
+}
+
+/** Among several installations, the only one that covers the namespaces of the objects that the call names. */
+function releaseInFocus({ installation, hasConfig, focus, tick }: Evaluation): Installation | undefined {
+  if (hasConfig || installation.state !== 'several' || installation.doubt) return undefined;
+  const named = allObjects(tick.observed).filter(({ object }) => object.metadata.name === focus);
+  const chosen = new Set(
+    named.map(({ object }) => chooseInstallation(installation.releases, object.metadata.namespace)),
+  );
+  const [only] = chosen;
+  return chosen.size === 1 && only?.state === 'found' ? only : undefined;
 }
 
 /**
@@ -276,7 +296,9 @@ export function withEvaluation<R extends UseCaseResult>(
   narrow = async (session: Session): Promise<readonly [Session, EvaluateOptions?]> => [session],
 ): Promise<R> {
   return withSession(call, async (session) => {
-    const evaluation = await evaluate(...(await narrow(session)));
+    const whole = await evaluate(...(await narrow(session)));
+    const release = releaseInFocus(whole);
+    const evaluation = release ? await evaluate(...(await narrow(useInstallation(session, release)))) : whole;
     noteEmptySelection(evaluation);
     return { failedReads: evaluation.failedReads, ...(await use(evaluation)) };
   });

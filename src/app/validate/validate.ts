@@ -4,6 +4,7 @@ import { fromCollected, kindsNeededForCoverage } from '#app/coverage/objects.ts'
 import { sourceNotices } from '#app/load/installed-settings.ts';
 import type { ManifestSource, RepositorySource } from '#app/load/manifest-source.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
+import { foundIn } from '#app/load/releases.ts';
 import { distinctDiagnostics, loadRepository, toSource } from '#app/load/repository.ts';
 import { loadCall } from '#app/load/session.ts';
 import { declaredNextRuns, withStartDiagnostics } from '#app/next-run/declared-next-runs.ts';
@@ -250,7 +251,7 @@ async function validateManifests(
     diagnostics,
   });
   const notices =
-    loaded.hasConfig || loaded.installation.state !== 'found'
+    loaded.hasConfig || foundIn(loaded.installation).length === 0
       ? []
       : sourceNotices(loaded.installation, 'all');
   return { ...result, notices, objects, configWarnings };

@@ -78,7 +78,9 @@ export const selectionFlags = {
     'NAME',
     'Select schedules in this namespace; manifests without one are put in it',
   ),
-  'all-namespaces': switchFlag('Select schedules in all namespaces (default)'),
+  'all-namespaces': switchFlag(
+    'Select schedules in all namespaces (default); this does not widen what the installation covers',
+  ),
   selector: optionalFlag(
     checkedSelector,
     'LABELS',
@@ -98,7 +100,7 @@ export const decisionFlags = {
   config: optionalFlag(
     readText,
     'FILE',
-    "YAML configuration file (default: the installation's); flags take precedence",
+    "YAML configuration file (default: the installation's, which -A, -n and -l only narrow)",
   ),
 } as const;
 

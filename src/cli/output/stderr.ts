@@ -29,6 +29,7 @@ const FLAG_BY_OPTION = new Map([
   ['planMaxAgeSeconds', '--plan-max-age'],
   ['pods', '--pod'],
   ['savedPlan', '--plan'],
+  ['selector', '-l'],
   ['timeZone', '--timezone'],
 ]);
 

@@ -6,6 +6,7 @@ import { asHandedOver, handoverAdvice } from '#core/kind/handover.ts';
 import type { Decision, Finding, Schedule, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { latestUnrecordedSlot, readRuns } from '#core/kind/read-runs.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import { leftoverUnrecordedRuns, markRecordedChange, removeLeftoverMarkers } from '#core/kind/unrecorded.ts';
 import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import {
@@ -138,7 +139,7 @@ function draft(kind: ScheduleKind, source: SourcedObject, context: KindContext):
   const runs = readRuns(index, schedule.ownKeys, schedule.readRun);
   const others = (): readonly Run[] => readRuns(index, schedule.otherKeys(), schedule.readOther);
   const proved = latestUnrecordedSlot(schedule, runs);
-  const graceSeconds = writer.state === 'ours' ? settings.graceSeconds : 0;
+  const graceSeconds = writer.state === 'ours' ? settingsFor(settings, source.object).graceSeconds : 0;
   const decision = decide({ kind, schedule, runs, others, proved, index, referents, graceSeconds, now });
   if (runsUnread && !isIndependentOfRuns(decision)) return runsUnreadDraft(kind, source, schedule.findings);
   const range = source.provisional && rangeOf(schedule, timingOf(decision));

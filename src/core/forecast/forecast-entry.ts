@@ -5,6 +5,7 @@ import type { Entry } from '#core/decide/settle.ts';
 import type { ForecastKind, ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
+import { settingsFor } from '#core/kind/settings-for.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { distinctBy } from '#core/object/distinct.ts';
@@ -62,7 +63,10 @@ export function openForecastEntry(
 }
 
 function evaluate(kind: ForecastKind, source: SourcedObject, context: OpenContext): ForecastEntry {
-  const schedule = kind.open(source.object, context);
+  const schedule = kind.open(source.object, {
+    ...context,
+    settings: settingsFor(context.settings, source.object),
+  });
   const compiled = schedule.triggers.map((trigger) => compileTrigger(trigger, source));
   const all = [
     ...schedule.findings,

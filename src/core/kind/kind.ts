@@ -44,6 +44,8 @@ export interface Settings {
   readonly maxDeletes?: number;
   /** Whether to emit Events. Defaults to `on`. */
   readonly events?: 'on' | 'off';
+  /** With several installations, the settings of the one that covers an object. Read them with `settingsFor`. */
+  readonly byObject?: (object: KubeObject) => Settings | undefined;
 }
 
 /** A diagnostic without its object and source position. */

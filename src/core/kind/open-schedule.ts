@@ -3,6 +3,7 @@ import { withAnnotatedAnchor } from './annotated-anchor.ts';
 import { handoverFindings, isHandedOver, openHandedOver } from './handover.ts';
 import { keyFindings } from './key-findings.ts';
 import type { OpenContext, Opened, ScheduleKind } from './kind.ts';
+import { settingsFor } from './settings-for.ts';
 
 export function openSchedule(
   kind: ScheduleKind,
@@ -10,7 +11,8 @@ export function openSchedule(
   context: Omit<OpenContext, 'assumedCreation'>,
 ): Opened {
   const whole = withAnnotatedAnchor(kind.rules, object);
-  const full = assumedCreation === true ? { ...context, assumedCreation } : context;
+  const own = { ...context, settings: settingsFor(context.settings, object) };
+  const full = assumedCreation === true ? { ...own, assumedCreation } : own;
   const opened = isHandedOver(kind, whole) ? openHandedOver(kind, whole, full) : kind.open(whole, full);
   const reported = opened.state === 'invalid' ? opened.findings : opened.schedule.findings;
   const problems = handoverFindings(kind, object);

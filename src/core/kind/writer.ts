@@ -3,6 +3,7 @@ import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/ob
 import { withoutAnnotatedAnchor } from './annotated-anchor.ts';
 import { isHandedOver } from './handover.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
+import { settingsFor } from './settings-for.ts';
 
 export const FIELD_MANAGER = 'minutehand';
 
@@ -81,7 +82,7 @@ export function writerOf(kind: ScheduleKind, object: KubeObject, settings: Setti
   const { id, rules } = kind;
   return statusWriter(withoutAnnotatedAnchor(rules, object), {
     fields: rules.statusFields,
-    mode: settings.writers[id] ?? rules.writer,
+    mode: settingsFor(settings, object).writers[id] ?? rules.writer,
     otherWriter: rules.otherWriter,
   });
 }

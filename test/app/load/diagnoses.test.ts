@@ -56,7 +56,7 @@ describe('the configuration installed in the cluster', () => {
   test.each([
     ['in the ConfigMap minutehand/minutehand', [configMap(MANAGE)], '', 'pending'],
     ['in the ConfigMap ops/settings', installation('ops'), '', 'pending'],
-    ['several installations', [...installation('a'), ...installation('b')], '', 'observed'],
+    ['several installations', [...installation('a'), ...installation('b')], '', 'pending'],
     ['does not exist', [], '', 'observed'],
     ['cannot be read', [configMap(MANAGE)], 'configmaps', 'observed'],
     ['is invalid', [configMap('jobDriver: 7')], '', 'observed'],

@@ -1,11 +1,14 @@
-import { readFileSync } from 'node:fs';
-import { describe, expect, onTestFinished, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
-import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
-import { dailySchedule, INSTALLED_TYPES, installation } from '#test/support/installation.ts';
+import { describe, expect, test } from 'vitest';
+import {
+  authorizedInstallation,
+  binding,
+  dailySchedule,
+  installation,
+  storedBackups,
+} from '#test/support/installation.ts';
 import { cronJob, job, list } from '#test/support/manifests.ts';
-import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { runOnFakeCluster } from '#test/support/run-on-fake-cluster.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const TOKYO = { defaults: { timeZone: 'Asia/Tokyo' } };
@@ -15,41 +18,9 @@ const INVOICE = {
   status: { lastScheduleTime: '2027-01-11T21:00:00Z' },
 };
 
-function binding(namespace: string, role = `minutehand.${namespace}.reconcile`) {
-  return {
-    apiVersion: 'rbac.authorization.k8s.io/v1',
-    kind: 'ClusterRoleBinding',
-    metadata: { name: namespace },
-    roleRef: { kind: 'ClusterRole', name: role },
-    subjects: [{ kind: 'ServiceAccount', name: 'ticks', namespace }],
-  };
-}
-const authorized = (namespace: string, config: object) => [
-  ...installation(config, { namespace }),
-  binding(namespace),
-];
-
-async function run(line: string, objects: object[], forbidden = '') {
-  const server = await fakeApiServer({
-    kinds: INSTALLED_TYPES,
-    objects: [INVOICE, ...objects],
-    isForbidden: ({ resource }) => resource === forbidden,
-  });
-  onTestFinished(() => server.close());
-  const cwd = await temporaryFolder({ kubeconfig: plainKubeconfig(server.url), 'empty.yaml': '{}' });
-  const pushes: unknown[] = [];
-  const result = await runMinutehand(`${line} --kubeconfig ${cwd}/kubeconfig`.split(' '), {
-    cwd,
-    clock: () => Date.parse('2027-01-12T06:00:20Z'),
-    env: { HOOK: server.url },
-    push: async (request) => Promise.reject(pushes.push(request)),
-  });
-  const jobs = server
-    .objects()
-    .filter(({ kind }) => kind === 'Job')
-    .map(({ metadata }) => metadata.name);
-  return { ...result, jobs, pushes, writes: server.requests().filter(({ method }) => method !== 'GET') };
-}
+const authorized = (namespace: string, config: object) => authorizedInstallation(config, { namespace });
+const run = (line: string, objects: object[], forbidden = '') =>
+  runOnFakeCluster(line, [INVOICE, ...objects], { forbidden, files: { 'empty.yaml': '{}' } });
 
 describe('a one-shot reconcile', () => {
   test.each([
@@ -77,7 +48,6 @@ describe('a one-shot reconcile', () => {
     ['no installation', '', [], ''],
     ['a role that cannot read ConfigMaps', '', installation(TOKYO), 'configmaps'],
     ['--config beside an invalid installation', ' --config empty.yaml', installation({ cronJob: 7 }), ''],
-    ['-n for a namespace that the ticks leave out', ' -n shop', installation({ namespaces: ['wiki'] }), ''],
   ])('with %s starts the run', async (_, flags, objects, forbidden) => {
     expect(await run(`reconcile${flags}`, objects, forbidden)).toMatchObject({
       code: 0,
@@ -197,13 +167,7 @@ test.each([
   [false, /This starts to delete the data of 1 Backup\./],
   [true, /^(?!.*DeleteStarted).*nothing is deleted, because its CronJob is suspended/s],
 ])('with suspend: %s and an expired Backup, plan prints %s', async (suspend, expected) => {
-  const stored = ['backups', 'strategies/postgres-s3', 'strategies/statefulsets']
-    .flatMap((name) =>
-      parseAllDocuments(readFileSync(`test/compatibility/released/0.2.0/${name}.yaml`, 'utf8')),
-    )
-    .map((one) => one.toJS())
-    .map((one) => (one.kind === 'Plan' ? { ...one, metadata: { ...one.metadata, annotations: {} } } : one))
-    .filter(({ metadata }) => !/sessions|redis/.test(metadata.name));
+  const stored = storedBackups();
   const installed = installation({ jobDriver: 'manage', plan: { retention: 'latest=1' } }, { suspend });
   const { stdout, stderr } = await runMinutehand(['plan', '-f', '-', '--now', '2027-01-01T00:30:00Z'], {
     stdin: list(...stored, ...installed),
