@@ -8,6 +8,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ForecastRecord } from '#operators/forecast/record.ts';
 import type { KubeConfigLike, LeaseLock, Store, WriteResult } from '#store/port.ts';
+import type { TickFlags } from './config/overrides.ts';
 import type { LeaseName } from './config/parsers.ts';
 import type { Notice } from './result.ts';
 
@@ -97,6 +98,12 @@ export interface ClusterReadScope {
 /** Connection options, as in kubectl. The default is the current context, or the pod's service account. */
 export type ClusterOptions = Pick<ClusterRequest, 'kubeconfig' | 'context' | 'cluster' | 'user' | 'as'>;
 
+/** `unknown`: a whole argument comes from a variable. A flag's value may still contain a placeholder if it is `valid`. */
+export type TickArguments =
+  | { readonly state: 'valid'; readonly flags: TickFlags }
+  | { readonly state: 'invalid'; readonly problem: string }
+  | { readonly state: 'unknown' };
+
 /** Everything that the use cases need from their host. Paths are relative to `cwd`. */
 export interface Ports extends Registry {
   readonly cwd: string;
@@ -111,6 +118,8 @@ export interface Ports extends Registry {
   readonly announce?: (notice: Notice) => void;
   /** Asks a question that needs a yes. Set only if a person can answer. */
   readonly confirm?: (question: string) => Promise<boolean>;
+  /** Parses the arguments of an installed tick, as the tick would. Only the command line has the parser. */
+  readonly parseTickArguments?: (args: readonly string[]) => Promise<TickArguments>;
   /** Milliseconds since the epoch. */
   readonly clock: () => number;
   /** Whether the caller asked to stop. Checked between writes. */

@@ -7,13 +7,19 @@ import {
 import type { ExitCode } from '#app/exit-code.ts';
 import type { Io } from './io.ts';
 import { withErrorReporting } from './output/stderr.ts';
-/** A parsed command, ready to run. */
-export type Invocation = (io: Io) => Promise<ExitCode>;
 
-/** The parser passes the invocation to `choose` instead of running it. */
+type ParsedFlags = Readonly<Record<string, unknown>>;
+
+/** A parsed command, ready to run. */
+export interface ParsedCommand {
+  readonly flags: ParsedFlags;
+  readonly run: (io: Io) => Promise<ExitCode>;
+}
+
+/** The parser passes the command to `choose` instead of running it. */
 export interface Context extends CommandContext {
   readonly io: Io;
-  readonly choose: (invocation: Invocation) => void;
+  readonly choose: (command: ParsedCommand) => void;
 }
 
 type Parameters = Command<Context>['parameters'];
@@ -52,13 +58,16 @@ export interface CommandHelp {
   readonly exitCodes?: Readonly<Partial<Record<ExitCode, string>>> | undefined;
 }
 
-export type DefinedCommand = Command<Context> & CommandHelp;
+export type DefinedCommand = Command<Context> &
+  CommandHelp & { readonly checkFlags: (flags: ParsedFlags) => void };
 
 interface CommandDefinition<Flags> extends CommandHelp {
   readonly brief: string;
   readonly description: string;
   readonly flags: Flags;
   readonly positional?: TypedPositionalParameters<string[], Context>;
+  /** Throws if flags conflict. It lets another command check a line without running it. */
+  readonly checkFlags?: (flags: FlagValues<Flags>) => void;
   readonly run: (flags: FlagValues<Flags>, io: Io, args: readonly string[]) => Promise<ExitCode>;
 }
 
@@ -74,14 +83,17 @@ export function defineCommand<const Flags extends object>(
     parameters: { flags, aliases, positional } as never,
     docs: { brief, fullDescription: description },
     func(values, ...args) {
-      this.choose((io) =>
-        withErrorReporting(io, { 'no-color': values['no-color'] === true }, () =>
-          run(values as FlagValues<Flags>, io, args),
-        ),
-      );
+      this.choose({
+        flags: values,
+        run: (io) =>
+          withErrorReporting(io, { 'no-color': values['no-color'] === true }, () =>
+            run(values as FlagValues<Flags>, io, args),
+          ),
+      });
     },
   });
-  return Object.assign(command, { examples, exitCodes });
+  const checkFlags = (values: ParsedFlags): void => definition.checkFlags?.(values as FlagValues<Flags>);
+  return Object.assign(command, { examples, exitCodes, checkFlags });
 }
 
 export const INSPECTION_EXIT_CODES = {

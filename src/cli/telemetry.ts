@@ -58,7 +58,7 @@ export interface TelemetryFlags extends CommonFlags {
 
 const URL_FLAGS = ['pushgateway', 'ping', 'ping-fail'] as const;
 
-export function telemetryFlagProblem(flags: TelemetryFlags): string | undefined {
+export function telemetryFlagProblem(flags: Omit<TelemetryFlags, 'output'>): string | undefined {
   for (const name of URL_FLAGS) {
     const value = flags[name];
     if (value === undefined) continue;

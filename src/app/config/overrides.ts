@@ -1,6 +1,8 @@
 import { parseArgs } from 'node:util';
 import type { CommonOptions } from '#app/options.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { textAt } from '#core/object/value-at.ts';
 import { deepMerge, omit } from '#source/repository/fields.ts';
 
 interface Override {
@@ -55,7 +57,8 @@ export function withOptions(data: JsonObject, options: CommonOptions): JsonObjec
 /** The flags of a tick's command line, by name. */
 export type TickFlags = Readonly<Record<string, unknown>>;
 
-export function parseTickFlags(args: readonly string[]): TickFlags {
+/** Picks out the flags that replace a setting, and ignores every mistake. */
+export function parseSettingFlags(args: readonly string[]): TickFlags {
   const overrides = OVERRIDES.map(({ flag, short }) => [flag, { type: 'string', ...(short && { short }) }]);
   const options = {
     ...Object.fromEntries(overrides),
@@ -65,7 +68,14 @@ export function parseTickFlags(args: readonly string[]): TickFlags {
   return parseArgs({ args: [...args], options, strict: false }).values;
 }
 
+/** The tick's parser has split `--lease` into its parts. */
+function flagText(value: unknown): unknown {
+  return isObject(value as Json)
+    ? `${textAt(value as Json, 'namespace')}/${textAt(value as Json, 'name')}`
+    : value;
+}
+
 /** Merges a tick's flags into configuration data. */
 export function withFlags(data: JsonObject, flags: TickFlags): JsonObject {
-  return withOverrides(data, ({ flag }) => flags[flag], flags['all-namespaces'] === true);
+  return withOverrides(data, ({ flag }) => flagText(flags[flag]), flags['all-namespaces'] === true);
 }

@@ -1,5 +1,6 @@
 import type { OpenedStore, Registry } from '#app/ports.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
+import { POD_SPEC, TICK_LABELS } from '#core/kind/tick-cron-job.ts';
 import { type Listing, objectsIfRead } from '#core/model/observed.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
@@ -12,11 +13,10 @@ import {
   DEFAULT_INSTALLATION,
   type Installation,
   mountedConfigMaps,
-  POD_SPEC,
   readCandidate,
-  TICK_LABELS,
 } from './installation.ts';
 import { chooseInstallation, namesOf } from './releases.ts';
+import type { TickParser } from './tick-arguments.ts';
 
 const CRON_JOB = resourceType('batch', 'v1', 'CronJob', 'cronjobs');
 const CLUSTER_ROLE_BINDING = {
@@ -91,7 +91,8 @@ async function findTenantInstallation(
   const read = await store.get(CONFIG_MAP, keyIn(CONFIG_MAP, 'kube-public', 'minutehand'));
   if (read.state !== 'found') return undefined;
   const field = (name: string) => textAt(read.object['data'] as Json, name);
-  const found = readCandidate(registry, read, undefined, field('args')?.split(' '))?.installation;
+  const candidate = await readCandidate(registry, read, undefined, field('args')?.split(' '));
+  const found = candidate?.installation;
   if (found?.state !== 'found') return found;
   const isUnbound = async (binding: string | undefined) =>
     binding && (await store.get(ROLE_BINDING, keyIn(ROLE_BINDING, namespace, binding))).state === 'missing';
@@ -114,7 +115,7 @@ async function findTenantInstallation(
 
 /** @param namespace chooses among several installations */
 export async function findInstallation(
-  registry: Registry,
+  registry: Registry & TickParser,
   store: OpenedStore,
   namespace: string | undefined,
 ): Promise<Installation> {
@@ -130,7 +131,10 @@ export async function findInstallation(
   const outage = failures.find(({ isOutage }) => isOutage);
   if (outage) return { state: 'unusable', problem: outage.message, isOutage: true };
 
-  const all = candidatesAmong(registry, [...cronJobs, ...reads.filter((read) => read.state === 'found')]);
+  const all = await candidatesAmong(registry, [
+    ...cronJobs,
+    ...reads.filter((read) => read.state === 'found'),
+  ]);
   const seesAll = listing.state === 'read' && !listing.scope && !listing.incomplete;
   const home = seesAll || usual.state === 'found' ? undefined : (namespace ?? store.contextNamespace);
   const published = home && (await findTenantInstallation(registry, store, home));

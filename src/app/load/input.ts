@@ -139,7 +139,7 @@ export async function readInput(
   return {
     ...input,
     paths,
-    installations: candidatesAmong(ports, input.objects),
+    installations: await candidatesAmong(ports, input.objects),
     diagnostics: [...input.diagnostics, ...(paths.length > 0 ? repositoryHint(manifests) : [])],
   };
 }

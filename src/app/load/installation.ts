@@ -1,20 +1,20 @@
 /** An installation is a CronJob that runs ticks, with the ConfigMap that it mounts. */
 
 import { type Config, parseConfig, readConfigData } from '#app/config/config.ts';
-import { parseTickFlags, withFlags } from '#app/config/overrides.ts';
+import { parseSettingFlags, withFlags } from '#app/config/overrides.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Registry } from '#app/ports.ts';
+import { isOwnCronJob, POD_SPEC, tickContainer } from '#core/kind/tick-cron-job.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import { parseData } from '#source/parse-data.ts';
+import { readCommandLine, type TickParser } from './tick-arguments.ts';
 
 export const CONFIG_MAP = resourceType('', 'v1', 'ConfigMap', 'configmaps');
-export const TICK_LABELS = { 'app.kubernetes.io/name': 'minutehand' };
 export const DEFAULT_INSTALLATION = 'minutehand/minutehand';
-export const POD_SPEC = ['jobTemplate', 'spec', 'template', 'spec'];
 
 interface Doubtful {
   /** Why this may be the wrong installation. No run is started with its configuration then. */
@@ -37,6 +37,8 @@ export interface FoundInstallation extends Doubtful {
   /** The CronJob is suspended, or only previews changes. */
   readonly suspended: boolean;
   readonly shards: number;
+  /** The CronJob has flags of its own, and the host has no parser to check them. */
+  readonly hasUncheckedFlags?: boolean;
   /** Set if the caller sees only what the chart publishes for this namespace. */
   readonly tenant?: { readonly namespace: string; readonly tickLease: LeaseName };
 }
@@ -82,16 +84,15 @@ function idOf({ metadata }: KubeObject, name = metadata.name): string {
 
 /** `NAMESPACE/NAME` of each ConfigMap that the object mounts, if it is a CronJob that runs ticks. */
 export function mountedConfigMaps(object: KubeObject): readonly string[] {
-  const { kind, metadata, spec } = object;
-  if (kind !== 'CronJob' || metadata.labels?.['app.kubernetes.io/name'] !== 'minutehand') return [];
-  const names = itemsAt(spec, ...POD_SPEC, 'volumes').flatMap(
+  if (!isOwnCronJob(object)) return [];
+  const names = itemsAt(object.spec, ...POD_SPEC, 'volumes').flatMap(
     (one) => textAt(one, 'configMap', 'name') ?? [],
   );
   return names.map((name) => idOf(object, name));
 }
 
 function containerItems(cronJob: KubeObject | undefined, field: string): readonly Json[] {
-  return itemsAt(cronJob?.spec, ...POD_SPEC, 'containers', '0', field);
+  return itemsAt(tickContainer(cronJob), field);
 }
 
 export function isSuspended(cronJob: KubeObject | undefined): boolean {
@@ -119,56 +120,97 @@ function intendedCoverage(data: JsonObject): Candidate['coverage'] {
   return isKnown ? { namespaces } : {};
 }
 
-export function readCandidate(
-  registry: Registry,
+type Verdict = Pick<Candidate, 'installation' | 'errors'>;
+
+function invalid(errors: readonly Diagnostic[]): Verdict {
+  return { errors, installation: { state: 'unusable', problem: errors[0]?.what ?? '', isInvalid: true } };
+}
+
+function invalidArguments({ object, placeOf }: SourcedObject, problem: string): Verdict {
+  const place = placeOf?.(['spec', ...POD_SPEC, 'containers', 0, 'args']);
+  const what = `the arguments of the CronJob ${idOf(object)} are invalid, which stops every tick: ${problem}`;
+  const fix = "correct them, or the chart's value extraArgs; minutehand reconcile --help lists the flags";
+  return invalid([{ code: 'InvalidConfig', severity: 'error', what, fix, ...(place && { place }) }]);
+}
+
+function invalidSettings(
   configMap: SourcedObject,
-  cronJob: KubeObject | undefined,
-  args = containerItems(cronJob, 'args'),
-): Candidate | undefined {
-  const name = idOf(configMap.object);
-  const files = configMap.object['data'] as Json;
-  const flags = parseTickFlags(args.map(String));
-  const file = String(flags['config'] ?? 'config.yaml').replace(/.*\//, '');
-  const text = textAt(files, file);
-  if (text === undefined) return undefined;
-  const { value, placeOf } = parseData(file, text);
-  const data = withFlags(asObject(value), flags);
-  const written = parseConfig(registry, file, text);
-  const read = written.ok ? readConfigData(registry, data, placeOf) : written;
-  const candidate = { name, configMap, cronJob, data, coverage: intendedCoverage(data), errors: [] };
-  if (
-    text.includes(PLACEHOLDER_PREFIX) ||
-    (!read.ok && /\$\{\w+/.test(text) && !configMap.object.metadata.uid)
-  ) {
-    const problem = `the ConfigMap ${name} depends on a variable whose value is not known`;
-    return { ...candidate, installation: { state: 'unknown', problem } };
-  }
-  if (read.ok) {
-    const ticks = { cronJob, suspended: isSuspended(cronJob), shards: shardsOf(cronJob) };
-    const found = { name, configMap, config: read.config, permissions: permissionsOf(files), ...ticks };
-    return { ...candidate, coverage: read.config, installation: { state: 'found', ...found } };
-  }
+  file: string,
+  diagnostics: readonly Diagnostic[],
+): Verdict {
   const place = configMap.placeOf?.(['data', file]);
-  const errors = read.diagnostics.filter(isError).map(
+  const errors = diagnostics.filter(isError).map(
     (one): Diagnostic => ({
       ...one,
       ...(place && { place }),
       code: 'InvalidConfig',
-      what: `the ConfigMap ${name} is invalid, which stops every tick: ${one.what}`,
+      what: `the ConfigMap ${idOf(configMap.object)} is invalid, which stops every tick: ${one.what}`,
     }),
   );
-  const problem = errors[0]?.what ?? '';
-  return { ...candidate, errors, installation: { state: 'unusable', problem, isInvalid: true } };
+  return invalid(errors);
+}
+
+/** On a cluster, ticks do run with these settings, so a command must not act with the defaults. */
+function dependsOnVariable(subject: string, isApplied: boolean): Verdict {
+  const problem = `${subject} depends on a variable whose value is not known`;
+  return { errors: [], installation: { state: isApplied ? 'unusable' : 'unknown', problem } };
+}
+
+/** @param published the flags that the chart publishes for those who cannot read the CronJob */
+export async function readCandidate(
+  host: Registry & TickParser,
+  configMap: SourcedObject,
+  source: SourcedObject | undefined,
+  published: readonly string[] = [],
+): Promise<Candidate | undefined> {
+  const name = idOf(configMap.object);
+  const cronJob = source?.object;
+  const files = configMap.object['data'] as Json;
+  const isApplied = Boolean(configMap.object.metadata.uid);
+  const line = await readCommandLine(host, tickContainer(cronJob), isApplied);
+  const flags = { ...parseSettingFlags(published), ...line.flags };
+  const named = String(flags['config'] ?? 'config.yaml').replace(/.*\//, '');
+  // A second --config must not hide the installation that it breaks.
+  const file = line.state === 'invalid' && textAt(files, named) === undefined ? 'config.yaml' : named;
+  const text = textAt(files, file);
+  if (text === undefined) return undefined;
+  const { value, placeOf } = parseData(file, text);
+  const data = withFlags(asObject(value), flags);
+  const written = parseConfig(host, file, text);
+  const read = written.ok ? readConfigData(host, data, placeOf) : written;
+  const candidate = { name, configMap, cronJob, data, coverage: intendedCoverage(data) };
+  if (source && line.state === 'invalid') return { ...candidate, ...invalidArguments(source, line.problem) };
+  if (text.includes(PLACEHOLDER_PREFIX) || (!read.ok && /\$\{\w+/.test(text) && !isApplied))
+    return { ...candidate, ...dependsOnVariable(`the ConfigMap ${name}`, false) };
+  if (line.state === 'unknown' || JSON.stringify(data).includes(PLACEHOLDER_PREFIX))
+    return {
+      ...candidate,
+      ...dependsOnVariable(`a flag of the ticks with the ConfigMap ${name}`, isApplied),
+    };
+  if (!read.ok) return { ...candidate, ...invalidSettings(configMap, file, read.diagnostics) };
+  const ticks = {
+    cronJob,
+    suspended: isSuspended(cronJob),
+    shards: shardsOf(cronJob),
+    hasUncheckedFlags: line.state === 'unchecked',
+  };
+  const found = { name, configMap, config: read.config, permissions: permissionsOf(files), ...ticks };
+  return { ...candidate, coverage: read.config, errors: [], installation: { state: 'found', ...found } };
 }
 
 /** Finds the installations among the objects of a cluster or of manifests. */
-export function candidatesAmong(registry: Registry, objects: readonly SourcedObject[]): readonly Candidate[] {
-  const cronJobs = objects.map(({ object }) => object).filter((one) => mountedConfigMaps(one).length > 0);
-  return objects.flatMap((source) => {
+export async function candidatesAmong(
+  host: Registry & TickParser,
+  objects: readonly SourcedObject[],
+): Promise<readonly Candidate[]> {
+  const cronJobs = objects.filter(({ object }) => mountedConfigMaps(object).length > 0);
+  const reads = objects.flatMap((source) => {
     if (source.object.kind !== CONFIG_MAP.kind) return [];
     const name = idOf(source.object);
-    const users = cronJobs.filter((one) => mountedConfigMaps(one).includes(name));
+    const users = cronJobs.filter(({ object }) => mountedConfigMaps(object).includes(name));
     if (users.length === 0 && name !== DEFAULT_INSTALLATION) return [];
-    return readCandidate(registry, source, users.find((one) => !isSuspended(one)) ?? users[0]) ?? [];
+    return readCandidate(host, source, users.find(({ object }) => !isSuspended(object)) ?? users[0]);
   });
+  const candidates = await Promise.all(reads);
+  return candidates.filter((one) => one !== undefined);
 }

@@ -145,7 +145,7 @@ function noticesOfSeveral(several: SeveralInstallations, scope: Scope): readonly
   const overlap = 'they share a namespace, and the first one is used for a schedule that several cover';
   const reservation = doubt ?? (haveOverlap(several) ? overlap : undefined);
   const remarkable = releases.filter(
-    ({ installation: one }) => one.state !== 'found' || withholdsDeletes(one, scope),
+    ({ installation: one }) => one.state !== 'found' || one.hasUncheckedFlags || withholdsDeletes(one, scope),
   );
   return [
     reservation
@@ -166,7 +166,10 @@ export function sourceNotices(installation: Installation, scope: Scope): readonl
   const { name, doubt, suspended } = installation;
   const source = `using the configuration in the ConfigMap ${name}`;
   if (doubt) return [notice(`${source}, but ${doubt}; pass \`config\` to use another`, 'warning')];
-  if (!withholdsDeletes(installation, scope)) return [notice(source)];
+  const unchecked = installation.hasUncheckedFlags
+    ? [notice(`the flags of the ticks of ${name} were not checked; only the command line checks them`)]
+    : [];
+  if (!withholdsDeletes(installation, scope)) return [notice(source), ...unchecked];
   const why = suspended ? 'is suspended' : 'was not found';
-  return [notice(`${source}; nothing is deleted, because its CronJob ${why}`)];
+  return [notice(`${source}; nothing is deleted, because its CronJob ${why}`), ...unchecked];
 }

@@ -11,13 +11,13 @@ import {
   mountedConfigMaps,
   permissionsOf,
   type SeveralInstallations,
-  TICK_LABELS,
 } from '#app/load/installation.ts';
 import { objectsIn } from '#app/load/list.ts';
 import { releasesFor } from '#app/load/releases.ts';
 import { isSelected } from '#app/load/select.ts';
 import { installationOf, type Session } from '#app/load/session.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
+import { TICK_LABELS } from '#core/kind/tick-cron-job.ts';
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { LEASE } from '#core/object/resource.ts';

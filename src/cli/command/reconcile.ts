@@ -107,6 +107,7 @@ does not change the exit code. A dry run sends nothing.`,
     4: 'nothing was applied: the saved plan no longer matches, is too old, or has an unsupported format',
   },
   flags: FLAGS,
+  checkFlags,
   run(given, io) {
     // An explicit -o text also selects the text log in a pod.
     const format = given['log-format'] ?? (given.output === 'text' ? 'text' : undefined);
@@ -131,6 +132,12 @@ function flagConflict(flags: Flags, isCluster: boolean): string | undefined {
     : undefined;
 }
 
+function checkFlags(flags: Flags): void {
+  const isCluster = storeOf(flags).kind === 'cluster';
+  const conflict = telemetryFlagProblem(flags) ?? flagConflict(flags, isCluster);
+  if (conflict !== undefined) throw invalidOptions(conflict);
+}
+
 async function runTick(
   flags: Flags & TelemetryFlags,
   { io, isJson }: TickLog,
@@ -138,8 +145,7 @@ async function runTick(
 ): Promise<ExitCode> {
   const store = storeOf(flags);
   const shard = shardOf(flags, io.env);
-  const conflict = telemetryFlagProblem(flags) ?? flagConflict(flags, store.kind === 'cluster');
-  if (conflict !== undefined) throw invalidOptions(conflict);
+  checkFlags(flags);
   const { full, prune, lease, plan: savedPlan, 'plan-max-age': planMaxAgeSeconds, 'dry-run': dryRun } = flags;
   const options = { ...optionsOf(flags), full, prune, lease, shard, savedPlan, planMaxAgeSeconds };
   if (dryRun === 'client') return presentPlan(io, flags, options);

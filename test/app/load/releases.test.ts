@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   authorizedInstallation,
@@ -198,5 +199,22 @@ test.each([
     outside: excluded,
     db: excluded,
     failing: 'failing: the last run failed',
+  });
+});
+
+describe("the objects of the chart's releases on a real cluster", () => {
+  const recorded = (line: string, name: string) =>
+    runOnFakeCluster(line, JSON.parse(readFileSync(`test/fixtures/own-release/${name}.json`, 'utf8')), {
+      now: '2026-12-29T17:44:30Z',
+    });
+
+  test('plan -A has no policy of an excluded namespace', async () => {
+    const { code, stdout } = await recorded('plan -A -o json', 'excluded-policy');
+    expect([code, rows(stdout)]).toEqual([0, []]);
+  });
+
+  test('next with two releases uses the time zone of the one for lab', async () => {
+    const { stdout } = await recorded('next --count 1 -o json', 'two-releases');
+    expect(byName(stdout, ({ slots }) => slots[0].slot)).toEqual({ ca: '2026-12-29T18:00:00Z' });
   });
 });

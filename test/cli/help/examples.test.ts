@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Io } from '#cli/io.ts';
-import { readCommandLine } from '#cli/run.ts';
+import { parseCommandLine } from '#cli/parse.ts';
 import { COMMANDS } from '#test/support/commands.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -55,11 +55,11 @@ describe('help examples', () => {
       },
       isTerminal: false,
     };
-    const asked = await readCommandLine(argvOf(line), {
+    const asked = await parseCommandLine(argvOf(line), {
       stdout: output,
       stderr: output,
     } as Partial<Io> as Io);
-    expect({ said, type: typeof asked }).toEqual({ said: '', type: 'function' });
+    expect({ said, type: typeof asked }).toEqual({ said: '', type: 'object' });
   });
 
   test.each([...new Set(RUNNABLE)])('run successfully: %s', async (line) => {
