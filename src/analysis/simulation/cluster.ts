@@ -1,5 +1,6 @@
 import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
+import { startsTicks } from '#core/kind/tick-cron-job.ts';
 import { uniqueTypes } from '#core/kind/types-of.ts';
 import type { AnnotateChange, ApplyChange, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { type Listing, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
@@ -50,7 +51,9 @@ function newMutableRunIndex({ group, kind }: ResourceType, keysOf: ScheduleKind[
 /** Treats a schedule as managed by Minutehand, and its provisional uid as final. */
 function simulated({ provisional: _provisional, ...source }: SourcedObject): SourcedObject {
   const { managedFields: _managedFields, ...metadata } = source.object.metadata;
-  return { ...source, object: { ...source.object, metadata } };
+  // Its labels would leave Minutehand's own CronJob to the built-in controller, which is not simulated.
+  const labels = startsTicks(source.object) && { labels: {} };
+  return { ...source, object: { ...source.object, metadata: { ...metadata, ...labels } } };
 }
 
 /** Keyed by the run's `typeId`. The first kind wins, as in `draftSchedules`. */

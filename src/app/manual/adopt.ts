@@ -10,6 +10,7 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { withoutAnnotatedAnchor } from '#core/kind/annotated-anchor.ts';
 import { handoverAdvice } from '#core/kind/handover.ts';
+import { startsTicks } from '#core/kind/tick-cron-job.ts';
 import { type FieldOwners, fieldOwners, writerOf } from '#core/kind/writer.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { diagnosticsAbout, isError } from '#core/model/diagnostic.ts';
@@ -94,6 +95,8 @@ function adoptable(evaluation: Evaluation, { key, verdict }: ScheduleChanges): E
   assertCovered(evaluation, schedule.object);
   const writer = writerOf(kind, schedule.object, tick.settings);
   if (writer.state === 'ours' || writer.since === 'record') return entry;
+  if (startsTicks(schedule.object))
+    throw invalidOptions(`${keyText(key)} starts the ticks, so ${writer.actor} must keep managing it`);
   const handover = handoverAdvice(kind);
   throw invalidOptions(
     `this ${key.kind} is managed by ${writer.actor}; to adopt it, configure ${configKeyOf(kind.id)}: manage`,

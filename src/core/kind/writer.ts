@@ -4,6 +4,7 @@ import { withoutAnnotatedAnchor } from './annotated-anchor.ts';
 import { isHandedOver } from './handover.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
 import { settingsFor } from './settings-for.ts';
+import { startsTicks } from './tick-cron-job.ts';
 
 export const FIELD_MANAGER = 'minutehand';
 
@@ -80,9 +81,11 @@ export function statusWriter(object: KubeObject, { fields, mode, otherWriter }: 
 export function writerOf(kind: ScheduleKind, object: KubeObject, settings: Settings): Writer {
   if (isHandedOver(kind, object)) return OURS;
   const { id, rules } = kind;
+  // Ticks never start themselves, whatever the mode.
+  const mode = startsTicks(object) ? 'observe' : (settingsFor(settings, object).writers[id] ?? rules.writer);
   return statusWriter(withoutAnnotatedAnchor(rules, object), {
     fields: rules.statusFields,
-    mode: settingsFor(settings, object).writers[id] ?? rules.writer,
+    mode,
     otherWriter: rules.otherWriter,
   });
 }

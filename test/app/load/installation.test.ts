@@ -179,3 +179,27 @@ test('status fails a handed-over schedule while the installed configuration is i
   const result = await run('status -n shop --fail-on unhealthy -o json', installation({ cronJob: 7 }));
   expect(result).toMatchObject({ code: 3, stdout: expect.stringContaining('stops every tick') });
 });
+
+describe("with cronJob: manage, Minutehand's own CronJob", () => {
+  const installed = installation({ cronJob: 'manage' }).map((one) => ({
+    ...one,
+    metadata: { ...one.metadata, creationTimestamp: '2027-01-12T05:00:00Z' },
+  }));
+
+  test('gets no Job from reconcile', async () => {
+    expect(await run('reconcile', installed)).toMatchObject({
+      code: 0,
+      jobs: [expect.stringMatching(/^invoice-/)],
+    });
+  });
+
+  test('still has its runs in simulate', async () => {
+    const { stdout } = await run('simulate cronjob/minutehand --for 10m', installed);
+    expect(stdout).toMatch(/^1\d runs started/m);
+  });
+
+  test('cannot be adopted', async () => {
+    const stderr = expect.stringContaining('starts the ticks');
+    expect(await run('adopt cronjob/minutehand', installed)).toMatchObject({ code: 64, writes: [], stderr });
+  });
+});
