@@ -3,6 +3,7 @@ import { isPostponed, type Undeployed } from '#core/model/undeployed.ts';
 import { keyText } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
 import { controllerOf, type Hold, type InterimInput, interimFinder } from './controllers.ts';
+import { missingDefinitions, unreachableDefinitions } from './definitions.ts';
 import { type Deletion, type DeletionInput, fateFinder } from './deletions.ts';
 import { findHolds, type Holds } from './holds.ts';
 import { hasSameContent, type ManifestRef, perObject, type Sides } from './inventory.ts';
@@ -194,6 +195,8 @@ export function predictMerge(input: MergeInput): Merge {
       return rejectionsOf(fresh, fateOf(old).deletion ? undefined : old);
     }),
     ...unmetRequirements({ ...input, fateOf }),
+    ...missingDefinitions(input),
+    ...unreachableDefinitions(input),
     ...missingMounts({ ...input, fateOf }),
   ];
   const blocking = (what: Problem['blocks']): readonly Manifest[] =>

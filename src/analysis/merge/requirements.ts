@@ -26,8 +26,26 @@ export interface RequirementInput extends Sides {
 }
 
 const BUILT_IN_NAMESPACE = /^(?:|default|flux-system|argocd|kube-.*)$/;
-const INSTALLED_GROUP = /^[^.]*$|(?:\.k8s|\.fluxcd|^argoproj)\.io$/;
 const SOURCE_PATHS = ['spec.sourceRef', 'spec.chartRef', 'spec.chart.spec.sourceRef'];
+
+function refer({ cluster, key }: Manifest, group: string, value: Json | undefined): ManifestRef {
+  const [kind = '', namespace, name = ''] = ['kind', 'namespace', 'name'].map((field) =>
+    String(memberAt(value, field) ?? ''),
+  );
+  return { cluster, key: { group, kind, namespace: namespace || key.namespace, name } };
+}
+
+function sourcesOf(owner: Manifest): readonly ManifestRef[] {
+  return SOURCE_PATHS.map((path) => refer(owner, 'source.toolkit.fluxcd.io', fieldOf(owner, path)));
+}
+
+/** The sources, ConfigMaps and Secrets that decide what a HelmRelease renders. */
+export function inputsOf(release: Manifest): readonly ManifestRef[] {
+  return [
+    ...sourcesOf(release),
+    ...itemsOf(release, 'spec.valuesFrom').map((one) => refer(release, '', one)),
+  ];
+}
 
 /** The objects without which an owner is not built. Secrets are often not in Git. */
 function referencesOf(owner: Manifest): readonly ManifestRef[] {
@@ -37,20 +55,15 @@ function referencesOf(owner: Manifest): readonly ManifestRef[] {
     const name = String(fieldOf(owner, 'spec.project') ?? 'default');
     return name === 'default' ? [] : [{ cluster, key: { ...key, kind: 'AppProject', name } }];
   }
-  const refer = (group: string, value: Json | undefined): ManifestRef => {
-    const [kind = '', namespace, name = ''] = ['kind', 'namespace', 'name'].map((field) =>
-      String(memberAt(value, field) ?? ''),
-    );
-    return { cluster, key: { group, kind, namespace: namespace || key.namespace, name } };
-  };
-  const sources = SOURCE_PATHS.map((path) => refer('source.toolkit.fluxcd.io', fieldOf(owner, path)));
   const data = [...itemsOf(owner, 'spec.postBuild.substituteFrom'), ...itemsOf(owner, 'spec.valuesFrom')]
     .filter((one) => memberAt(one, 'optional') !== true)
-    .map((one) => refer('', one));
+    .map((one) => refer(owner, '', one));
   return [
     ...dependenciesOf(owner),
     // The bootstrap creates flux-system, so it need not be in Git.
-    ...sources.filter((one) => one.key.kind.endsWith('Repository') && one.key.name !== 'flux-system'),
+    ...sourcesOf(owner).filter(
+      (one) => one.key.kind.endsWith('Repository') && one.key.name !== 'flux-system',
+    ),
     ...data.filter((one) => one.key.kind === 'ConfigMap'),
   ];
 }
@@ -147,23 +160,6 @@ function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly 
     });
 }
 
-/** Warns about each object of an API group that the base does not use and no CRD declares. */
-function missingDefinitions({ base, head, mayHide }: RequirementInput): readonly Problem[] {
-  const known = new Set(base.all.map(({ key }) => key.group));
-  return head.all
-    .filter(({ key: { group }, parent }) => parent && !known.has(group) && !INSTALLED_GROUP.test(group))
-    .filter((one) => !head.definitionOf(one) && !mayHide('CustomResourceDefinition', one))
-    .map((one) => {
-      const what = `no CRD in the repository declares the new API group ${one.key.group}`;
-      return buildProblem(one, what, 'install its CRD first, or its build fails', {
-        code: 'Unresolved',
-        severity: 'warning',
-        isOwn: true,
-        condition: `the cluster has a CRD for ${one.key.kind}`,
-      });
-    });
-}
-
 /** The owners that refuse their whole build because of an object that the base does not have, or permits. */
 function forbiddenObjects(sides: Sides): readonly Problem[] {
   const { base, head } = sides;
@@ -181,7 +177,5 @@ function forbiddenObjects(sides: Sides): readonly Problem[] {
 }
 
 export function unmetRequirements(input: RequirementInput): readonly Problem[] {
-  return [missingReferences, missingNamespaces, missingDefinitions, forbiddenObjects].flatMap((find) =>
-    find(input),
-  );
+  return [missingReferences, missingNamespaces, forbiddenObjects].flatMap((find) => find(input));
 }

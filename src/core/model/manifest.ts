@@ -19,6 +19,8 @@ export interface Manifest {
     readonly metadata?: JsonObject;
     readonly chart?: string | undefined;
     readonly packaged?: PackagedChart | undefined;
+    /** `GROUP/KIND` of the CRDs that a HelmRelease installs, with those in `crds` directories, which are not rendered. */
+    readonly definedKinds?: readonly string[] | undefined;
   };
 }
 

@@ -20,6 +20,7 @@ export interface RenderOutput {
   /** The name of a HelmRelease's chart, if the chart is in a Git repository. */
   readonly chart?: string | undefined;
   readonly packaged?: PackagedChart | undefined;
+  readonly definedKinds?: readonly string[] | undefined;
 }
 
 /** An object as Flux or Argo CD would apply it to a cluster. Unknown values are replaced with placeholders. */

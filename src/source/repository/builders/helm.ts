@@ -5,7 +5,14 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { ARGOCD_APPS_CHART, declaredApplications } from '#source/repository/argo-cd/apps-chart.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
-import { parseMap, type RenderGap, type RenderResult, splitObjects } from '#source/repository/documents.ts';
+import {
+  documentTexts,
+  parseMap,
+  parseValue,
+  type RenderGap,
+  type RenderResult,
+  splitObjects,
+} from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
@@ -234,6 +241,18 @@ export function renderChartText(
   reader: Reader,
 ): Promise<readonly [string, readonly RenderGap[]]> {
   return render(release, reader, 'text', (stream) => stream);
+}
+
+/** `GROUP/KIND` of each CRD that the release installs, from its templates and its `crds` directories. */
+export async function renderDefinedKinds(release: Release, reader: Reader): Promise<readonly string[]> {
+  const withCrds = { ...release, flags: [...(release.flags ?? []), '--include-crds'] };
+  const [kinds] = await render(withCrds, reader, 'defined kinds', (stream) =>
+    documentTexts(stream)
+      .filter((text) => /^kind: ["']?CustomResourceDefinition\b/m.test(text))
+      .map((text) => mapAt(parseValue(text, 'a CRD of the chart'), 'spec'))
+      .map((spec) => `${textAt(spec, 'group')}/${textAt(spec, 'names', 'kind')}`),
+  );
+  return kinds;
 }
 
 export async function renderChart(release: Release, reader: Reader): Promise<RenderResult> {

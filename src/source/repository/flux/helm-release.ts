@@ -8,10 +8,11 @@ import {
   readInputFile,
   renderChart,
   renderChartText,
+  renderDefinedKinds,
 } from '#source/repository/builders/helm.ts';
 import { applyKustomizationEdits } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
-import { withOwnChart } from '#source/repository/builders/own-chart.ts';
+import { isOwnChart, withOwnChart } from '#source/repository/builders/own-chart.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { parseMap, type RenderResult } from '#source/repository/documents.ts';
@@ -198,7 +199,11 @@ async function render(
   const rendering = await (spec.postRenderers.length === 0
     ? renderChart(release, scope)
     : postRender(release, spec, scope));
+  // A second run of Helm is too slow for every chart.
+  const installsOwnCrds =
+    isOwnChart(home.content) && textAt(object.value, 'spec', 'install', 'crds') !== 'Skip';
   return {
+    definedKinds: installsOwnCrds ? await renderDefinedKinds(release, scope) : undefined,
     ...dropExternalFilePaths(scope, rendering),
     namespace,
     metadata: spec.commonMetadata,
