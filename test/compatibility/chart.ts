@@ -5,7 +5,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { type Facts, RELEASED, RELEASES, valueFacts } from './interfaces.ts';
 
 const GIVEN =
-  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =/;
+  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|\/aggregate-to-\w+ =/;
 
 /**
  * The objects that the chart renders, and the places that the values reach. Each values file of a release is applied

@@ -1,4 +1,4 @@
-/** A cluster and real servers with the applications of released/0.3.0/site.yaml. */
+/** A cluster and real servers with the applications of released/0.3.0/site.yaml. Later releases back up the same ones. */
 import { chmod, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -12,11 +12,12 @@ import { create, patchStatus } from '#test/cluster/world/api.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { RELEASED, readAll, released } from './interfaces.ts';
 
-const DIRECTORY = join(RELEASED, '0.3.0');
 const PASSWORD = 'open $esame';
 const { values, plans } = released('0.3.0/site');
 /** The Plans whose data `write` and `read` cover. */
 export const PLANS = Object.keys(plans).filter((name) => name !== 'desk');
+/** The data of the Plan "desk". */
+export const DESK = readAll(RELEASED, '0.3.0/desk.sql');
 
 export const objectsOf = (text: string) => parseAllDocuments(text).flatMap((one) => one.toJS() ?? []);
 const asPodUser = async (words: string[], input = '') =>
@@ -138,9 +139,10 @@ export async function startClassSite(stack: AsyncDisposableStack, checkout: stri
     },
 
     /** Stores the released Backups of these Plans, with their artifacts. Returns their names by Plan. */
-    async addReleasedBackups(names: string[]) {
-      await execa`tar -xzf ${join(DIRECTORY, 'bucket.tar.gz')} --no-same-owner -C ${bucket}`;
-      const backups = objectsOf(readAll(DIRECTORY, 'backups.yaml')).filter(({ spec }) =>
+    async addReleasedBackups(release: string, names: string[]) {
+      const recorded = join(RELEASED, release);
+      await execa`tar -xzf ${join(recorded, 'bucket.tar.gz')} --no-same-owner -C ${bucket}`;
+      const backups = objectsOf(readAll(recorded, 'backups.yaml')).filter(({ spec }) =>
         names.includes(spec.planRef.name),
       );
       for (const { metadata, status, ...backup } of backups) {

@@ -1,12 +1,12 @@
-/** Uses the Backups that 0.3.0 took of PostgreSQL 15, Redis 7.0, MariaDB 10.11, SQLite and a directory, and its strategies. */
+/** Uses the Backups that releases took of PostgreSQL 15, Redis 7.0, MariaDB 10.11, SQLite and a directory, and their strategies. */
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { locate, MISSING } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { backupFacts } from './backups.ts';
-import { chartClasses, contents, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
-import { missingFacts, RELEASED, readAll, released, unpacked } from './interfaces.ts';
+import { chartClasses, contents, DESK, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
+import { missingFacts, released, releasesSince, unpacked } from './interfaces.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const stack = new AsyncDisposableStack();
@@ -48,20 +48,14 @@ async function expectRoundTrip(plans: object[], expected: object) {
   );
 }
 
-function define() {
-  beforeAll(async () => {
-    shop = await startClassSite(stack, ROOT);
-    classes = await chartClasses(ROOT);
-  });
-  afterAll(() => stack.disposeAsync());
-
+function defineRelease(release: string) {
   test("its Backups are listed, restored and tested with their Plans and today's chart", async () => {
     const all = [...PLANS, 'desk'];
     await shop.reset(classes);
     await shop.add(all.map((name) => plan(name)));
     await shop.site.kubectl('annotate plans --all minutehand.dev/suspend=true');
-    const backups = await shop.addReleasedBackups(all);
-    expect(missingFacts(released('0.3.0/get-backups'), await backupFacts(shop.site))).toEqual([]);
+    const backups = await shop.addReleasedBackups(release, all);
+    expect(missingFacts(released(`${release}/get-backups`), await backupFacts(shop.site))).toEqual([]);
     expect(await restored(PLANS.map((name) => backups[name]))).toEqual(contents('thé'));
     const since = shop.site.now;
     for (const name of PLANS) await shop.site.minutehand(`verify backup/${backups[name]}`);
@@ -70,13 +64,15 @@ function define() {
 
   test('its Backups are restored without their Plans', async () => {
     await shop.reset(classes);
-    expect(await restored(Object.values(await shop.addReleasedBackups(PLANS)))).toEqual(contents('thé'));
+    expect(await restored(Object.values(await shop.addReleasedBackups(release, PLANS)))).toEqual(
+      contents('thé'),
+    );
   });
 
   test("its MariaDB Backup with a row over the server's packet limit is restored whole", async () => {
     await shop.reset(classes);
-    const { desk } = await shop.addReleasedBackups(['desk']);
-    await shop.mariadb.sql(readAll(RELEASED, '0.3.0/desk.sql'));
+    const { desk } = await shop.addReleasedBackups(release, ['desk']);
+    await shop.mariadb.sql(DESK);
     const state = () =>
       shop.mariadb.sql('USE desk; CHECKSUM TABLE attachments, tickets, users; SELECT @@max_allowed_packet');
     const original = await state();
@@ -88,7 +84,7 @@ function define() {
 
   test('the parameters database and into restore one database of its Backups', async () => {
     await shop.reset(classes);
-    const { orders, forum } = await shop.addReleasedBackups(['orders', 'forum']);
+    const { orders, forum } = await shop.addReleasedBackups(release, ['orders', 'forum']);
     const restores = [
       `${orders} --parameter database=orders --parameter into=ledger`,
       `${forum} --parameter database=forum`,
@@ -100,16 +96,8 @@ function define() {
     });
   });
 
-  test("its Plans and chart values back up, test and restore with today's chart", async () => {
-    await shop.reset(classes);
-    await expectRoundTrip(
-      PLANS.map((name) => plan(name)),
-      contents('new'),
-    );
-  });
-
   test.each(['s3', 'volume'])('a copy of its %s strategies backs up, tests and restores', async (storage) => {
-    const objects = Object.values<string>(unpacked('0.3.0/strategies')).flatMap(objectsOf);
+    const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
     const copies = objects.filter(({ kind }) => kind === 'BackupClass');
     if (storage === 'volume')
       for (const { strategyRef, parameters } of copies.flatMap(({ spec }) => spec.strategies)) {
@@ -129,10 +117,28 @@ function define() {
   });
 }
 
+function define() {
+  beforeAll(async () => {
+    shop = await startClassSite(stack, ROOT);
+    classes = await chartClasses(ROOT);
+  });
+  afterAll(() => stack.disposeAsync());
+
+  describe.each(releasesSince('0.3.0'))('%s', defineRelease);
+
+  test("the Plans and chart values of 0.3.0 back up, test and restore with today's chart", async () => {
+    await shop.reset(classes);
+    await expectRoundTrip(
+      PLANS.map((name) => plan(name)),
+      contents('new'),
+    );
+  });
+}
+
 const missing = [
   ...MISSING,
   ...['helm', 'mariadbd', 'mariadb-dump', 'sqlite3'].filter((name) => !locate(name)),
 ];
 const reason = missing.length > 0 ? `needs ${missing.join(', ')}` : missingReason(readAssets());
-if (reason === undefined) describe('release 0.3.0', define);
-else test.skip(`release 0.3.0: ${reason}`);
+if (reason === undefined) describe('the classes of the releases', define);
+else test.skip(`the classes of the releases: ${reason}`);

@@ -1,9 +1,10 @@
 /**
- * Holds every commit to the releases 0.1.0 (df14d49), 0.2.0 (both a7072dc9 and 56adae44) and 0.3.0 (12aafbc0).
- * Additions pass; removals and renames fail.
+ * Holds every commit to the releases 0.1.0 (df14d49), 0.2.0 (both a7072dc9 and 56adae44), 0.3.0 (12aafbc0) and
+ * 0.4.0 (90aea41f). Additions pass; removals and renames fail.
  */
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { diffFacts } from './diffs.ts';
 import { historyFacts } from './history.ts';
 import {
   helpFacts,
@@ -13,6 +14,7 @@ import {
   RELEASES,
   type Run,
   released,
+  releasesSince,
   storedFacts,
 } from './interfaces.ts';
 import { continueFrom } from './notifications.ts';
@@ -30,13 +32,15 @@ test.each(RELEASES.map((one) => `${one}/commands`))(
 test.each(RELEASES.map((one) => `${one}/names`))(
   '%s: keeps the names and defaults in published files',
   (name) => {
-    // An image keeps its name and tag when it gains a digest.
-    const current = JSON.parse(JSON.stringify(nameFacts(ROOT)).replace(/@sha256:\w{64}/g, ''));
-    expect(missingFacts(released(name), current)).toEqual([]);
+    expect(missingFacts(released(name), nameFacts(ROOT))).toEqual([]);
   },
 );
 
 describeRecordings(RELEASES.slice(-1));
+
+test.each(releasesSince('0.4.0'))('diff keeps its JSON and guards on the changes of %s', async (release) => {
+  expect(missingFacts(released(`${release}/diffs`), await diffFacts(run, release))).toEqual([]);
+});
 
 const WITH_NEW_LEASE = RELEASES.filter((one) => released(`${one}/notifications`));
 

@@ -39,8 +39,10 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The directory of each release, oldest first. A later release holds only the facts and files that differ. */
-export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44', '0.3.0'];
+export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44', '0.3.0', '0.4.0'];
 export const RELEASED = join(import.meta.dirname, 'released');
+
+export const releasesSince = (first: string): string[] => RELEASES.slice(RELEASES.indexOf(first));
 
 /** Reads a recording. It is null if the release has none of this name. */
 export function released(name: string) {
@@ -161,13 +163,15 @@ export function nameFacts(root: string): Facts {
   ]);
   const { inputs, outputs } = parse(readAll(root, 'action.yml'));
   const { bin, exports } = JSON.parse(readAll(root, 'package.json'));
+  // An image is identified by its name and tag, so its digest can change.
+  const values = readAll(root, 'charts/minutehand/values.yaml').replace(/@sha256:\w{64}/g, '');
   return {
     ...Object.fromEntries(schemas),
     package: valueFacts({ bin, exports }),
     'action inputs': valueFacts(inputs).filter((fact) => !fact.includes('.description = ')),
     'action inputs in use': matches(readAll(root, 'action.yml'), /\binputs\.([\w-]+)/g),
     'action outputs': Object.keys(outputs),
-    'chart defaults': valueFacts(parse(readAll(root, 'charts/minutehand/values.yaml'))),
+    'chart defaults': valueFacts(parse(values)),
     'chart schema': unique(schemaFacts(JSON.parse(readAll(root, 'charts/minutehand/values.schema.json')))),
     codes: matches(source, /'([A-Z][A-Za-z]+)'/g),
     annotations: matches(source, /'(minutehand\.dev\/[a-z-]+)'/g),

@@ -4,8 +4,7 @@ import { execa } from 'execa';
 import { stringify } from 'yaml';
 import { BACKUP } from '#backups/resources.ts';
 import { backupFacts } from './backups.ts';
-import { chartClasses, PLANS, plan, startClassSite } from './class-site.ts';
-import { readAll } from './interfaces.ts';
+import { chartClasses, DESK, PLANS, plan, startClassSite } from './class-site.ts';
 
 /** Takes and tests a Backup of each Plan in site.yaml, with the checkout's own program, CRDs and chart. */
 export async function recordBackups(root: string, directory: string): Promise<void> {
@@ -18,7 +17,7 @@ export async function recordBackups(root: string, directory: string): Promise<vo
     await site.kubectl('annotate plans --all minutehand.dev/suspend=true');
   };
   await reset(await chartClasses(root));
-  await mariadb.sql(readAll(directory, 'desk.sql'));
+  await mariadb.sql(DESK);
   await backUp(['desk']);
   await mariadb.sql('DROP DATABASE desk');
   await write('thé');

@@ -1,15 +1,17 @@
 /**
  * Records the last release in RELEASES: `node test/compatibility/record.ts BUILT_CHECKOUT`. The checkout also needs
- * `npm run build:types`. Write values.yaml and site.yaml yourself. Never record to make the test pass.
+ * `npm run build:types`. Write values.yaml and changes.yaml yourself. Never record to make the test pass.
  */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { registerHooks } from 'node:module';
 import { join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { brotliCompressSync } from 'node:zlib';
 import { stringify } from 'yaml';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { chartFacts } from './chart.ts';
+import { diffFacts } from './diffs.ts';
 import { manifestsIn, recordExamples } from './examples.ts';
 import { commandFacts, recordFlags } from './flags.ts';
 import { recordHistory } from './history.ts';
@@ -32,6 +34,8 @@ import {
 } from './interfaces.ts';
 import { recordNotifications } from './notifications.ts';
 import { recordBackups } from './record-backups.ts';
+import { recordContents } from './record-contents.ts';
+import { recordMysql } from './record-mysql.ts';
 import { exportedShapes } from './types.ts';
 
 const CONFIG = 'cronJob: manage\nsnapshotPolicy: {retention: manage}\n';
@@ -54,6 +58,12 @@ telemetry:
   ping: https://ping.invalid/ok
   pingFail: https://ping.invalid/fail
 `;
+
+// The checkout's test helpers import vitest, and a second copy of it fails to load.
+registerHooks({
+  resolve: (specifier, context, next) =>
+    next(specifier, specifier === 'vitest' ? { ...context, parentURL: import.meta.url } : context),
+});
 
 const root = resolve(process.argv[2] ?? '');
 const run: Run = (line, cwd) =>
@@ -91,6 +101,14 @@ function pack(name: string, value: unknown): void {
   writeFileSync(join(directory, `${name}.json.br`), brotliCompressSync(JSON.stringify(value)));
 }
 
+/** For recordings of real servers, to which each run would give other times, uids and checksums. */
+async function packOnce(name: string, record: () => Promise<unknown>): Promise<void> {
+  if (!existsSync(join(directory, `${name}.json.br`))) pack(name, await record());
+}
+
+await packOnce('mariadb', () => recordMysql(root, 'mariadb', "the application's user"));
+await packOnce('mysql', () => recordMysql(root, 'mysql', 'the administrator'));
+await packOnce('contents', () => recordContents(root));
 pack('types', await exportedShapes(join(root, 'dist/types/index.d.ts')));
 pack('strategies', manifestsIn(join(root, 'examples/strategies')));
 pack('examples', await recordExamples(run, root));
@@ -133,11 +151,10 @@ for (const name of Object.keys(FIXTURES)) {
     files: Object.fromEntries(Object.entries(files).filter(([path, text]) => before.files[path] !== text)),
     unchanged: Object.keys(files).filter((path) => before.files[path] === files[path]),
     stored: await storedFacts(run, fixture),
-    output: added(
-      await fixtureFacts(run, name, fixture),
-      earlier(name).map(({ output }) => output),
-    ),
   });
+  // All facts, not only the added ones, because `npm test` replays only the latest release.
+  pack(`${name}-output`, await fixtureFacts(run, name, fixture));
 }
+save('diffs', await diffFacts(run, release));
 save('output', added(await commandFacts(run), earlier('output')));
 save('flags', await recordFlags(run, commands, Object.assign({}, ...earlier('flags'))));

@@ -10,6 +10,7 @@ import {
   type Run,
   releasedFixture,
   storedFacts,
+  unpacked,
 } from './interfaces.ts';
 
 export const run: Run = (line, cwd) =>
@@ -28,7 +29,7 @@ export function describeRecordings(releases: readonly string[]): void {
     })),
   );
 
-  describe.each(recordings)('$name of $version', ({ name, fixture }) => {
+  describe.each(recordings)('$name of $version', ({ version, name, fixture }) => {
     const plan: string = fixture.files['plan.json'];
     const apply = (saved: string) =>
       inDirectory({ ...fixture.files, 'plan.json': saved }, (cwd) =>
@@ -36,7 +37,9 @@ export function describeRecordings(releases: readonly string[]): void {
       );
 
     test('keeps JSON output, log fields and pushed metrics', async () => {
-      expect(missingFacts(fixture.output, await fixtureFacts(run, name, fixture))).toEqual([]);
+      // Up to 0.3.0, the fixture lists the facts that the release added.
+      const output = fixture.output ?? unpacked(`${version}/${name}-output`);
+      expect(missingFacts(output, await fixtureFacts(run, name, fixture))).toEqual([]);
     });
 
     test('reads the released state directory and capture', async () => {

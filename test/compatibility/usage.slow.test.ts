@@ -31,7 +31,9 @@ for (const [line, recorded] of LATER.flatMap((one) => Object.entries<string[]>(r
     ).toEqual([]);
   });
 
-test.for(RELEASES.slice(2))(
+const WITH_NEW_OUTPUT = LATER.filter((one) => Object.keys(released(`${one}/output`) ?? {}).length > 0);
+
+test.for(WITH_NEW_OUTPUT)(
   'coverage, verify, import and notify keep the JSON fields of %s',
   async (release, { skip }) => {
     skip(!locate('rclone'), 'needs rclone');

@@ -13,12 +13,15 @@ export function describeWith(programs: string[], name: string, define: () => voi
 }
 
 /** Directories that pods can write to, and servers. Both end with the suite. */
-export async function suiteResources() {
+export const suiteResources = () => openResources(afterAll);
+
+/** @param defer registers the function that stops the servers and removes the directories */
+export async function openResources(defer: (close: () => Promise<void>) => void) {
   const root = await mkdtemp(join(tmpdir(), 'minutehand-strategies-'));
   await chmod(root, 0o755);
   const guard = guardProcesses(root);
   const processes: StartedProcess[] = [];
-  afterAll(async () => {
+  defer(async () => {
     await Promise.all(processes.map((one) => one.stop('SIGKILL')));
     await rm(root, { recursive: true, force: true });
     guard.release();

@@ -5,7 +5,7 @@ import { expect, onTestFinished } from 'vitest';
 import { locate } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import type { Engine, Role } from './contract.ts';
-import { PASSWORD, type Resources, type Server } from './mysql-server.ts';
+import { loginOf, PASSWORD, type Resources, type Server } from './mysql-server.ts';
 import { type Setup, statefulSet } from './site.ts';
 
 const SCHEMA = `
@@ -47,14 +47,7 @@ export async function prepareShop(server: Server, role: Role) {
   const drops = (await server.databases()).map((name) => `DROP DATABASE \`${name}\`;`);
   await server.sql(`SET foreign_key_checks = 0; ${drops.join('')} CREATE DATABASE shop COLLATE utf8mb4_unicode_ci;
     DROP USER IF EXISTS app, other; CREATE USER app IDENTIFIED BY '${PASSWORD}'; GRANT ALL ON shop.* TO app`);
-  const login = (name: string) => [
-    '--protocol=tcp',
-    '-h127.0.0.1',
-    `-P${port}`,
-    `-u${name}`,
-    `-p${PASSWORD}`,
-  ];
-  const sql = (text: string, name = user) => server.sql(text, ...login(name), 'shop');
+  const sql = (text: string, name = user) => server.sql(text, ...loginOf(server, name), 'shop');
   await sql(SCHEMA);
   if (user === 'root' || format === 'mariadb') await sql(PROGRAMS);
   const keys = user === 'root' ? { MYSQL_ROOT_PASSWORD: PASSWORD } : { username: user, password: PASSWORD };
@@ -70,7 +63,7 @@ export async function prepareShop(server: Server, role: Role) {
     server,
     user,
     sql,
-    login: login(user),
+    login: loginOf(server, user),
     databases: ['shop'],
     state: server.state,
     change: () =>
@@ -88,6 +81,16 @@ export async function prepareShop(server: Server, role: Role) {
 /** Makes the load fail at the last table. */
 export const requireKeys = ({ server, set }: Shop) =>
   set(server.format === 'mysql' ? 'sql_require_primary_key' : 'innodb_force_primary_key', 1);
+
+/** Runs the command that a message about an interrupted restore names. */
+export async function putBack(
+  { server: { format, run }, login }: Pick<Shop, 'server' | 'login'>,
+  message: string,
+) {
+  const [, command] = /with: ([^;]* shop)/.exec(message) ?? expect.fail(message);
+  const client = `login=("$@"); ${format}() { command ${format} "\${login[@]}" "$@"; }`;
+  await run(['bash', '-eo', 'pipefail', '-c', `${client}; ${command}`, 'bash', ...login]);
+}
 
 export function mysqlEngine(server: () => Server, { directory }: Resources): Engine<Shop> {
   return {
@@ -110,11 +113,7 @@ export function mysqlEngine(server: () => Server, { directory }: Resources): Eng
       shop.setup = setup;
       return result;
     },
-    async recover({ server: { format, run }, login }, message) {
-      const [, command] = /with: ([^;]* shop)/.exec(message) ?? expect.fail(message);
-      const client = `login=("$@"); ${format}() { command ${format} "\${login[@]}" "$@"; }`;
-      await run(['bash', '-eo', 'pipefail', '-c', `${client}; ${command}`, 'bash', ...login]);
-    },
+    recover: putBack,
     async shrink(shop) {
       shop.setup = { ...shop.setup, application: statefulSet('128Mi') };
     },

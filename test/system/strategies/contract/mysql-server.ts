@@ -24,6 +24,11 @@ export const MISSING_MYSQL = existsSync(join(MYSQL, 'bin/mysqld')) ? [] : ['MySQ
 const SLIM =
   'awk base64 bash cat cp cut date env fold grep gzip head id ls mkdir mv paste rm sed sh sleep sort tail tee tr wc';
 
+/** The client's options for a login over TCP. */
+export function loginOf({ port }: Server, user: string): string[] {
+  return ['--protocol=tcp', '-h127.0.0.1', `-P${port}`, `-u${user}`, `-p${PASSWORD}`];
+}
+
 /** Returns the PATH of the class's image. The pod's user may be unable to enter the directory of the originals. */
 export async function imagePath(format: Format, root: string): Promise<string> {
   if (format === 'mariadb') return PATH;

@@ -1,0 +1,5 @@
+notify:
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64

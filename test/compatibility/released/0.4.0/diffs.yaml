@@ -1,0 +1,333 @@
+a renamed CronJob:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.actor string
+  - .schedules[].after.code = observed
+  - .schedules[].after.foreseen.code = waiting
+  - .schedules[].after.foreseen.next string
+  - .schedules[].after.next null
+  - .schedules[].apiVersion string
+  - .schedules[].before.actor string
+  - .schedules[].before.code = observed
+  - .schedules[].before.foreseen.code = waiting
+  - .schedules[].before.foreseen.next string
+  - .schedules[].before.next null
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].firings.added[]
+  - .schedules[].firings.added[].slot string
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.days[].after number
+  - .schedules[].firings.days[].before number
+  - .schedules[].firings.days[].day string
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].firings.removed[].slot string
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].renamedFrom.group string
+  - .schedules[].renamedFrom.kind string
+  - .schedules[].renamedFrom.name string
+  - .schedules[].renamedFrom.namespace string
+  - .schedules[].renamedTo.group string
+  - .schedules[].renamedTo.kind string
+  - .schedules[].renamedTo.name string
+  - .schedules[].renamedTo.namespace string
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .schedules[].change = added
+  - .schedules[].change = removed
+  - .schedules[].renamedFrom.group = batch
+  - .schedules[].renamedFrom.kind = CronJob
+  - .schedules[].renamedFrom.name = digest
+  - .schedules[].renamedFrom.namespace = shop
+  - .schedules[].renamedTo.group = batch
+  - .schedules[].renamedTo.kind = CronJob
+  - .schedules[].renamedTo.name = shop-digest
+  - .schedules[].renamedTo.namespace = shop
+a shorter retention:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .deletions[]
+  - .deletions[].certain boolean
+  - .deletions[].effect string
+  - .deletions[].fix string
+  - .deletions[].message string
+  - .deletions[].object.group string
+  - .deletions[].object.kind string
+  - .deletions[].object.name string
+  - .deletions[].object.namespace string
+  - .deletions[].place.column number
+  - .deletions[].place.document number
+  - .deletions[].place.file string
+  - .deletions[].place.line number
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .schedules[]
+  - .schedules[].acknowledged[]
+  - .schedules[].after.actor string
+  - .schedules[].after.code = observed
+  - .schedules[].after.foreseen.code = waiting
+  - .schedules[].after.foreseen.next string
+  - .schedules[].after.next null
+  - .schedules[].apiVersion string
+  - .schedules[].before.actor string
+  - .schedules[].before.code = observed
+  - .schedules[].before.foreseen.code = waiting
+  - .schedules[].before.foreseen.next string
+  - .schedules[].before.next null
+  - .schedules[].broken[]
+  - .schedules[].change string
+  - .schedules[].clockChanges[]
+  - .schedules[].fields[]
+  - .schedules[].fields[].after string
+  - .schedules[].fields[].before string
+  - .schedules[].fields[].path string
+  - .schedules[].firings.added[]
+  - .schedules[].firings.after number
+  - .schedules[].firings.before number
+  - .schedules[].firings.days[]
+  - .schedules[].firings.moved[]
+  - .schedules[].firings.removed[]
+  - .schedules[].kind string
+  - .schedules[].mended[]
+  - .schedules[].merge.cancels[]
+  - .schedules[].merge.prunes[]
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].neverFires boolean
+  - .schedules[].place.column number
+  - .schedules[].place.document number
+  - .schedules[].place.file string
+  - .schedules[].place.line number
+  - .schedules[].runsAfter number
+  - .schedules[].runsBefore number
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .deletions[].effect = shortens-retention
+  - .schedules[].change = changed
+  - .tripped[].guard = shortens-retention
+a renamed claim whose volume is retained:
+  - exit 0
+  - .base string
+  - .basis string
+  - .broken[]
+  - .coverage[]
+  - .coverage[].backups[]
+  - .coverage[].change string
+  - .coverage[].claims[]
+  - .coverage[].claims[] string
+  - .coverage[].coverage string
+  - .coverage[].group string
+  - .coverage[].kind string
+  - .coverage[].lastSuccess null
+  - .coverage[].lastSuccessAgeSeconds null
+  - .coverage[].longestGapSeconds null
+  - .coverage[].maxGapSeconds null
+  - .coverage[].message string
+  - .coverage[].name string
+  - .coverage[].namespace string
+  - .coverage[].place.column number
+  - .coverage[].place.document number
+  - .coverage[].place.file string
+  - .coverage[].place.line number
+  - .coverage[].reason = NoBackup
+  - .days[]
+  - .deletions[]
+  - .deletions[].certain boolean
+  - .deletions[].effect string
+  - .deletions[].message string
+  - .deletions[].object.group string
+  - .deletions[].object.kind string
+  - .deletions[].object.name string
+  - .deletions[].object.namespace string
+  - .deletions[].place.column number
+  - .deletions[].place.document number
+  - .deletions[].place.file string
+  - .deletions[].place.line number
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after null
+  - .peaks[].before null
+  - .referents[]
+  - .referents[].apiVersion string
+  - .referents[].broken[]
+  - .referents[].change string
+  - .referents[].fields[]
+  - .referents[].kind string
+  - .referents[].mended[]
+  - .referents[].name string
+  - .referents[].namespace string
+  - .referents[].place.column number
+  - .referents[].place.document number
+  - .referents[].place.file string
+  - .referents[].place.line number
+  - .referents[].prunes[]
+  - .schedules[]
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .unresolved[]
+  - .until string
+  - .coverage[].change = new
+  - .deletions[].effect = releases-volume
+  - .referents[].change = added
+  - .referents[].change = removed
+a workload that moves to another claim without its CronJob:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .coverage[]
+  - .coverage[].backups[]
+  - .coverage[].change string
+  - .coverage[].claims[]
+  - .coverage[].claims[] string
+  - .coverage[].coverage string
+  - .coverage[].group string
+  - .coverage[].kind string
+  - .coverage[].lastSuccess null
+  - .coverage[].lastSuccessAgeSeconds null
+  - .coverage[].longestGapSeconds null
+  - .coverage[].maxGapSeconds null
+  - .coverage[].message string
+  - .coverage[].name string
+  - .coverage[].namespace string
+  - .coverage[].place.column number
+  - .coverage[].place.document number
+  - .coverage[].place.file string
+  - .coverage[].place.line number
+  - .coverage[].reason = NoBackup
+  - .days[]
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after.at string
+  - .peaks[].after.starts number
+  - .peaks[].before.at string
+  - .peaks[].before.starts number
+  - .referents[]
+  - .schedules[]
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .coverage[].change = left-behind
+  - .tripped[].guard = left-behind
