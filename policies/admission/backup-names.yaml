@@ -14,7 +14,10 @@ spec:
   validations:
     - expression: request.resource.resource != 'plans' || size(object.metadata.name) <= 47
       message: the name has more than 47 characters, so the names of its Jobs would be too long; shorten the name
-    - expression: request.resource.resource != 'backupjobs' || size(object.metadata.name) <= 56
+    # Cozystack's controller must be able to create the BackupJobs of an existing Plan with a longer name.
+    - expression: >-
+        request.resource.resource != 'backupjobs' || size(object.metadata.name) <= 56 ||
+        (has(object.metadata.ownerReferences) && object.metadata.ownerReferences.exists(owner, owner.kind == 'Plan'))
       message: the name has more than 56 characters, so the name of its Job would be too long; shorten the name
     - expression: request.resource.resource != 'restorejobs' || size(object.metadata.name) <= 55
       message: the name has more than 55 characters, so the name of its Job would be too long; shorten the name

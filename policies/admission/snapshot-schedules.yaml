@@ -25,13 +25,17 @@ spec:
     # An invalid duration is rejected by the CRD or reported by a tick.
     - name: readable
       expression: >-
-        variables.jitter.matches('^\\s*([0-9]{1,10}|([0-9]{1,10}[hms])+)\\s*$')
+        variables.jitter.trim().matches('^([0-9]+|[+]0|[+]?(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')
+    - name: units
+      expression: >-
+        {'': 1.0, 'h': 3600.0, 'm': 60.0, 's': 1.0, 'ms': 0.001,
+        'us': 0.000001, 'µs': 0.000001, 'μs': 0.000001, 'ns': 0.000000001}
     - name: seconds
       expression: >-
-        variables.jitter.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) *
-        (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum()
+        variables.jitter.trim().findAll('[0-9.]+[^0-9.]*').map(part,
+        double(part.find('[0-9.]+')) * variables.units[part.find('[^0-9.]+')]).sum()
   validations:
-    - expression: "!variables.readable || variables.seconds <= 86400"
+    - expression: "!variables.readable || variables.seconds < 86401.0"
       message: jitter exceeds the 24h maximum; use 24h or less
       messageExpression: "'jitter of ' + variables.jitter + ' exceeds the 24h maximum; use 24h or less'"
     - expression: >-

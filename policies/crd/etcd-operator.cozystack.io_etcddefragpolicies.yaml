@@ -78,12 +78,27 @@ spec:
                           message: not a valid object name; use the name of an EtcdCluster
                   x-kubernetes-map-type: atomic
                 schedule:
-                  description: Five-field cron expression, in UTC unless prefixed with CRON_TZ=<zone>. The Active condition reports an invalid expression.
-                  type: string
+                  description: An object with cron and timezone, as in etcd-operator 0.5.5, or a cron expression with an optional CRON_TZ=<zone> prefix. The Active condition reports an invalid expression or zone.
+                  x-kubernetes-preserve-unknown-fields: true
+                  not:
+                    maxLength: 0
+                    maxProperties: 0
+                  required:
+                    - cron
+                  properties:
+                    cron:
+                      description: Five-field cron expression, without a macro such as @daily or a TZ= prefix.
+                      type: string
+                      minLength: 1
+                      maxLength: 1000
+                      pattern: ^[^=]*$
+                    timezone:
+                      description: IANA time zone of the expression. Defaults to UTC.
+                      type: string
                   minLength: 1
                   maxLength: 1000
                 suspend:
-                  description: Stops creating runs. Slots that pass while suspended do not run later.
+                  description: Stops creating runs. On resume, the latest missed slot runs if the schedule is an object, and none if it is a string.
                   type: boolean
                 concurrencyPolicy:
                   description: "How to handle a slot while a run is active: Forbid skips it, Allow starts it."
@@ -163,7 +178,7 @@ spec:
               type: object
               properties:
                 lastScheduleTime:
-                  description: The latest slot that was started or skipped. Earlier slots never run.
+                  description: The latest slot that was started or recorded as skipped. Earlier slots never run.
                   type: string
                   format: date-time
                 lastSuccessfulTime:

@@ -68,9 +68,9 @@ spec:
                       type: string
                       maxLength: 64
                       x-kubernetes-validations:
-                        - rule: "self.trim().matches('^([0-9]+|([0-9]+[hms])+)$') && self.findAll('[0-9]+').all(digits, digits.matches('^0*[0-9]{1,10}$')) && self.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) * (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum() <= 9223372036"
-                          message: not a duration; use whole hours, minutes or seconds, such as 2h, 90m or 45s
-                        - rule: "!(self.trim().matches('^([0-9]+|([0-9]+[hms])+)$') && self.findAll('[0-9]+').all(digits, digits.matches('^0*[0-9]{1,10}$')) && self.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) * (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum() <= 9223372036) || self.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) * (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum() <= 86400"
+                        - rule: "self.trim().matches('^([0-9]+|[+]0|[+]?(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$') && self.trim().findAll('[0-9.]+[^0-9.]*').map(part, double(part.find('[0-9.]+')) * {'': 1.0, 'h': 3600.0, 'm': 60.0, 's': 1.0, 'ms': 0.001, 'us': 0.000001, 'µs': 0.000001, 'μs': 0.000001, 'ns': 0.000000001}[part.find('[^0-9.]+')]).sum() < 9223372037.0"
+                          message: not a duration; use a duration that is not negative, such as 2h, 90m or 45s
+                        - rule: "!(self.trim().matches('^([0-9]+|[+]0|[+]?(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$') && self.trim().findAll('[0-9.]+[^0-9.]*').map(part, double(part.find('[0-9.]+')) * {'': 1.0, 'h': 3600.0, 'm': 60.0, 's': 1.0, 'ms': 0.001, 'us': 0.000001, 'µs': 0.000001, 'μs': 0.000001, 'ns': 0.000000001}[part.find('[^0-9.]+')]).sum() < 9223372037.0) || self.trim().findAll('[0-9.]+[^0-9.]*').map(part, double(part.find('[0-9.]+')) * {'': 1.0, 'h': 3600.0, 'm': 60.0, 's': 1.0, 'ms': 0.001, 'us': 0.000001, 'µs': 0.000001, 'μs': 0.000001, 'ns': 0.000000001}[part.find('[^0-9.]+')]).sum() < 86401.0"
                           message: jitter exceeds the 24h maximum; use 24h or less
                       nullable: true
                   nullable: true

@@ -155,3 +155,16 @@ describe('the editor schemas', () => {
     ).toEqual([]);
   });
 });
+
+test.each([
+  ['0 3 * * *', true],
+  [{ cron: '0 3 * * *' }, true],
+  [{ cron: '0 3 * * *', timezone: 'Europe/Berlin' }, true],
+  [{ cron: '0 3 * * *', timeZone: 'Europe/Berlin' }, false],
+  [{ cron: 'TZ=UTC 0 3 * * *' }, false],
+  [{ timezone: 'UTC' }, false],
+  [3, false],
+])('an EtcdDefragPolicy with the schedule %j is accepted: %s', (schedule, isAccepted) => {
+  const policy = ofKind('EtcdDefragPolicy');
+  expect(findings({ ...policy, spec: { ...policy.spec, schedule } }).length === 0).toBe(isAccepted);
+});

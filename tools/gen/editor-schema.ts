@@ -39,9 +39,21 @@ function each(record: Json | undefined): JsonObject | undefined {
   return Object.fromEntries(Object.entries(record).map(([name, one]) => [name, editorSchema(one)]));
 }
 
+/** A field with properties but no type is a string or an object. JSON Schema can state that directly. */
+function textOrObject({
+  description = '',
+  maxLength,
+  required = [],
+  properties = {},
+}: JsonObject): JsonObject {
+  const text = { type: 'string', minLength: 1, ...(maxLength !== undefined && { maxLength }) };
+  return { description, anyOf: [editorSchema({ type: 'object', required, properties }), text] };
+}
+
 /** Converts a CRD schema to plain JSON Schema, in which unknown fields are errors instead of being pruned. */
 function editorSchema(schema: Json): Json {
   if (!isObject(schema)) return schema;
+  if (schema['type'] === undefined && isObject(schema.properties)) return textOrObject(schema);
   const kept = Object.entries(schema).filter(
     ([keyword, value]) =>
       !keyword.startsWith('x-kubernetes-') &&

@@ -65,7 +65,10 @@ spec:
   validations:
     - expression: request.resource.resource != 'plans' || size(object.metadata.name) <= 47
       message: the name has more than 47 characters, so the names of its Jobs would be too long; shorten the name
-    - expression: request.resource.resource != 'backupjobs' || size(object.metadata.name) <= 56
+    # Cozystack's controller must be able to create the BackupJobs of an existing Plan with a longer name.
+    - expression: >-
+        request.resource.resource != 'backupjobs' || size(object.metadata.name) <= 56 ||
+        (has(object.metadata.ownerReferences) && object.metadata.ownerReferences.exists(owner, owner.kind == 'Plan'))
       message: the name has more than 56 characters, so the name of its Job would be too long; shorten the name
     - expression: request.resource.resource != 'restorejobs' || size(object.metadata.name) <= 55
       message: the name has more than 55 characters, so the name of its Job would be too long; shorten the name
@@ -235,13 +238,17 @@ spec:
     # An invalid duration is rejected by the CRD or reported by a tick.
     - name: readable
       expression: >-
-        variables.jitter.matches('^\\s*([0-9]{1,10}|([0-9]{1,10}[hms])+)\\s*$')
+        variables.jitter.trim().matches('^([0-9]+|[+]0|[+]?(([0-9]+[.]?[0-9]*|[.][0-9]+)(ns|us|µs|μs|ms|s|m|h))+)$')
+    - name: units
+      expression: >-
+        {'': 1.0, 'h': 3600.0, 'm': 60.0, 's': 1.0, 'ms': 0.001,
+        'us': 0.000001, 'µs': 0.000001, 'μs': 0.000001, 'ns': 0.000000001}
     - name: seconds
       expression: >-
-        variables.jitter.findAll('[0-9]+[hms]?').map(part, int(part.find('[0-9]+')) *
-        (part.endsWith('h') ? 3600 : part.endsWith('m') ? 60 : 1)).sum()
+        variables.jitter.trim().findAll('[0-9.]+[^0-9.]*').map(part,
+        double(part.find('[0-9.]+')) * variables.units[part.find('[^0-9.]+')]).sum()
   validations:
-    - expression: "!variables.readable || variables.seconds <= 86400"
+    - expression: "!variables.readable || variables.seconds < 86401.0"
       message: jitter exceeds the 24h maximum; use 24h or less
       messageExpression: "'jitter of ' + variables.jitter + ' exceeds the 24h maximum; use 24h or less'"
     - expression: >-

@@ -2,6 +2,7 @@ import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Settings } from '#core/kind/kind.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { keyId } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
@@ -26,7 +27,10 @@ function missesSlots({ kind, schedule }: Entry, settings: Settings): boolean {
   if (!schedule.suspended) return false;
   const { writers } = settingsFor(settings, schedule.object);
   const isOurs = writers[kind.id] === 'manage' || isHandedOver(kind, schedule.object);
-  return kind.rules.suspendedSlots === 'owed' || (kind.rules.handover !== undefined && !isOurs);
+  return (
+    slotRulesOf({ kind, schedule }).suspendedSlots === 'owed' ||
+    (kind.rules.handover !== undefined && !isOurs)
+  );
 }
 
 /**

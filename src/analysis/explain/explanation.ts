@@ -10,6 +10,7 @@ import { describeSlots, type ForecastSlot, forecast } from '#core/forecast/forec
 import { previousSlot } from '#core/forecast/triggers.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Schedule, Settings } from '#core/kind/kind.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import { otherStatusManager } from '#core/kind/writer.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
@@ -214,7 +215,7 @@ function explainTiming({ schedule, range, decision }: Entry) {
 export type RulesExplanation = ReturnType<typeof explainRules>;
 
 function explainRules(decided: Decided) {
-  const { suspendedSlots, heldSlots } = decided.entry.kind.rules;
+  const { suspendedSlots, heldSlots } = slotRulesOf(decided.entry);
   const { concurrency, history } = decided.entry.schedule;
   return { concurrency, ...latenessRuleOf(decided), suspendedSlots, heldSlots, history };
 }

@@ -4,6 +4,8 @@ import { excerpt } from '#core/decide/pod-cause.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { mistypedHandover } from '#core/kind/handover.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
+import { workloadName } from '#core/kind/workload.ts';
 import { typeId } from '#core/model/observed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
@@ -14,6 +16,7 @@ import { type Instant, instant, later, latestOf } from '#core/time/instant.ts';
 import { latestWarning, statusMessage } from './causes.ts';
 import {
   type Diagnosis,
+  type Evidence,
   futureAnchor,
   type HealthContext,
   isUnhealthyReason,
@@ -44,9 +47,8 @@ function missedSlot(entry: Entry, timing: Timing): Instant | undefined {
   if (decision.state === 'expired' && forbids && !runs.every(isFinished)) return undefined;
   // With Forbid, a slot that passes during a run is not expected to start.
   const ends = runs.map(({ slot, finishedAt }) => (slot && forbids ? later(slot, finishedAt) : slot));
-  const covered = latestOf(
-    forbids && !runs.some(({ manual }) => manual) ? [...ends, schedule.recordedSuccess] : ends,
-  );
+  const success = forbids && !runs.some(({ manual }) => manual) ? schedule.recordedSuccess : undefined;
+  const covered = latestOf([...ends, success, schedule.heldSlot]);
   const isPartial = decision.state === 'blocked' || decision.state === 'taken';
   return covered === undefined || isPartial
     ? decision.owed?.oldest
@@ -63,7 +65,10 @@ function absenceOf({ kind, schedule, runs }: Entry): RunSeries['absence'] {
   const isPending =
     runs.every(isFinished) && memberAt(memberAt(schedule.object.status, 'active'), 0) !== undefined;
   if (isPending) return 'nothing';
-  return schedule.anchorFrom === 'status' && kind.rules.suspendedSlots === 'owed' ? 'failure' : 'streak';
+  // If skipped slots never move the anchor, it proves that a run started.
+  const { suspendedSlots, heldSlots } = slotRulesOf({ kind, schedule });
+  const recordsOnlyStarts = suspendedSlots === 'owed' && heldSlots === 'kept';
+  return schedule.anchorFrom === 'status' && recordsOnlyStarts ? 'failure' : 'streak';
 }
 
 function obstacleOf({ decision, schedule }: Entry, timing: Timing): string | undefined {
@@ -73,15 +78,16 @@ function obstacleOf({ decision, schedule }: Entry, timing: Timing): string | und
 }
 
 /** Whether a due slot is owed despite an edit. The last two runs must show that the expression has not changed. */
-function catchesUp({ kind, decision, runs }: Entry, slots: Timing): boolean {
-  if (kind.rules.suspendedSlots !== 'owed' || decision.state === 'expired') return false;
+function catchesUp(entry: Entry, slots: Timing): boolean {
+  const { decision, runs } = entry;
+  if (slotRulesOf(entry).suspendedSlots !== 'owed' || decision.state === 'expired') return false;
   const [last, before] = runs.flatMap(({ slot }) => slot ?? []).sort((a, b) => b - a);
   return (
     before !== undefined && latestAtOrBefore(slots, before) === before && firstAfter(slots, before) === last
   );
 }
 
-function trackOf(entry: Entry): RunSeries {
+function trackOf(entry: Entry, { workloads }: Evidence): RunSeries {
   const { kind, schedule, decision, runs } = entry;
   const timing = timingOf(decision);
   const slots = timing && withoutLowerBound(timing);
@@ -109,10 +115,10 @@ function trackOf(entry: Entry): RunSeries {
     ],
     catchesUp: slots !== undefined && catchesUp(entry, slots),
     obstacle: () => timing && obstacleOf(entry, timing),
-    podsOf: ({ object: { metadata } }) =>
+    podsOf: (run) =>
       kind.jobSuffix === undefined
         ? undefined
-        : { label: JOB_NAME_LABEL, values: [metadata.name + kind.jobSuffix] },
+        : { label: JOB_NAME_LABEL, values: [workloadName(kind, run.object, workloads)] },
     messageOf: (run) => statusMessage(run.object),
   };
 }
@@ -124,7 +130,7 @@ function isPaused({ schedule }: Entry): boolean {
 
 function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
   const { schedule, decision } = entry;
-  const track = trackOf(entry);
+  const track = trackOf(entry, context.evidence);
   const timing = timingOf(decision);
   if (isPaused(entry) || timing === undefined) return { ...runFactsOf(track, context), ...SUSPENDED };
   // Another scheduler may pin the same base slot with a different jitter.

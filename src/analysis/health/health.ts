@@ -103,6 +103,8 @@ export interface Evidence {
   /** Undefined if they were not read. */
   readonly pods: (namespace: string, selector: PodSelector) => readonly KubeObject[] | undefined;
   readonly warnings: (namespace: string) => readonly KubeObject[];
+  /** The Jobs of the running runs whose status names none. */
+  readonly workloads?: readonly KubeObject[];
 }
 
 export interface HealthContext {

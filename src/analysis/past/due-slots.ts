@@ -1,5 +1,6 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import { effectiveVerdict, type Verdict, type VerdictCode } from '#core/model/verdict.ts';
 import { isExpired, type LatenessRule, slotDeadline } from '#core/slot/decide-slot.ts';
 import { type DueWindow, dueWindowOf, isSlotOf } from '#core/slot/due-window.ts';
@@ -39,7 +40,7 @@ export function latenessRuleOf({ entry, verdict, graceSeconds }: Decided) {
   return {
     deadlineSeconds: entry.schedule.deadlineSeconds,
     graceSeconds: verdict.code === 'observed' ? 0 : graceSeconds,
-    exactlyOnDeadline: entry.kind.rules.exactlyOnDeadline,
+    exactlyOnDeadline: slotRulesOf(entry).exactlyOnDeadline,
   } satisfies LatenessRule;
 }
 

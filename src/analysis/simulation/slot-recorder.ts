@@ -2,6 +2,7 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import { dueSlotsOf, dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { Decision } from '#core/kind/kind.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { Verdict, VerdictCode } from '#core/model/verdict.ts';
 import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
@@ -58,8 +59,8 @@ function holdReason(decision: Decision, { code, reason }: Verdict): string | und
   return code === 'held' ? (reason ?? 'Dependency') : undefined;
 }
 
-function isOpen({ decision, kind }: Entry, { code }: Verdict): boolean {
-  const isSkipped = decision.state === 'held' && kind.rules.heldSlots === 'consumed';
+function isOpen(entry: Entry, { code }: Verdict): boolean {
+  const isSkipped = entry.decision.state === 'held' && slotRulesOf(entry).heldSlots === 'consumed';
   return WAITS.includes(code) && !isSkipped;
 }
 

@@ -2,10 +2,11 @@ import { assessSchedule } from '#analysis/health/assess.ts';
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { EventIndex } from '#analysis/past/events.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
-import { asDecidedEntry, type EntryList, triggersOf } from '#core/forecast/entries.ts';
+import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { emptyForecastReason } from '#core/forecast/forecast.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import type { VerdictCode } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
@@ -95,7 +96,7 @@ function rowOf(found: ReturnType<typeof read>, calendar: Calendar, near: number)
       : entry?.schedule.triggers.map(({ written }) => written).join('; '),
     zone: timing?.zone,
     suspended: entry?.schedule.suspended ?? false,
-    suspendedSlots: asDecidedEntry(entry)?.kind.rules.suspendedSlots ?? 'none',
+    suspendedSlots: entry?.decision ? slotRulesOf(entry).suspendedSlots : 'none',
     observed: verdict.code === 'observed',
     count: slots.length,
     days:

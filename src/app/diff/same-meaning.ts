@@ -1,6 +1,6 @@
 import type { ValueEquivalence } from '#analysis/diff/declared-fields.ts';
 import { compareQuantity, parseQuantity } from '#api/quantity.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseDuration, parseJitter } from '#core/time/duration.ts';
 import { parseInstant } from '#core/time/instant.ts';
 
 const DURATION_FIELD = /(jitter|timeout|interval|duration|deadline|ttl|period)$/i;
@@ -22,7 +22,7 @@ export const sameMeaning: ValueEquivalence = (keys, before, after) => {
     return one !== undefined && other !== undefined && compareQuantity(one, other) === 0;
   }
   if (DURATION_FIELD.test(field)) {
-    const pair = both(before, after, parseDuration);
+    const pair = both(before, after, field === 'jitter' ? parseJitter : parseDuration);
     return pair !== undefined && pair[0] === pair[1];
   }
   if (!TIME_FIELD.test(field)) return false;

@@ -8,8 +8,10 @@ import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import type { ObjectDocument } from '#core/change/schema-parts.ts';
+import { decidedEntry } from '#core/forecast/entries.ts';
 import { gitOwnerOf } from '#core/kind/git-owner.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
+import { type SlotRules, slotRulesOf } from '#core/kind/kind-rules.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
 import { decideAsResumed } from '#core/manual/as-resumed.ts';
 import { preconditionOf } from '#core/model/change.ts';
@@ -35,6 +37,8 @@ export interface SuspendDocument extends ObjectDocument {
 
 export interface SuspendResult extends UseCaseResult<SuspendDocument> {
   readonly schedule: FoundSchedule;
+  /** What happens to the slots that pass while the schedule is suspended. */
+  readonly suspendedSlots: SlotRules['suspendedSlots'];
 }
 
 export type SuspendOptions = WriteOptions &
@@ -73,6 +77,7 @@ export async function setSuspended(
       status: outcome === 'refused' ? 'failed' : 'complete',
       diagnostics: [],
       schedule,
+      suspendedSlots: suspendedSlotsOf(evaluation, schedule),
       document: () => ({
         formatVersion: 1,
         ...toObjectDocument(apiVersionOf(kind.resource), changes.key),
@@ -84,6 +89,15 @@ export async function setSuspended(
       }),
     };
   });
+}
+
+/** An invalid schedule has no entry, so the kind's rule stands in. */
+function suspendedSlotsOf(
+  { tick }: Evaluation,
+  { kind, changes }: FoundSchedule,
+): SlotRules['suspendedSlots'] {
+  const entry = decidedEntry(tick.reconciliation, changes.key);
+  return (entry === undefined ? kind.rules : slotRulesOf(entry)).suspendedSlots;
 }
 
 interface SpecChange extends FoundSchedule {

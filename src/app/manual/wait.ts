@@ -9,6 +9,7 @@ import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { testJobName, verificationOf } from '#backups/verification.ts';
 import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
+import { workloadName } from '#core/kind/workload.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -73,7 +74,8 @@ function jobNameOf({ ports }: Session, object: KubeObject): string {
   const { verifyingSince } = verificationOf(object);
   if (verifyingSince !== undefined) return testJobName(object, verifyingSince);
   if (object.kind === RESTORE_JOB.kind) return `${object.metadata.name}-restore`;
-  return object.metadata.name + (ports.kinds.find(({ run }) => run.kind === object.kind)?.jobSuffix ?? '');
+  const kind = ports.kinds.find(({ run }) => run.kind === object.kind);
+  return kind === undefined ? object.metadata.name : workloadName(kind, object);
 }
 
 /** A pod is still Pending while an init container writes the dump. */

@@ -9,12 +9,14 @@ import type { Session } from '#app/load/session.ts';
 import { type NextRunOptions, readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Evaluation, Tick } from '#app/tick/tick.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
+import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { incompleteReason, type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { controllerOf } from '#core/object/owner.ts';
 import { CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import type { PodSelector } from '#core/run/phase.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
@@ -58,6 +60,28 @@ function observeOperatorRuns(
     const compact = users[0]?.compact;
     return { ...inNamespacesOf(users), ...(compact && { compact }) };
   });
+}
+
+/** Lists the workloads of the running runs that should name theirs in the status, and do not. */
+async function readUnnamedWorkloads(
+  reader: Reader,
+  entries: readonly Entry[],
+): Promise<readonly KubeObject[]> {
+  const wanted = entries.flatMap(({ kind: { workload }, runs }) => {
+    if (workload?.recordedName === undefined) return [];
+    return runs
+      .filter(({ phase, object }) => phase === 'running' && workload.recordedName?.(object) === undefined)
+      .map(({ object: { metadata } }) => ({
+        type: workload.resource,
+        namespace: metadata.namespace ?? '',
+        uid: metadata.uid,
+      }));
+  });
+  const owners = new Set(wanted.map(({ uid }) => uid));
+  const reduce: ListOptions['reduce'] = (page) => page.filter((one) => owners.has(controllerOf(one)?.uid));
+  const types = wanted.map(({ type }) => type);
+  const listed = await listTypes(reader, types, () => ({ ...inNamespacesOf(wanted), reduce }));
+  return reduce([...listed.values()].flatMap(objectsIn));
 }
 
 function inNamespacesOf(users: readonly { readonly namespace: string }[]): ListOptions {
@@ -193,12 +217,13 @@ export async function readHealth(
     isExcerpt: origin === 'manifests',
   };
   const evidence = evidenceReader(session, origin === 'manifests', onUnread);
-  const asking = { ...input, evidence: evidence.asking };
+  const workloads = await readUnnamedWorkloads(session, entries);
+  const asking = { ...input, evidence: { ...evidence.asking, workloads } };
   const first = changeSet.schedules.map((schedule) => {
     const before = evidence.requests();
     return { schedule, row: assessSchedule(schedule, asking), isSuspect: evidence.requests() > before };
   });
-  const informed = { ...input, evidence: await evidence.read() };
+  const informed = { ...input, evidence: { ...(await evidence.read()), workloads } };
   const assessed = first.map(({ schedule, row, isSuspect }) =>
     isSuspect ? assessSchedule(schedule, informed) : row,
   );

@@ -72,6 +72,11 @@ function isReported(one: Diagnostic, reported: readonly Diagnostic[]): boolean {
   );
 }
 
+/** The kind has judged the name's length, and knows whether Minutehand's limit applies to this object. */
+function isJudgedName({ what }: Diagnostic, reported: readonly Diagnostic[]): boolean {
+  return what.startsWith('the name has more than') && reported.some(({ code }) => code === 'NameTooLong');
+}
+
 function unboundPolicies({ unbound }: RuleSet, given: readonly SourcedObject[]): readonly Diagnostic[] {
   return unbound.flatMap((name) => {
     const source = given.find(
@@ -110,7 +115,8 @@ export function admissionCheck({ objects, given, types }: Sources): AdmissionChe
       const { owner } = one.rule;
       const isOwn = ownOwners.has(owner);
       const diagnostic = diagnosticOf(source, one, isOwn);
-      return isOwn && isReported(diagnostic, ofObject) ? [] : [{ owner, diagnostic }];
+      const isCovered = isReported(diagnostic, ofObject) || isJudgedName(diagnostic, ofObject);
+      return isOwn && isCovered ? [] : [{ owner, diagnostic }];
     });
   }
 

@@ -29,8 +29,8 @@ there.`,
   run(given, io, args) {
     const flags = withDefaultState(given);
     const suspending = setSuspended(callOf(io, flags), args.join('/'), true);
-    return presentResult(io, flags, suspending, ({ schedule: { changes, kind }, document }) =>
-      suspendedText(changes.key, document().outcome, kind.rules.suspendedSlots, document()),
+    return presentResult(io, flags, suspending, ({ schedule: { changes }, suspendedSlots, document }) =>
+      suspendedText(changes.key, document().outcome, suspendedSlots, document()),
     );
   },
 });

@@ -1,4 +1,5 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
+import { workloadName } from '#core/kind/workload.ts';
 import { type DeleteChange, type DeleteReason, preconditionOf } from '#core/model/change.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -46,7 +47,9 @@ function workloadOf(
 ): DeleteChange | string | undefined {
   const workload = kind.workload?.resource;
   if (workload === undefined) return undefined;
-  const { name, namespace = '', uid } = victim.object.metadata;
+  const { namespace = '', uid } = victim.object.metadata;
+  const listed = referents.inNamespace(workload, namespace);
+  const name = workloadName(kind, victim.object, listed.state === 'read' ? listed.objects : []);
   const found = referents.find(workload, namespace, name);
   if (found.state === 'unreadable')
     return `cannot determine whether to stop ${workload.kind} ${name}: ${found.reason}`;

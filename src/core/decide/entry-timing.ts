@@ -1,4 +1,5 @@
 import type { Decision } from '#core/kind/kind.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import type { DueSlots, LatenessRule } from '#core/slot/decide-slot.ts';
 import { type DueWindow, dueWindowOf } from '#core/slot/due-window.ts';
 import type { Timing } from '#core/slot/timing.ts';
@@ -25,6 +26,7 @@ export function latenessOf(
   { kind, schedule }: Pick<Entry, 'kind' | 'schedule'>,
   graceSeconds: number,
 ): LatenessRule {
-  const { exactlyOnDeadline, expiredBacklog } = kind.rules;
+  const { exactlyOnDeadline } = slotRulesOf({ kind, schedule });
+  const { expiredBacklog } = kind.rules;
   return { deadlineSeconds: schedule.deadlineSeconds, graceSeconds, exactlyOnDeadline, expiredBacklog };
 }

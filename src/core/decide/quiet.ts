@@ -1,5 +1,6 @@
 import { isHandedOver } from '#core/kind/handover.ts';
-import type { Decision, ScheduleKind } from '#core/kind/kind.ts';
+import type { Decision } from '#core/kind/kind.ts';
+import { slotRulesOf } from '#core/kind/kind-rules.ts';
 import { nativeControllerMayPrune } from '#core/kind/unrecorded.ts';
 import type { Entry, Settlement } from './settle.ts';
 
@@ -30,8 +31,13 @@ export function isIndependentOfRuns({ state }: Decision): boolean {
  * Whether a suspended schedule has a slot that is due on resume. That slot may have run and lost its status write,
  * which only its run shows.
  */
-function isInDoubt({ rules }: ScheduleKind, decision: Decision): boolean {
-  return rules.suspendedSlots === 'owed' && decision.state === 'suspended' && decision.owed !== undefined;
+function isInDoubt(entry: Entry): boolean {
+  const { decision } = entry;
+  return (
+    slotRulesOf(entry).suspendedSlots === 'owed' &&
+    decision.state === 'suspended' &&
+    decision.owed !== undefined
+  );
 }
 
 /** Whether a run may still be marked as unrecorded, because a tick stopped right after its status write. */
@@ -43,8 +49,7 @@ function mayHideRun(entry: Entry): boolean {
 
 /** Whether a decision made without runs changes nothing. A recorded active run counts as a change. */
 export function canSkipReadingRuns(entry: Entry, { status }: Settlement): boolean {
-  const { kind, decision } = entry;
   return (
-    isIndependentOfRuns(decision) && status === undefined && !isInDoubt(kind, decision) && !mayHideRun(entry)
+    isIndependentOfRuns(entry.decision) && status === undefined && !isInDoubt(entry) && !mayHideRun(entry)
   );
 }

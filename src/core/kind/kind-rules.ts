@@ -71,3 +71,15 @@ export interface KindRules {
   /** Annotations to set before deleting a run, by reason. */
   readonly deleteMarks: Readonly<Partial<Record<DeleteReason, Readonly<Record<string, string>>>>>;
 }
+
+/** The rules that can differ between two schedules of one kind, if the kind's API has more than one form. */
+export type SlotRules = Pick<KindRules, 'suspendedSlots' | 'heldSlots' | 'exactlyOnDeadline'>;
+
+interface RuledSchedule {
+  readonly kind: { readonly rules: KindRules };
+  readonly schedule: { readonly slotRules?: SlotRules };
+}
+
+export function slotRulesOf({ kind, schedule }: RuledSchedule): SlotRules {
+  return schedule.slotRules ?? kind.rules;
+}

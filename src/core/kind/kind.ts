@@ -20,7 +20,7 @@ import type { Pin } from '#core/slot/due-window.ts';
 import type { Timing, TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { BackupRules, KindDefaults } from './backup-rules.ts';
-import type { KindRules } from './kind-rules.ts';
+import type { KindRules, SlotRules } from './kind-rules.ts';
 import type { RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
 
 export interface Settings {
@@ -206,6 +206,8 @@ export interface ScheduleWithRuns extends BaseSchedule, RunReader {
 
 /** A schedule that Minutehand can run. Its functions are pure. */
 export interface Schedule extends ScheduleWithRuns {
+  /** Replaces the kind's rules for this schedule. Read it with `slotRulesOf`. */
+  readonly slotRules?: SlotRules;
   readonly history: readonly HistoryPool[];
   readonly ttlSeconds?: number | undefined;
   /** Returns a reason to hold the due slot. Only ticks call it; manual runs and backfills make their own checks. */
@@ -220,6 +222,8 @@ export interface Schedule extends ScheduleWithRuns {
   readonly misconfiguration?: () => string | undefined;
   /** Set if its scheduler may skip the slots that follow a run by less than this. */
   readonly minSpacingSeconds?: number;
+  /** The latest slot that another controller recorded as held by an unfinished run. It is not a missed slot. */
+  readonly heldSlot?: Instant | undefined;
   /** Set if another controller starts runs even while the schedule's suspension is set: the explanation. */
   readonly ignoredSuspension?: Finding;
   /** Set if the kind's backups can be tested by restoring them. */
@@ -290,8 +294,13 @@ export interface ManifestCapability {
 /** Enables reading past and active runs. */
 export interface RunsCapability {
   readonly run: ResourceType;
-  /** The object that executes a run. It has the run's name, is controlled by the run and is deleted first. */
-  readonly workload?: { readonly resource: ResourceType; readonly phaseOf: (object: KubeObject) => RunPhase };
+  /** The object that executes a run. It is controlled by the run and is deleted first. */
+  readonly workload?: {
+    readonly resource: ResourceType;
+    readonly phaseOf: (object: KubeObject) => RunPhase;
+    /** Reads its name from the run's status. Without one, it is found by its controller or has the run's name. */
+    readonly recordedName?: (run: KubeObject) => string | undefined;
+  };
   /** Set if a Job executes each run: the text that the Job's name adds to the run's. */
   readonly jobSuffix?: string;
   /** Works for any run, regardless of its owner. */

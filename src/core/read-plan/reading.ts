@@ -4,6 +4,7 @@ import { decidedEntries } from '#core/forecast/entries.ts';
 import type { Driver, Lookup } from '#core/kind/driver.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { uniqueTypes } from '#core/kind/types-of.ts';
+import { workloadName } from '#core/kind/workload.ts';
 import {
   deferredNamespaces,
   excludedFieldValue,
@@ -166,14 +167,15 @@ export function canLookUp(type: ResourceType, readers: KindsAndDrivers): boolean
 
 /** The workloads of the unfinished runs, which a replacement has to stop. */
 export function workloadLookups(observed: Observed, { kinds }: KindsAndDrivers): readonly Lookup[] {
-  return kinds.flatMap(({ run, workload, phaseOf }) => {
+  return kinds.flatMap((kind) => {
+    const { run, workload, phaseOf } = kind;
     if (workload === undefined) return [];
     return objectsOf(observed, run)
       .filter(({ object }) => ['pending', 'running'].includes(phaseOf(object)))
-      .map(({ object: { metadata } }) => ({
+      .map(({ object }) => ({
         type: workload.resource,
-        namespace: metadata.namespace ?? '',
-        name: metadata.name,
+        namespace: object.metadata.namespace ?? '',
+        name: workloadName(kind, object),
       }));
   });
 }

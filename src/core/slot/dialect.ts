@@ -4,6 +4,8 @@ export type DstRule = 'clean' | 'safe';
 /** The features in which cron grammars differ. */
 export interface Dialect {
   readonly every: boolean;
+  /** Rejects `@daily` and the other macros. */
+  readonly fieldsOnly?: boolean;
   readonly prefix: 'honoured' | 'stored' | 'refused';
   /** The field for the time zone, if the kind has one. */
   readonly zoneField: string;
@@ -24,6 +26,14 @@ const COMMON = { sundayAsSeven: false, hash: false, extendedDays: false, dst: 'c
 export const DIALECTS = {
   kubernetes: { ...COMMON, every: true, prefix: 'stored', zoneField: 'the timeZone field', trims: false },
   defrag: { ...COMMON, every: false, prefix: 'honoured', zoneField: '', trims: true },
+  releasedDefrag: {
+    ...COMMON,
+    every: false,
+    fieldsOnly: true,
+    prefix: 'refused',
+    zoneField: 'schedule.timezone',
+    trims: true,
+  },
   plan: { ...COMMON, every: false, prefix: 'honoured', zoneField: '', trims: true },
   kopiur: {
     every: false,

@@ -35,6 +35,11 @@ function reasonFor(text: string, dialect: Dialect): readonly [why: string, fix: 
   const { every } = dialect;
   const bare = trimBlanks(text);
   const lower = bare.toLowerCase();
+  if (dialect.fieldsOnly) {
+    const fields = MACROS.get(lower) ?? FOREIGN.get(lower);
+    const fix = fields === undefined ? 'use five fields, such as `0 3 * * *`' : `use \`${fields}\``;
+    return ['this field accepts no shortcuts', fix];
+  }
   if (MACROS.has(lower)) {
     const why = bare === text ? 'shortcuts are in lower case' : 'a shortcut cannot have surrounding spaces';
     return [why, `use \`${lower}\``];

@@ -172,7 +172,7 @@ function firstOpening(name: string): Zone | TimingProblem {
 
 /** Expands macros and substitutes `H`. */
 function resolve(input: TimingInput, dialect: Dialect, text: string): string {
-  if (text.charCodeAt(0) === 64) return macroFields(text) ?? text;
+  if (text.charCodeAt(0) === 64) return dialect.fieldsOnly ? text : (macroFields(text) ?? text);
   const ranged = dialect.sundayEndsRange ? text.replace(/-sun(?=\S*\s*$)/gi, '-7') : text;
   return dialect.hash && text.includes('H') ? substituteH(ranged, input.seed ?? '') : ranged;
 }

@@ -71,3 +71,13 @@ function fractionOf(digits: string, scale: bigint): bigint {
   const kept = digits.slice(0, 30);
   return (BigInt(kept || '0') * scale) / 10n ** BigInt(kept.length);
 }
+
+/**
+ * Parses a jitter window: a Go duration or a bare number of seconds. Slots are whole seconds, so it rounds down.
+ * @returns undefined if the duration is invalid or negative
+ */
+export function parseJitter(text: string): number | undefined {
+  const trimmed = text.trim();
+  if (trimmed.startsWith('-')) return undefined;
+  return parseDuration(trimmed) ?? parseGoDuration(trimmed);
+}

@@ -4,6 +4,7 @@ import { timingOf as timingOfDecision } from '#core/decide/entry-timing.ts';
 import type { Decision, Finding, Settled, SettleInput } from '#core/kind/kind.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { OWNER_UID_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
+import { textMember } from '#core/object/canonical.ts';
 import { conditionOf, isConditionTrue, withCondition } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
@@ -11,7 +12,7 @@ import { EVERY } from '#core/slot/macro.ts';
 import { firstAfter } from '#core/slot/search.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { parseGoDuration } from '#core/time/duration.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { type PlanSchedule, timingOf } from './schema.ts';
 
 export const COZYSTACK = 'the Cozystack backup controller';
@@ -64,6 +65,30 @@ export function droppedSlotNotes(decision: Decision, now: Instant): readonly Fin
     slot = next;
   }
   return [];
+}
+
+const HELD_CONDITION = 'RunSkipped';
+
+/** Versions that set this condition treat every Plan as `Forbid`. They remove it when they next start a run. */
+export function isHeldByCozystack({ status }: KubeObject): boolean {
+  return isConditionTrue(status, HELD_CONDITION);
+}
+
+/** The first time in the condition's message is the slot. Its transition time is that of the first held slot. */
+export function heldSlotOf({ status }: KubeObject): Instant | undefined {
+  const condition = conditionOf(status, HELD_CONDITION);
+  const [named = ''] = /\d{4}-\d\d-\d\dT[\d:]{8}Z/.exec(textMember(condition, 'message') ?? '') ?? [];
+  return parseInstant(named) ?? timeOf(readTime(condition, 'lastTransitionTime'));
+}
+
+/** Cozystack sets no limit, and only some of its strategies name a Job after the BackupJob. */
+export function asObservedNameWarning(finding: Finding): Finding {
+  return {
+    ...finding,
+    severity: 'warning',
+    what: `${finding.what} if Minutehand schedules the Plan`,
+    why: `${COZYSTACK} accepts the name, but a strategy that names a Job after the BackupJob may fail`,
+  };
 }
 
 export function isAlsoScheduled({ status }: KubeObject): boolean {

@@ -14,8 +14,9 @@ import {
   RESTORE_JOB,
 } from '#backups/resources.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
-import type { OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
+import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
+import { writerOf } from '#core/kind/writer.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { LAST_SCHEDULE_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
@@ -29,12 +30,15 @@ import { instant, parseInstant } from '#core/time/instant.ts';
 import { PLAN_BACKUP_RULES } from './backups.ts';
 import { forecastRetention, historyPoolsOf, prunableRunFilter } from './cleanup.ts';
 import {
+  asObservedNameWarning,
   COZYSTACK,
   COZYSTACK_WINDOW_SECONDS,
   cozystackTiming,
   droppedSlotNotes,
+  heldSlotOf,
   IGNORED_SUSPENSION,
   isAlsoScheduled,
+  isHeldByCozystack,
   withOtherScheduler,
 } from './cozystack.ts';
 import { restoreEvidence } from './restore-evidence.ts';
@@ -75,15 +79,29 @@ function isObserved({ settings }: OpenContext): boolean {
   return settings.writers[PLAN_KIND_ID] === 'observe';
 }
 
+/** Unlike `isObserved`, this is also true if another controller has written the status. */
+function hasOtherWriter(object: KubeObject, { settings }: OpenContext): boolean {
+  return writerOf(backupPlan, object, settings).state === 'observed';
+}
+
+/** The limit comes from the names of Minutehand's own Jobs. */
+function nameLengthFindings(object: KubeObject, context: OpenContext): readonly Finding[] {
+  const why = 'the names of its Jobs add 16 characters and must not exceed 63';
+  const findings = longNameFindings(object.metadata.name, MAX_PLAN_NAME, why);
+  return findings.length > 0 && hasOtherWriter(object, context)
+    ? findings.map(asObservedNameWarning)
+    : findings;
+}
+
 function openPlan(object: KubeObject, context: OpenContext): Opened {
   const { spec, findings: problems } = parseSpec(PlanSpec, object);
   const anchor = planAnchor(object, context);
-  const why = 'the names of its Jobs add 16 characters and must not exceed 63';
-  const names = longNameFindings(object.metadata.name, MAX_PLAN_NAME, why);
+  const names = nameLengthFindings(object, context);
   const own = planSettings(object, context.settings);
   const findings = [...names, ...problems, ...own.findings, ...anchor.findings];
   if (spec === undefined) return { state: 'invalid', findings, ...readableTiming(object) };
-  if (names.length > 0 || anchor.unreadable || (own.isInvalid && !isObserved(context)))
+  const isTooLong = names.some(({ severity }) => severity === 'error');
+  if (isTooLong || anchor.unreadable || (own.isInvalid && !isObserved(context)))
     return { state: 'invalid', findings, timing: timingOf(spec.schedule) };
   findings.push(...nameWarnings(object.metadata.name));
   return { state: 'open', schedule: scheduleOf(object, { spec, own }, { ...anchor, findings }, context) };
@@ -102,12 +120,14 @@ function scheduleOf(
   const isOwn = !isObserved(context);
   const isPaused = own.suspend === 'true';
   const ignoresPause = !isOwn || isAlsoScheduled(object);
+  const isHeld = isHeldByCozystack(object) && hasOtherWriter(object, context);
   return {
     object,
     suspended: isOwn && isPaused,
     ...(ignoresPause && { ignoredSuspension: IGNORED_SUSPENSION }),
     ...(!isOwn && { minSpacingSeconds: COZYSTACK_WINDOW_SECONDS }),
-    concurrency: (isOwn && own.concurrencyPolicy) || 'Allow',
+    ...(isHeld && { heldSlot: heldSlotOf(object) }),
+    concurrency: isHeld ? 'Forbid' : (isOwn && own.concurrencyPolicy) || 'Allow',
     timing: isOwn ? timingOf(spec.schedule) : cozystackTiming(spec.schedule),
     anchor: anchor.at,
     anchorFrom: anchor.from,

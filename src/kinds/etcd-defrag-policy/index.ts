@@ -3,7 +3,6 @@ import { parseSpec } from '#api/zod-findings.ts';
 import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
 import type { OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
-import type { TimingSource } from '#core/model/timing-source.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -13,34 +12,27 @@ import { itemsAt } from '#core/object/value-at.ts';
 import { phaseLifecycle } from '#core/run/lifecycle.ts';
 import { manualName } from '#core/run/manual-name.ts';
 import { singleRunPlan } from '#core/run/plan.ts';
-import { DIALECTS } from '#core/slot/dialect.ts';
 import { clusterFindings, ruleFindings } from './findings.ts';
+import { isReleasedForm, RELEASED_RULES } from './released.ts';
 import { DEFRAG, POLICY, POLICY_LABEL } from './resources.ts';
 import { buildRun, phaseOf, readRun, runName } from './runs.ts';
-import { ClusterRef, DefragRule, PolicySpec } from './schema.ts';
+import { ClusterRef, DefragRule, PolicySpec, policySchemaOf, ReleasedSchedule } from './schema.ts';
 import { computeDefragPolicyStatus, moveAnchor, STATUS_FIELDS } from './status.ts';
+import { readableTiming, timingOf } from './timing.ts';
 
 /** A run name adds a hyphen and ten digits, and must be a valid label value. */
 const MAX_NAME = 52;
 const MAX_RUN_NAME = 63;
 
-/** Five fields or a macro such as `@daily`, in UTC unless a `CRON_TZ=` prefix names a zone. */
-function timingOf(expression: string): TimingSource {
-  const path = ['spec', 'schedule'];
-  return { expression, expressionPath: path, dialect: DIALECTS.defrag, zone: 'UTC', zonePath: path };
-}
-
 function openPolicy(object: KubeObject, { settings, now }: OpenContext): Opened {
-  const { spec, findings: problems } = parseSpec(PolicySpec, object);
+  const { spec, findings: problems } = parseSpec(policySchemaOf(object), object);
   const anchor = anchorOf(object, now);
   const why = 'the names of its runs add 11 characters and must not exceed 63';
   const errors = [...longNameFindings(object.metadata.name, MAX_NAME, why), ...problems];
   if (spec !== undefined) errors.push(...clusterFindings(spec.clusterRef.name), ...ruleFindings(spec.rule));
   if (spec === undefined || errors.length > 0 || anchor.unreadable) {
-    // The schedule is checked even if other fields are invalid.
-    const schedule = textMember(object.spec, 'schedule');
     const findings = [...errors, ...anchor.findings];
-    return { state: 'invalid', findings, ...(schedule && { timing: timingOf(schedule) }) };
+    return { state: 'invalid', findings, ...readableTiming(object) };
   }
   const findings = [
     ...anchor.findings,
@@ -56,14 +48,16 @@ function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: Anchor): Sched
   // Runs on the same cluster share a lane, even across policies.
   const cluster = { group: POLICY.group, kind: 'EtcdCluster', namespace, name: spec.clusterRef.name };
   const suspended = spec.suspend === true;
+  const isReleased = isReleasedForm(spec);
   return {
     object,
+    ...(isReleased && { slotRules: RELEASED_RULES }),
     suspended,
     concurrency: spec.concurrencyPolicy ?? 'Forbid',
-    timing: timingOf(spec.schedule),
+    timing: timingOf(spec),
     anchor: anchor.at,
     anchorFrom: anchor.from,
-    resumed: !suspended && conditionOf(object.status, 'Active')?.reason === 'Suspended',
+    resumed: !isReleased && !suspended && conditionOf(object.status, 'Active')?.reason === 'Suspended',
     history:
       spec.historyLimit === undefined ? [] : [{ phases: ['succeeded', 'failed'], limit: spec.historyLimit }],
     ttlSeconds: spec.ttlSecondsAfterFinished,
@@ -84,7 +78,7 @@ function scheduleOf(object: KubeObject, spec: PolicySpec, anchor: Anchor): Sched
       const name = manualName(object.metadata.name, at, MAX_RUN_NAME);
       return singleRunPlan(name, () => buildRun(object, cluster.name, { name, slot: undefined }));
     },
-    settle: (input) => computeDefragPolicyStatus(object, input),
+    settle: (input) => computeDefragPolicyStatus(object, spec, input),
     foretell: () => [],
     moveAnchor,
     ...controlledRunLookup(object),
@@ -103,10 +97,12 @@ export const etcdDefragPolicy: ScheduleKind = {
   knownFields: {
     spec: Object.keys(PolicySpec.shape),
     'spec.clusterRef': Object.keys(ClusterRef.shape),
+    'spec.schedule': Object.keys(ReleasedSchedule.shape),
     'spec.rule': Object.keys(DefragRule.shape),
   },
-  defaults: { '/spec/suspend': false, '/spec/concurrencyPolicy': 'Forbid' },
+  defaults: { '/spec/suspend': false, '/spec/schedule/timezone': 'UTC', '/spec/concurrencyPolicy': 'Forbid' },
   rules: {
+    // A schedule in the released form replaces the first three with `RELEASED_RULES`.
     suspendedSlots: 'consumed',
     heldSlots: 'consumed',
     exactlyOnDeadline: 'wanted',

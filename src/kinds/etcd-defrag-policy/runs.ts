@@ -57,9 +57,11 @@ export function phaseOf(run: KubeObject): RunPhase {
   return phaseIn(run, PHASES);
 }
 
+/** Reads Unix seconds. Eight digits are Unix minutes, with which the operator names the runs of its snapshot policies. */
 function slotOf(run: KubeObject, policy: string): Instant | undefined {
   const suffix = run.metadata.name.startsWith(`${policy}-`) ? run.metadata.name.slice(policy.length + 1) : '';
-  return /^\d{1,12}$/.test(suffix) ? instant(Number(suffix)) : undefined;
+  if (!/^\d{1,12}$/.test(suffix)) return undefined;
+  return instant(Number(suffix) * (suffix.length === 8 ? 60 : 1));
 }
 
 /**

@@ -1,7 +1,10 @@
 import * as z from 'zod/mini';
+import { isObject } from '#core/object/canonical.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt } from '#core/object/value-at.ts';
 
 const MAX_INT32 = 2_147_483_647;
-/** Ten years, the limit of the operator's later releases. */
+/** Ten years, the limit of the operator's CRD. */
 const MAX_DEADLINE = 315_360_000;
 
 const Count = z.int().check(z.minimum(0), z.maximum(MAX_INT32));
@@ -19,9 +22,14 @@ export const DefragRule = z.object({
 });
 export type DefragRule = z.infer<typeof DefragRule>;
 
+const Expression = z.string().check(z.minLength(1));
+
+/** The schedule of etcd-operator 0.5.5 and later. */
+export const ReleasedSchedule = z.object({ cron: Expression, timezone: z.optional(z.string()) });
+
 export const PolicySpec = z.object({
   clusterRef: ClusterRef,
-  schedule: z.string().check(z.minLength(1)),
+  schedule: z.union([Expression, ReleasedSchedule]),
   suspend: z.optional(z.boolean()),
   concurrencyPolicy: z.optional(z.enum(['Allow', 'Forbid'])),
   startingDeadlineSeconds: z.optional(z.int().check(z.minimum(0), z.maximum(MAX_DEADLINE))),
@@ -30,3 +38,13 @@ export const PolicySpec = z.object({
   ttlSecondsAfterFinished: z.optional(Count),
 });
 export type PolicySpec = z.infer<typeof PolicySpec>;
+
+const ReleasedSpec = z.extend(PolicySpec, { schedule: ReleasedSchedule });
+const StringSpec = z.extend(PolicySpec, {
+  schedule: z.string('an object such as {cron: "0 3 * * *"}, or a string').check(z.minLength(1)),
+});
+
+/** Selects the schema by the form of the schedule, because the error of a union names no field inside it. */
+export function policySchemaOf({ spec }: KubeObject): z.ZodMiniType<PolicySpec> {
+  return isObject(memberAt(spec, 'schedule')) ? ReleasedSpec : StringSpec;
+}

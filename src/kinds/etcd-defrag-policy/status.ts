@@ -17,6 +17,8 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { storedFields } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { formatInstant, type Instant, later } from '#core/time/instant.ts';
+import { droppedBacklogEvents, isReleasedForm } from './released.ts';
+import type { PolicySpec } from './schema.ts';
 
 export const STATUS_FIELDS = ['lastScheduleTime', 'lastSuccessfulTime', 'active', 'conditions'];
 
@@ -51,7 +53,6 @@ function outcomeOf({ decision, outcomes }: SettleInput): SlotOutcome {
       return inactive('InvalidSchedule', message);
     }
     case 'suspended':
-      // Slots that pass while suspended are recorded as handled.
       return { ...inactive('Suspended', 'spec.suspend is true'), settled: decision.owed?.slot };
     case 'resumed':
       return { settled: decision.owed.slot, reason: 'Suspended' };
@@ -105,16 +106,30 @@ function conditionsOf(
   return { conditions: withCondition(policy.status, draft, now) };
 }
 
-export function computeDefragPolicyStatus(policy: KubeObject, input: SettleInput): Settled {
+/** In the released form, a slot that expires or passes while suspended does not move the anchor. */
+function recordedSlot(
+  spec: PolicySpec,
+  { decision }: SettleInput,
+  { settled }: SlotOutcome,
+): Instant | undefined {
+  const isPassedOver = decision.state === 'suspended' || decision.state === 'expired';
+  return isPassedOver && isReleasedForm(spec) ? undefined : settled;
+}
+
+export function computeDefragPolicyStatus(policy: KubeObject, spec: PolicySpec, input: SettleInput): Settled {
   const outcome = outcomeOf(input);
+  const recorded = recordedSlot(spec, input, outcome);
   const success = lastSuccess(input.runs, timeOf(readTime(policy.status, 'lastSuccessfulTime')));
   const active = activeNames(input.runs, outcome.started);
   const status = {
-    ...scheduleTimes(policy.status, later(outcome.settled, input.proved), success),
+    ...scheduleTimes(policy.status, later(recorded, input.proved), success),
     ...(active.length === 0 ? {} : { active }),
     ...conditionsOf(policy, input, outcome),
   };
-  return settledBy(outcome, status, unknownPhaseFindings(input.runs));
+  const settled = settledBy(outcome, status, unknownPhaseFindings(input.runs));
+  if (recorded === undefined || !isReleasedForm(spec)) return settled;
+  const dropped = droppedBacklogEvents(spec, input.decision, input.now);
+  return { ...settled, events: [...dropped, ...settled.events] };
 }
 
 /** Returns the owned status fields of a freshly read object with the anchor advanced. It never moves back. */

@@ -3,7 +3,7 @@ import type { OpenContext } from '#core/kind/kind.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseJitter } from '#core/time/duration.ts';
 import { resourceOf } from '#operators/forecast/open-record.ts';
 import { readPath } from '#operators/forecast/paths.ts';
 import type { ForecastRecord } from '#operators/forecast/record.ts';
@@ -37,7 +37,7 @@ function withTiming(schedule: ForecastSchedule, repository: KubeObject | undefin
   const triggers = schedule.triggers.map(({ timing, ...trigger }) => {
     const path = [...timing.expressionPath.slice(0, -1), 'jitter'];
     const jitter = readPath(schedule.object, path.join('.')) ?? '0';
-    const seconds = typeof jitter === 'string' ? parseDuration(jitter) : undefined;
+    const seconds = typeof jitter === 'string' ? parseJitter(jitter) : undefined;
     if (seconds === undefined) {
       const what = `${path.join('.')} is not a duration`;
       findings.push({ code: 'InvalidField', severity: 'error', path, what, fix: 'use a value such as 30m' });

@@ -3,7 +3,7 @@ export const ADVICE = {
   aim: 'set exactly one of spec.policyRef and spec.policySelector',
   namespace: 'remove it',
   selector: 'use In or NotIn with values, or Exists or DoesNotExist without',
-  duration: 'use whole hours, minutes or seconds, such as 2h, 90m or 45s',
+  duration: 'use a duration that is not negative, such as 2h, 90m or 45s',
   window: 'use 24h or less',
   deadline: 'use 0 or more, or remove it for no deadline',
   source: 'keep exactly one of pvc, pvcSelector, nfs and stream',

@@ -5,12 +5,14 @@ import { nameWarnings } from '#api/metadata-findings.ts';
 import { JOB } from '#api/resources.ts';
 import { parseSpec } from '#api/zod-findings.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
+import { writerOf } from '#core/kind/writer.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
+import { lacksAddedJitter } from './added-jitter.ts';
 import { SNAPSHOT_RULES } from './backups.ts';
 import { wasSuspended } from './conditions.ts';
 import { planSnapshots } from './fan-out.ts';
@@ -20,6 +22,7 @@ import { lifecycle } from './lifecycle.ts';
 import { slotTimestamp } from './names.ts';
 import {
   isPrunableFailure,
+  moverJobName,
   ownKeys,
   phaseOf,
   policyKey,
@@ -126,6 +129,21 @@ function policyNames(targets: Targets): readonly string[] {
   return targets.targets.filter((target) => !isSuspended(target)).map(({ name }) => name);
 }
 
+/** Returns the setting that invalidates the pin. Kopiur keeps its pin when a jitter is added. */
+function pinVoidedBy(
+  object: KubeObject,
+  pin: SlotField,
+  { cron, effective }: Pick<ResolvedSchedule, 'cron' | 'effective'>,
+  { now, settings, handedOver }: OpenContext,
+): ResolvedSchedule['voidedBy'] {
+  const changed = changedPinSetting(pin, cron, effective);
+  if (changed !== undefined) return changed;
+  const { uid, name } = object.metadata;
+  if (!lacksAddedJitter(pin, timingOf(cron, effective, uid ?? name, undefined), now)) return undefined;
+  const isOurs = handedOver === true || writerOf(snapshotSchedule, object, settings).state === 'ours';
+  return isOurs ? 'jitter' : undefined;
+}
+
 function scheduleOf(
   object: KubeObject,
   spec: ScheduleSpec,
@@ -139,7 +157,7 @@ function scheduleOf(
   const targets = targetPoliciesOf(referents, namespace ?? '', aim);
   const recorded = { timezone: pin?.timezone, jitter: pin?.jitter };
   const effective = effectiveTiming({ timezone, jitter, recorded }, referents, targets);
-  const voidedBy = pin === undefined ? undefined : changedPinSetting(pin, cron, effective);
+  const voidedBy = pin && pinVoidedBy(object, pin, { cron, effective }, context);
   const { repins, ...debt } = dueFromOf(object, spec, pin, voidedBy !== undefined, now);
   const onCreate = debt.anchorFrom === 'creation';
   const deadline = onCreate ? undefined : startingDeadlineSeconds;
@@ -215,7 +233,7 @@ export const snapshotSchedule: ScheduleKind = {
   },
   referents: REFERENTS,
   jobSuffix: '',
-  workload: { resource: JOB, phaseOf: jobPhase },
+  workload: { resource: JOB, phaseOf: jobPhase, recordedName: moverJobName },
   retention,
   knownFields: {
     spec: Object.keys(ScheduleSpec.shape),

@@ -41,6 +41,11 @@ export function policyOf(run: KubeObject): string | undefined {
   return isLocal ? name : undefined;
 }
 
+/** Kopiur shortens and hashes a long name, so the Job does not always have the Snapshot's. */
+export function moverJobName({ status }: KubeObject): string | undefined {
+  return textMember(memberAt(status, 'job'), 'name') || undefined;
+}
+
 function isRunning(run: KubeObject): boolean {
   return phaseValue(run) === 'Running' && run.metadata.deletionTimestamp === undefined;
 }

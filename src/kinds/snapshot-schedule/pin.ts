@@ -3,7 +3,7 @@ import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
 import type { SlotProgress } from '#core/slot/due-window.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseJitter } from '#core/time/duration.ts';
 import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';
 import type { EffectiveTiming } from './timing.ts';
 
@@ -75,7 +75,7 @@ export function changedPinSetting(
 ): 'cron' | 'timezone' | 'jitter' | undefined {
   if (pin.cron !== undefined && recordedCron(pin.cron) !== recordedCron(cron)) return 'cron';
   if (pin.timezone !== undefined && pin.timezone !== effective.zone) return 'timezone';
-  const window = pin.jitter === undefined ? undefined : parseDuration(pin.jitter);
+  const window = pin.jitter === undefined ? undefined : parseJitter(pin.jitter);
   return window !== undefined && window !== effective.jitterSeconds ? 'jitter' : undefined;
 }
 

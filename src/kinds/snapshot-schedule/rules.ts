@@ -5,7 +5,7 @@ import type { Finding, Settings } from '#core/kind/kind.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { splitWords } from '#core/slot/blanks.ts';
-import { formatDuration, parseDuration } from '#core/time/duration.ts';
+import { formatDuration, parseJitter } from '#core/time/duration.ts';
 import { ADVICE } from './advice.ts';
 import { KIND_ID } from './resources.ts';
 
@@ -26,13 +26,13 @@ const JITTER_PATH = ['spec', 'schedule', 'jitter'];
 const DEADLINE_PATH = ['spec', 'schedule', 'startingDeadlineSeconds'];
 
 function durationFindings(text: string, path: FieldPath): Finding[] {
-  if (parseDuration(text) !== undefined) return [];
+  if (parseJitter(text) !== undefined) return [];
   const what = `${pathText(path)} is ${JSON.stringify(text.slice(0, 40))}, which is not a duration`;
   return [invalidField(path, what, ADVICE.duration)];
 }
 
 function capFindings(text: string, path: FieldPath): Finding[] {
-  const seconds = parseDuration(text);
+  const seconds = parseJitter(text);
   if (seconds === undefined || seconds <= MAX_JITTER) return [];
   const what = `${pathText(path)}: jitter of ${formatDuration(seconds)} exceeds the 24h maximum`;
   const why = 'jitter spreads runs within a period and is not meant to shift the schedule';
@@ -110,14 +110,17 @@ const HASHED_DATE = warning(
   'use a number there',
 );
 
+/** The only durations that Kopiur reads. */
+const ONE_WHOLE_UNIT = /^\s*\+?\d+[hms]?\s*$/;
+
 /** Warns about values that Minutehand can schedule but that Kopiur does not accept. */
 function operatorFindings({ cron = '', jitter = '' }: CheckableSpecFields['schedule']): Finding[] {
   const findings = splitWords(cron).slice(2, 4).includes('H') ? [HASHED_DATE] : [];
-  const seconds = /[hms]\d/.test(jitter) ? parseDuration(jitter) : undefined;
+  const seconds = ONE_WHOLE_UNIT.test(jitter) ? undefined : parseJitter(jitter);
   if (seconds === undefined) return findings;
   const why = 'Kopiur rejects or ignores the value, depending on its version';
   const fix = `use ${seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`}`;
-  return [...findings, warning(JITTER_PATH, 'has more than one unit', why, fix)];
+  return [...findings, warning(JITTER_PATH, 'is not a whole number of hours, minutes or seconds', why, fix)];
 }
 
 /** Rules enforced only at admission. A stored object that violates them is reported but still reconciled. */

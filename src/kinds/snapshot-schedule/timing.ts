@@ -6,7 +6,7 @@ import type { Json } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
-import { parseDuration } from '#core/time/duration.ts';
+import { parseJitter } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { findRepository, type PolicyRepository, whyPolicyUnusable } from './policy.ts';
@@ -95,7 +95,7 @@ function inheritedZone(entries: readonly Entry[]): Zone {
 type Jitter = Pick<EffectiveTiming, 'jitter' | 'jitterSeconds' | 'jitterFrom' | 'jitterCandidates'>;
 
 function windowOf(text: string): Pick<EffectiveTiming, 'jitter' | 'jitterSeconds'> {
-  return { jitter: text.trim(), jitterSeconds: parseDuration(text) ?? 0 };
+  return { jitter: text.trim(), jitterSeconds: parseJitter(text) ?? 0 };
 }
 
 const MAX_JITTER = 86_400;
@@ -107,7 +107,7 @@ function inheritedJitter(entries: readonly Entry[]): Jitter {
   if (first === undefined) return NO_JITTER;
   // An invalid default is ignored.
   const seconds = ({ jitter }: Entry): number | undefined => {
-    const window = jitter === undefined ? undefined : parseDuration(jitter);
+    const window = jitter === undefined ? undefined : parseJitter(jitter);
     return window !== undefined && window <= MAX_JITTER ? window : undefined;
   };
   if (entries.some((entry) => seconds(entry) !== seconds(first))) {

@@ -57,9 +57,9 @@ const REJECTED: readonly (readonly [name: string, text: string, line: string])[]
   ],
   ['a lower-case h', schedule(`${REF}  schedule: {cron: h 2 * * *}\n`), '6:20 error minute `h` is invalid'],
   [
-    'a fractional jitter',
-    schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 1.5h}\n`),
-    '6:39 error spec.schedule.jitter is "1.5h", which is not a duration',
+    'a negative jitter',
+    schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: -1.5h}\n`),
+    '6:39 error spec.schedule.jitter is "-1.5h", which is not a duration',
   ],
   [
     'a jitter without its unit',
@@ -172,7 +172,7 @@ describe('validate of a SnapshotSchedule', () => {
     [
       'jitter with two units, which Kopiur does not apply',
       schedule(`${REF}  schedule: {cron: H 2 * * *, jitter: 1h30m}\n`),
-      '6:39 warning spec.schedule.jitter has more than one unit',
+      '6:39 warning spec.schedule.jitter is not a whole number of hours, minutes or seconds',
     ],
     [
       'more than one firing an hour',

@@ -4,7 +4,7 @@ import { parseAllDocuments } from 'yaml';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { mustRequest } from './api.ts';
+import { MERGE, mustRequest } from './api.ts';
 
 const ROOT = join(import.meta.dirname, '..', '..', '..');
 /** The bundled CRDs, for clusters without the operators' own. */
@@ -93,4 +93,24 @@ export function withPlainConditions(definition: Definition): Definition {
     };
   });
   return { ...definition, spec: { ...definition.spec, versions } };
+}
+
+/** Replaces the schema of one field of the spec. */
+export function withSpecField(definition: Definition, name: string, field: Schema): Definition {
+  const versions = definition.spec.versions.map((version) => {
+    const { openAPIV3Schema: schema } = version.schema;
+    const before = schema.properties?.['spec'];
+    const spec = { ...before, properties: { ...before?.properties, [name]: field } };
+    return {
+      ...version,
+      schema: { openAPIV3Schema: { ...schema, properties: { ...schema.properties, spec } } },
+    };
+  });
+  return { ...definition, spec: { ...definition.spec, versions } };
+}
+
+/** Replaces an installed CRD. The server may use the old schema for a moment longer. */
+export async function replaceDefinition(server: Endpoint, { metadata, spec }: Definition): Promise<void> {
+  const patch = { spec: { versions: spec.versions } };
+  await mustRequest(server, 'PATCH', `${DEFINITIONS}/${metadata.name}`, patch, MERGE);
 }

@@ -50,6 +50,14 @@ const SPEC_CASES: readonly RuleCase[] = [
     refused: creates(snapshotSchedule({ jitter: '25h' })),
   },
   {
+    name: 'a fractional jitter above 24h',
+    file: 'admission/snapshot-schedules.yaml',
+    says: 'jitter of 24.5h exceeds the 24h maximum; use 24h or less',
+    offline: 'jitter of 24h30m exceeds the 24h maximum',
+    accepted: creates(snapshotSchedule({ jitter: '86400000ms' })),
+    refused: creates(snapshotSchedule({ jitter: '24.5h' })),
+  },
+  {
     name: 'an update that raises jitter above 24h',
     file: 'admission/snapshot-schedules.yaml',
     says: 'jitter of 1440m1s exceeds the 24h maximum; use 24h or less',

@@ -123,6 +123,22 @@ const ADMISSION_CASES: readonly RuleCase[] = [
     refused: creates(backupJob({ metadata: { name: 'b'.repeat(57) } })),
   },
   {
+    name: 'a BackupJob name longer than 56 characters, unless a Plan owns it',
+    file: NAMES,
+    says: 'the name has more than 56 characters, so the name of its Job would be too long; shorten the name',
+    accepted: creates(
+      backupJob({
+        metadata: {
+          name: 'c'.repeat(58),
+          ownerReferences: [
+            { apiVersion: 'backups.cozystack.io/v1alpha1', kind: 'Plan', name: 'c'.repeat(49), uid: 'plan' },
+          ],
+        },
+      }),
+    ),
+    refused: creates(backupJob({ metadata: { name: 'c'.repeat(58) } })),
+  },
+  {
     name: 'a RestoreJob name longer than 55 characters',
     file: NAMES,
     says: 'the name has more than 55 characters, so the name of its Job would be too long; shorten the name',

@@ -134,7 +134,7 @@ const DEFRAG_CASES: readonly RuleCase[] = [
   ),
 ];
 
-const DURATION = 'not a duration; use whole hours, minutes or seconds, such as 2h, 90m or 45s';
+const DURATION = 'not a duration; use a duration that is not negative, such as 2h, 90m or 45s';
 const ZONE = 'not a time zone; use an IANA name such as Europe/Berlin';
 const SELECTOR =
   'the values do not match the operator; use In or NotIn with values, or Exists or DoesNotExist without';
@@ -199,11 +199,18 @@ const SCHEDULE_CASES = rows(`${KOPIUR}_snapshotschedules.yaml`, [
     refused: snapshotSchedule({ cron: '@every 1h' }),
   },
   {
-    name: 'a fractional jitter such as 1.5h',
+    name: 'a fractional jitter without a unit',
     field: 'spec.schedule.jitter',
     says: DURATION,
-    accepted: snapshotSchedule({ jitter: '1h30m' }),
-    refused: snapshotSchedule({ jitter: '1.5h' }),
+    accepted: snapshotSchedule({ jitter: '1.5h' }),
+    refused: snapshotSchedule({ jitter: '1.5' }),
+  },
+  {
+    name: 'a jitter with a minus sign',
+    field: 'spec.schedule.jitter',
+    says: DURATION,
+    accepted: snapshotSchedule({ jitter: '+.5h1.m2s500ms1us2µs3μs4ns' }),
+    refused: snapshotSchedule({ jitter: '-.5h' }),
   },
   {
     name: 'a jitter in days',

@@ -41,6 +41,7 @@ const KEYWORDS = [
   'required',
   'additionalProperties',
   'anyOf',
+  'not',
   'x-kubernetes-int-or-string',
   'x-kubernetes-list-map-keys',
   'x-kubernetes-list-type',
@@ -76,7 +77,8 @@ describe('the CRDs in policies/crd', () => {
     'have a type, a description and only known keywords at every level: $path',
     ({ definition }) => {
       for (const [path, schema] of schemasIn(rootSchema(definition), '')) {
-        const typed = schema['x-kubernetes-int-or-string'] === true || TYPES.includes(String(schema['type']));
+        const isUnion = schema['x-kubernetes-int-or-string'] === true || 'not' in schema;
+        const typed = isUnion || TYPES.includes(String(schema['type']));
         expect({ path, typed }).toEqual({ path, typed: true });
         expect({ path, unknown: Object.keys(schema).filter((key) => !KEYWORDS.includes(key)) }).toEqual({
           path,

@@ -8,7 +8,7 @@ import { member, secondsOf } from './support/expected.ts';
 import { jitterOf, withoutH } from './support/snapshot/fnv.ts';
 import { SLOT_MARK, timeText } from './support/snapshot/objects.ts';
 import { type DueSlotsCase, someDueSlotsCase } from './support/snapshot/owed-case.ts';
-import { dueSlotsFrom, nextSlot } from './support/snapshot/owing.ts';
+import { dueSlotsFrom, isUnspreadPin, nextSlot } from './support/snapshot/owing.ts';
 
 /** A tick's decision about the due slots. */
 interface Told {
@@ -21,8 +21,10 @@ interface Told {
   readonly pin: number | undefined;
 }
 
-function isStale({ recorded: { cron, zone, jitter } }: DueSlotsCase): boolean {
-  return [cron, zone, jitter].includes('other');
+function isStale({ recorded: { cron, zone, jitter }, when, pin, now }: DueSlotsCase): boolean {
+  if ([cron, zone, jitter].includes('other')) return true;
+  const hasRecord = cron !== 'none' || zone !== 'none';
+  return hasRecord && jitter === 'none' && isUnspreadPin(when, pin, now);
 }
 
 function expected(one: DueSlotsCase): Told {

@@ -41,7 +41,9 @@ export type Notes<Schema> =
       ? FieldNote & { readonly fields: { readonly [Field in keyof Shape]: Notes<Shape[Field]> } }
       : Inner<Schema> extends z.ZodMiniArray<infer Item>
         ? FieldNote & { readonly items: Notes<Item> }
-        : FieldNote);
+        : Inner<Schema> extends z.ZodMiniUnion<readonly [z.ZodMiniString<string>, infer Alternative]>
+          ? Notes<Alternative>
+          : FieldNote);
 
 export interface Column {
   readonly name: string;

@@ -102,10 +102,21 @@ const policyNotes: Notes<typeof PolicySpec> = {
     clusterRef: clusterNotes,
     schedule: {
       description:
-        'Five-field cron expression, in UTC unless prefixed with CRON_TZ=<zone>. The Active condition reports an invalid expression.',
-      more: { maxLength: SCHEDULE_LENGTH },
+        'An object with cron and timezone, as in etcd-operator 0.5.5, or a cron expression with an optional CRON_TZ=<zone> prefix. The Active condition reports an invalid expression or zone.',
+      more: { minLength: 1, maxLength: SCHEDULE_LENGTH },
+      fields: {
+        cron: {
+          description: 'Five-field cron expression, without a macro such as @daily or a TZ= prefix.',
+          // The API server does not evaluate CEL rules below a field without a type.
+          more: { maxLength: SCHEDULE_LENGTH, pattern: '^[^=]*$' },
+        },
+        timezone: { description: 'IANA time zone of the expression. Defaults to UTC.' },
+      },
     },
-    suspend: { description: 'Stops creating runs. Slots that pass while suspended do not run later.' },
+    suspend: {
+      description:
+        'Stops creating runs. On resume, the latest missed slot runs if the schedule is an object, and none if it is a string.',
+    },
     concurrencyPolicy: {
       description: 'How to handle a slot while a run is active: Forbid skips it, Allow starts it.',
       default: 'Forbid',
@@ -130,7 +141,9 @@ const PolicyStatus = z.object({
 const policyStatusNotes: Notes<typeof PolicyStatus> = {
   description: 'Observed state of the schedule.',
   fields: {
-    lastScheduleTime: time('The latest slot that was started or skipped. Earlier slots never run.'),
+    lastScheduleTime: time(
+      'The latest slot that was started or recorded as skipped. Earlier slots never run.',
+    ),
     lastSuccessfulTime: time('Time of the last successful run.'),
     active: {
       description: 'Unfinished runs.',

@@ -18,6 +18,15 @@ const ANY_TEXT_OR_INTEGER: JsonObject = {
   anyOf: [{ type: 'integer' }, { type: 'string' }],
 };
 
+/**
+ * A CRD has no union of a string and an object, so the field has no type. The limits under `not` apply only to strings
+ * and objects, so every other type meets them and is rejected, like an empty string or object.
+ */
+const ANY_TEXT_OR_OBJECT: JsonObject = {
+  'x-kubernetes-preserve-unknown-fields': true,
+  not: { maxLength: 0, maxProperties: 0 },
+};
+
 class Unsayable extends Error {}
 
 function unsayable(path: string, why: string): never {
@@ -44,6 +53,13 @@ function isTextOrInteger({ anyOf }: JsonObject): boolean {
   if (!Array.isArray(anyOf)) return false;
   const types = anyOf.map((one: Json) => (isObject(one) ? one.type : undefined));
   return types.length === 2 && types.includes('string') && types.includes('integer');
+}
+
+/** Returns the object alternative of a union of a string and an object. */
+function objectBesideText({ anyOf }: JsonObject): JsonObject | undefined {
+  if (!Array.isArray(anyOf) || anyOf.length !== 2) return undefined;
+  const [text, object] = anyOf.filter(isObject);
+  return text?.type === 'string' && object?.type === 'object' ? object : undefined;
 }
 
 /** A number with `multipleOf: 1` becomes an unbounded integer. */
@@ -82,6 +98,8 @@ interface Context {
 
 function inside(json: JsonObject, notes: Annotation, context: Context): JsonObject {
   if (isTextOrInteger(json)) return ANY_TEXT_OR_INTEGER;
+  const alternative = objectBesideText(json);
+  if (alternative !== undefined) return { ...ANY_TEXT_OR_OBJECT, ...properties(alternative, notes, context) };
   const type = typeOf(json, context.path);
   switch (type) {
     case 'object':

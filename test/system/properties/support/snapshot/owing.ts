@@ -87,3 +87,10 @@ export function dueSlotsAfter(when: When, settled: number, now: number): DueWind
   const named = baseAt(when, settled) !== undefined;
   return { owed: [], next: nextSlot(when, settled, named ? undefined : settled)?.at };
 }
+
+/** Whether a future pin lies on a base slot, although the window puts no slot there. */
+export function isUnspreadPin(when: When, pin: number | undefined, now: number): boolean {
+  if (pin === undefined || pin <= now) return false;
+  const hasSlot = (window: number) => slotsIn({ ...when, window, cutoff: undefined }, pin, pin).length > 0;
+  return hasSlot(0) && !hasSlot(when.window);
+}

@@ -1,6 +1,6 @@
 import { member, secondsOf } from '#test/system/properties/support/expected.ts';
 import type { ScheduleSettings } from './objects.ts';
-import type { When } from './owing.ts';
+import { isUnspreadPin, type When } from './owing.ts';
 import { type ClusterSettings, type ScheduleState, targetsOf, usablePolicy } from './scene.ts';
 
 const SECONDS: Readonly<Record<string, number>> = {
@@ -43,7 +43,7 @@ function inherited(timetable: ScheduleSettings, authors: ClusterSettings): Inher
   return { zone: zones.size > 1 ? 'UTC' : zone, window: windows.size > 1 ? 0 : (window ?? 0) };
 }
 
-/** The settings that a pin recorded. An absent value counts as unchanged. */
+/** The settings that a pin recorded. */
 interface Pinned {
   readonly cron: unknown;
   readonly zone: unknown;
@@ -76,5 +76,7 @@ export function isStale(scene: ScheduleState, when: When): boolean {
   const { cron, zone, jitter } = pinnedOf(scene);
   if (cron !== undefined && cron !== when.expression) return true;
   if (zone !== undefined && zone !== when.zone) return true;
-  return typeof jitter === 'string' && windowOf(jitter) !== when.window;
+  if (typeof jitter === 'string') return windowOf(jitter) !== when.window;
+  const pin = secondsOf(member(member(scene.schedule.status, 'nextSchedule'), 'at'));
+  return (cron ?? zone) !== undefined && isUnspreadPin(when, pin, scene.now);
 }
