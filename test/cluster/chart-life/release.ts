@@ -14,7 +14,7 @@ export const CURRENT = 'charts/minutehand';
 export const released = (version: string) => `test/fixtures/released-charts/${version}.tgz`;
 
 export const CLASSES = '/apis/backups.cozystack.io/v1alpha1/backupclasses';
-export const STRATEGIES = '/apis/jobdriver.backups.cozystack.io/v1alpha1/jobbackupstrategies';
+const STRATEGIES = '/apis/jobdriver.backups.cozystack.io/v1alpha1/jobbackupstrategies';
 export const BACKUPS = '/apis/backups.cozystack.io/v1alpha1/backups';
 export const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const CONFIG = '/api/v1/namespaces/minutehand/configmaps?fieldSelector=metadata.name=minutehand';

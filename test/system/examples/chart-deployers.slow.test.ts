@@ -93,6 +93,14 @@ describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
     (values) => expect(asArgoCd(values, COZYSTACK)).rejects.toThrow('set crds.backupClass=false'),
   );
 
+  test('in the examples, a failing release holds back a fix in Git only for a limited time', () => {
+    // Argo CD retries with the values of the first attempt. Flux waits for the whole interval by default.
+    const application = parse(read('examples/gitops/argo-cd/applications/minutehand.yaml'));
+    const kustomization = parse(read('examples/gitops/flux/clusters/production/minutehand.yaml'));
+    expect(application.spec.syncPolicy.retry).toBeUndefined();
+    expect(kustomization.spec).toMatchObject({ wait: true, timeout: '2m' });
+  });
+
   test('the Flux and Argo CD examples give the same release, with the class of their Plan', async () => {
     const [, release] = documentsOf(read('examples/gitops/flux/minutehand/release.yaml'));
     const application = parse(read('examples/gitops/argo-cd/applications/minutehand.yaml'));

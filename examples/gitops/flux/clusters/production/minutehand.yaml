@@ -8,3 +8,5 @@ spec:
   path: ./minutehand
   prune: true
   wait: true
+  # Flux applies no newer commit while it waits for a failing release.
+  timeout: 2m
