@@ -93,6 +93,17 @@ describe.skipIf(!HELM)('the chart under each deployer (needs helm)', () => {
     (values) => expect(asArgoCd(values, COZYSTACK)).rejects.toThrow('set crds.backupClass=false'),
   );
 
+  test.each([
+    [[], true],
+    [['helm.toolkit.fluxcd.io/v2'], false],
+  ])(
+    "beside the APIs %j, the uninstall check asks for its pod's log, on which Flux panics: %s",
+    async (apis, asks) => {
+      const pod = await template('handover: [cronJob]', apis, '--show-only=templates/uninstall-check.yaml');
+      expect(pod.includes('helm.sh/hook-output-log-policy')).toBe(asks);
+    },
+  );
+
   test('in the examples, a failing release holds back a fix in Git only for a limited time', () => {
     // Argo CD retries with the values of the first attempt. Flux waits for the whole interval by default.
     const application = parse(read('examples/gitops/argo-cd/applications/minutehand.yaml'));
