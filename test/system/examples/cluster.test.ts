@@ -23,6 +23,7 @@ const WANTED = {
   jobTemplate: {
     spec: {
       activeDeadlineSeconds: 110,
+      ttlSecondsAfterFinished: 600,
       backoffLimit: 0,
       podFailurePolicy: {
         rules: [
