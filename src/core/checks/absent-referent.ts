@@ -2,7 +2,7 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { nearestName } from '#core/text/nearest-name.ts';
+import { nearestOfSameVersion } from '#core/text/nearest-name.ts';
 
 export interface ReferentField {
   readonly type: Pick<ResourceType, 'group' | 'kind'>;
@@ -29,7 +29,7 @@ export function absentReferent(pointer: ReferentField, referents: Referents): re
   if (referents.find(type, namespace, name).state !== 'missing') return [];
   const others = referents.inNamespace(type, namespace);
   const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];
-  const nearest = nearestName(name, names);
+  const nearest = nearestOfSameVersion(name, names);
   return [
     {
       code: 'ReferentUnusable',

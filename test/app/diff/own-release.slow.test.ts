@@ -44,6 +44,17 @@ describe.skipIf(!HELM)("a pull request to Minutehand's release (needs helm)", ()
     expect(await diff(base, head)).toEqual({ code: 0, text: expect.stringContaining('config.cronJob') });
   });
 
+  test("removing a Plan's class exits with 3, and suggests no class of another version", async () => {
+    const base = readTree('../../../examples/gitops/flux');
+    const disabled = 'backups/production, classes: { postgres-17: { enabled: false } }';
+    const { code, text } = await diff(
+      base,
+      edited(base, 'minutehand/release.yaml', 'backups/production', disabled),
+    );
+    expect([code, text]).toEqual([3, expect.stringContaining('BackupClass postgres-17')]);
+    expect(text).not.toContain('did you mean');
+  });
+
   const RELEASE = 'clusters/prod/minutehand.yaml';
   const PLAN = readFileSync(`${FIXTURES}/plan.yaml`, 'utf8');
   const CLASS =

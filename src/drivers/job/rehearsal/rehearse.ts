@@ -19,7 +19,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Rehearsal, StartProblem } from '#core/run/start-problem.ts';
-import { nearestName } from '#core/text/nearest-name.ts';
+import { nearestOfSameVersion } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
 import { containersOf } from '#drivers/job/pod-settings.ts';
@@ -43,12 +43,7 @@ function missingProblem(type: ResourceType, name: string, referents: Referents):
   if (referents.find(type, '', name).state !== 'missing') return {};
   const others = referents.inNamespace(type, '');
   const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];
-  // Another version is not a spelling of this one.
-  const version = /\d+/.exec(name)?.[0];
-  const nearest = nearestName(
-    name,
-    names.filter((one) => /\d+/.exec(one)?.[0] === version),
-  );
+  const nearest = nearestOfSameVersion(name, names);
   const otherwise =
     names.length > 0
       ? `use one of ${listed(names, 12)}`
