@@ -23,7 +23,7 @@ const VALUES = ['--set=image.repository=registry.example/minutehand', '--values=
 
 export const FIRST = 'backups: { bucket: first }';
 export const SECOND = `backups: { bucket: second, storageImage: mirror.example/rclone,
-  parameters: { encryptionSecret: key }, classes: { sqlite: { enabled: false } } }`;
+  parameters: { encryptionSecret: key }, classes: { sqlite: null } }`;
 export const NONE = 'suspend: false';
 
 const BACKUP = {
