@@ -4,9 +4,10 @@ import { HELM } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const GUIDE = [...readFileSync('docs/guides/installation.md', 'utf8').matchAll(/```yaml\n(.*?)```/gs)].map(
-  ([, text]) => text,
-);
+const EXAMPLES = {
+  HelmRelease: 'examples/gitops/flux/minutehand/release.yaml',
+  Application: 'examples/gitops/argo-cd/applications/minutehand.yaml',
+};
 const APPS = readFileSync('test/fixtures/own-values/shop.yaml', 'utf8');
 const VALUES = [
   'backups: { bucket: production }',
@@ -19,9 +20,9 @@ const VALUES = [
 describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
   "the guide's %s, whose chart is elsewhere (needs helm)",
   (kind) => {
-    const release = GUIDE.find((text) => text.includes(`kind: ${kind}\n`)).replace(
-      /^( +)image: .*\n/m,
-      (line, indent) => line + VALUES.map((value) => `${indent}${value}\n`).join(''),
+    const release = readFileSync(EXAMPLES[kind], 'utf8').replace(
+      /^( +)backups: .*\n +workloadNamespaces: .*\n/m,
+      (_, indent) => VALUES.map((value) => `${indent}${value}\n`).join(''),
     );
     async function run(line: string, from: string | RegExp, to: string) {
       const side = (name: string, text: string) => ({

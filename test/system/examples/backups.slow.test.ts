@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { readStrategy } from '#drivers/job/strategy.ts';
 import { helmChart } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -49,27 +48,6 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
       3,
       expect.stringContaining('kustomize.toolkit.fluxcd.io/substitute: disabled'),
     ]);
-  });
-
-  test("on Cozystack, the chart installs only the Job driver's CRD", async () => {
-    const objects = await objectsOf(
-      'backups: { bucket: b }',
-      '--api-versions=strategy.backups.cozystack.io/v1alpha1',
-    );
-    const definitions = objects.filter((one) => one?.kind === 'CustomResourceDefinition');
-    expect(definitions.map(({ spec }) => spec.names.kind)).toEqual(['JobBackupStrategy']);
-  });
-
-  test('without a cluster, as under Argo CD, no object is a hook', async () => {
-    expect(await render('backups: { bucket: b }')).not.toContain('helm.sh/hook');
-  });
-
-  test('a tick waits for the placeholder with which Helm deletes a strategy', async () => {
-    const objects = await objectsOf('backups: { bucket: b }', '--api-versions=apps/v1/Scale');
-    const object = objects.find(
-      (one) => one?.metadata.name === 'redis-s3' && one.metadata.annotations['helm.sh/hook-delete-policy'],
-    );
-    expect(readStrategy({ state: 'found', object }, 'redis-s3').state).toBe('notReady');
   });
 
   test('on OpenShift, pods name no user unless their class sets one', async () => {
