@@ -176,7 +176,7 @@ export function absentBackupReferents(
   const why = 'a backup cannot start without its BackupClass';
   const path = ['spec', 'backupClassName'];
   return [
-    ...absentReferent({ type: BACKUP_CLASS, namespace: '', name, path, why }, referents),
+    ...absentReferent({ type: BACKUP_CLASS, namespace: '', name, path, why, isVersioned: true }, referents),
     ...absentApplication(applicationRef, { namespace, path: ['spec', 'applicationRef'], referents }),
   ];
 }

@@ -2,7 +2,7 @@ import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { FieldPath } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { nearestOfSameVersion } from '#core/text/nearest-name.ts';
+import { nearestName, nearestOfSameVersion } from '#core/text/nearest-name.ts';
 
 export interface ReferentField {
   readonly type: Pick<ResourceType, 'group' | 'kind'>;
@@ -12,6 +12,8 @@ export interface ReferentField {
   readonly path: FieldPath;
   /** The consequence of the object being missing. */
   readonly why: string;
+  /** A number in the name is a version, so a name with another number is not suggested. */
+  readonly isVersioned?: boolean;
 }
 
 /** Builds a `ResourceType` with dummy fields, because referent lookups use only the group and kind. */
@@ -29,7 +31,7 @@ export function absentReferent(pointer: ReferentField, referents: Referents): re
   if (referents.find(type, namespace, name).state !== 'missing') return [];
   const others = referents.inNamespace(type, namespace);
   const names = others.state === 'read' ? others.objects.map(({ metadata }) => metadata.name) : [];
-  const nearest = nearestOfSameVersion(name, names);
+  const nearest = pointer.isVersioned ? nearestOfSameVersion(name, names) : nearestName(name, names);
   return [
     {
       code: 'ReferentUnusable',
