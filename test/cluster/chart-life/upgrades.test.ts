@@ -56,7 +56,22 @@ describeWithEachHelm('upgrades', (major, current) => {
     expect(command).toBe(major === 3 ? 'helm rollback minutehand 1 -n minutehand' : undefined);
   });
 
-  test('an upgrade from 0.4.0 can be rolled back', async () => {
+  test.each([
+    ['0.4.0', 17],
+    ['0.3.0', 0],
+  ])(
+    'a rollback to the first revision of %s leaves %i classes and strategies, and an upgrade follows',
+    async (version, count) => {
+      const release = current();
+      await release.deploy(released(version), FIRST);
+      await release.upgradeAsTold(FIRST);
+      await release.helm('rollback', ['1']);
+      expect(Object.keys(await release.uids())).toHaveLength(count);
+      await release.upgradeAsTold(FIRST);
+    },
+  );
+
+  test('an upgrade from a later revision of 0.4.0 can be rolled back', async () => {
     const release = current();
     for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);
     const stored = await release.storeBackup();
