@@ -15,7 +15,7 @@ const CONTROLLERS = [
   'namespace-controller',
 ];
 
-/** What a machine for tests lacks, and what takes its place. */
+/** The programs that the test machine lacks, and their substitutes. */
 const STAND_INS = [
   'docker build: readme/docker.sh makes the bundle with `npm run build` and puts it into a directory',
   'scheduler and kubelet: readme/node.ts runs the container of a pod as a process, and answers `kubectl logs`',

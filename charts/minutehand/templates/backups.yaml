@@ -10,7 +10,7 @@
 {{- end }}
 
 {{- range $name, $class := $backups.classes }}
-{{- if and $class (dig "enabled" true ($class | default dict)) }}
+{{- if and $class (dig "enabled" true $class) }}
 {{- $type := get $source.types $class.type }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
 {{- $pods := mergeOverwrite dict (deepCopy ($backups.pods | default dict)) (deepCopy ($class.pods | default dict)) }}

@@ -23,7 +23,7 @@
 {{- if or $isMissing $isOld }}{{ $toApply = append $toApply .file }}{{ end }}
 {{- end }}
 
-{{- /* A backup CRD stays in the release, because Helm 3 cannot roll back to an object that it has let go. */}}
+{{- /* A backup CRD stays in the release, because Helm 3 cannot roll back to an object that it no longer manages. */}}
 {{- $stays := and $isOwned (or $isListed .forBackups) }}
 {{- if and (not $hasOperator) (or $stays (and $isNeeded (not $live) (not $isInSubchart))) }}
 {{- $rendered = append $rendered $name }}

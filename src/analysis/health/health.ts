@@ -103,7 +103,7 @@ export interface Evidence {
   /** Undefined if they were not read. */
   readonly pods: (namespace: string, selector: PodSelector) => readonly KubeObject[] | undefined;
   readonly warnings: (namespace: string) => readonly KubeObject[];
-  /** The Jobs of the running runs whose status names none. */
+  /** The Jobs of active runs whose status lacks a Job name. */
   readonly workloads?: readonly KubeObject[];
 }
 

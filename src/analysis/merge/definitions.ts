@@ -58,7 +58,7 @@ export function missingDefinitions({
     });
 }
 
-/** What Flux must apply before Helm sees the new release: its edited inputs, and the new owners above it. */
+/** Returns the objects that Flux must apply before it upgrades the release: changed inputs and their new owners. */
 function pendingFor(release: Manifest, { base, head }: Sides): readonly Manifest[] {
   const inputs = [release, ...inputsOf(release).flatMap((ref) => head.get(ref) ?? [])];
   const pending = new Set(inputs.filter((one) => !hasSameContent(base.get(one), one)));

@@ -23,7 +23,7 @@ export interface Scheduler {
   /** In the head of a diff, the modes of the base. */
   readonly formerModes?: Scheduler['modes'];
   readonly isSelected?: (schedule: KubeObject) => boolean;
-  /** With several installations, what is known about the one that covers a schedule. Read it with `schedulerFor`. */
+  /** With several installations, returns the scheduler that covers a schedule. Read it with `schedulerFor`. */
   readonly bySchedule?: (schedule: KubeObject) => Scheduler;
   /** The chart's values. Empty `workloadNamespaces` permit Jobs in every namespace. */
   readonly permissions?: Readonly<Record<'handover' | 'workloadNamespaces', readonly string[]>> | undefined;

@@ -1,6 +1,5 @@
 import type { ReconcileInput } from '#core/decide/draft.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
-import { startsTicks } from '#core/kind/tick-cron-job.ts';
 import { uniqueTypes } from '#core/kind/types-of.ts';
 import type { AnnotateChange, ApplyChange, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { type Listing, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
@@ -49,10 +48,13 @@ function newMutableRunIndex({ group, kind }: ResourceType, keysOf: ScheduleKind[
 }
 
 /** Treats a schedule as managed by Minutehand, and its provisional uid as final. */
-function simulated({ provisional: _provisional, ...source }: SourcedObject): SourcedObject {
+function simulated(
+  kind: ScheduleKind,
+  { provisional: _provisional, ...source }: SourcedObject,
+): SourcedObject {
   const { managedFields: _managedFields, ...metadata } = source.object.metadata;
-  // Its labels would leave Minutehand's own CronJob to the built-in controller, which is not simulated.
-  const labels = startsTicks(source.object) && { labels: {} };
+  // The built-in controller is not simulated, so remove the labels that mark Minutehand's own CronJob.
+  const labels = kind.isAlwaysObserved?.(source.object) && { labels: {} };
   return { ...source, object: { ...source.object, metadata: { ...metadata, ...labels } } };
 }
 
@@ -84,7 +86,7 @@ export function newSimulatedCluster(
   const schedules = new Map<string, { readonly kind: ScheduleKind; source: SourcedObject }>();
   for (const kind of kinds)
     for (const source of objectsOf(observed, kind.resource))
-      schedules.set(keyId(keyOf(source.object)), { kind, source: simulated(source) });
+      schedules.set(keyId(keyOf(source.object)), { kind, source: simulated(kind, source) });
   const runKinds = kindsByRun(kinds);
   const indexes = new Map<string, ReturnType<typeof newMutableRunIndex>>();
   for (const type of uniqueTypes([...kinds.map(({ run }) => run), ...others])) {

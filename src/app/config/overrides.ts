@@ -57,7 +57,7 @@ export function withOptions(data: JsonObject, options: CommonOptions): JsonObjec
 /** The flags of a tick's command line, by name. */
 export type TickFlags = Readonly<Record<string, unknown>>;
 
-/** Picks out the flags that replace a setting, and ignores every mistake. */
+/** Extracts the flags that override a setting, without validating the arguments. */
 export function parseSettingFlags(args: readonly string[]): TickFlags {
   const overrides = OVERRIDES.map(({ flag, short }) => [flag, { type: 'string', ...(short && { short }) }]);
   const options = {
@@ -68,7 +68,7 @@ export function parseSettingFlags(args: readonly string[]): TickFlags {
   return parseArgs({ args: [...args], options, strict: false }).values;
 }
 
-/** The tick's parser has split `--lease` into its parts. */
+/** Converts a parsed `--lease` back to `NAMESPACE/NAME`. Other values are unchanged. */
 function flagText(value: unknown): unknown {
   return isObject(value as Json)
     ? `${textAt(value as Json, 'namespace')}/${textAt(value as Json, 'name')}`

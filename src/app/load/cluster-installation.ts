@@ -1,6 +1,6 @@
+import { POD_SPEC, TICK_LABELS } from '#api/tick-cron-job.ts';
 import type { OpenedStore, Registry } from '#app/ports.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
-import { POD_SPEC, TICK_LABELS } from '#core/kind/tick-cron-job.ts';
 import { type Listing, objectsIfRead } from '#core/model/observed.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';

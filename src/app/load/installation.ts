@@ -1,10 +1,10 @@
 /** An installation is a CronJob that runs ticks, with the ConfigMap that it mounts. */
 
+import { isOwnCronJob, POD_SPEC, tickContainer } from '#api/tick-cron-job.ts';
 import { type Config, parseConfig, readConfigData } from '#app/config/config.ts';
 import { parseSettingFlags, withFlags } from '#app/config/overrides.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Registry } from '#app/ports.ts';
-import { isOwnCronJob, POD_SPEC, tickContainer } from '#core/kind/tick-cron-job.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
@@ -70,7 +70,7 @@ export interface Candidate {
   readonly cronJob: KubeObject | undefined;
   /** The settings as written, with the CronJob's flags. They may be invalid. */
   readonly data: JsonObject;
-  /** What its ticks read, or would read if the configuration were valid. */
+  /** The namespaces and selector of its ticks. For an invalid configuration, only the namespaces that can be read. */
   readonly coverage: Pick<Config, 'namespaces' | 'selector'>;
   readonly installation: Installation;
   readonly errors: readonly Diagnostic[];

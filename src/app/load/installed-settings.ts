@@ -78,7 +78,7 @@ function settingsOfOne(
   return { ...settings, isIgnored: ignoredBy(registry, settings) };
 }
 
-/** The settings that cannot differ between objects let every release's objects be read and judged. */
+/** Merges the cluster-wide settings: the longest grace period, and every driver that a release manages. */
 function sharedSettings(registry: Registry, defaults: Settings, all: readonly Settings[]): Settings {
   const active = registry.drivers.filter(({ id }) => all.some(({ writers }) => writers[id] === 'manage'));
   return {

@@ -1,4 +1,4 @@
-/** Which of several installations is responsible for a namespace or an object. */
+/** Finds the installation that covers a namespace or an object. */
 
 import type { KubeObject } from '#core/object/object.ts';
 import {

@@ -1,3 +1,4 @@
+import { startsTicks } from '#api/tick-cron-job.ts';
 import type { Call } from '#app/load/session.ts';
 import { findSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
@@ -10,7 +11,6 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { withoutAnnotatedAnchor } from '#core/kind/annotated-anchor.ts';
 import { handoverAdvice } from '#core/kind/handover.ts';
-import { startsTicks } from '#core/kind/tick-cron-job.ts';
 import { type FieldOwners, fieldOwners, writerOf } from '#core/kind/writer.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { diagnosticsAbout, isError } from '#core/model/diagnostic.ts';

@@ -15,7 +15,7 @@ export function exclusionText(schedules: readonly KubeObject[]): string {
   return `the installation's namespaces or selector exclude ${listed(names)}`;
 }
 
-/** Throws before a command acts in place of the ticks on a schedule that they leave alone. */
+/** Throws if the installation's namespaces or selector exclude the schedule. */
 export function assertCovered(loaded: Loaded, schedule: KubeObject): void {
   if (!isCovered(loaded, schedule))
     throw rejected(

@@ -37,7 +37,7 @@ export interface SuspendDocument extends ObjectDocument {
 
 export interface SuspendResult extends UseCaseResult<SuspendDocument> {
   readonly schedule: FoundSchedule;
-  /** What happens to the slots that pass while the schedule is suspended. */
+  /** The rule for slots that pass while the schedule is suspended. */
   readonly suspendedSlots: SlotRules['suspendedSlots'];
 }
 
@@ -91,7 +91,7 @@ export async function setSuspended(
   });
 }
 
-/** An invalid schedule has no entry, so the kind's rule stands in. */
+/** Falls back to the kind's default for an invalid schedule, which has no entry. */
 function suspendedSlotsOf(
   { tick }: Evaluation,
   { kind, changes }: FoundSchedule,

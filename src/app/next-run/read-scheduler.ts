@@ -2,6 +2,7 @@
 
 import type { Scheduler } from '#analysis/next-run/scheduler.ts';
 import { POD } from '#api/resources.ts';
+import { TICK_LABELS } from '#api/tick-cron-job.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { listTickCronJobs } from '#app/load/cluster-installation.ts';
 import {
@@ -17,7 +18,6 @@ import { releasesFor } from '#app/load/releases.ts';
 import { isSelected } from '#app/load/select.ts';
 import { installationOf, type Session } from '#app/load/session.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
-import { TICK_LABELS } from '#core/kind/tick-cron-job.ts';
 import { LAST_COMPLETED_ANNOTATION } from '#core/object/annotations.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { LEASE } from '#core/object/resource.ts';
@@ -107,7 +107,7 @@ async function readInstalled(session: Session, installation: Installation): Prom
     return { ...installed, outage };
   }
   const listing = await listTickCronJobs(store);
-  // The ticks of another release do not stand in for those of this one.
+  // Ignore the CronJobs of other releases, which do not run this release's schedules.
   const own = !hasConfig && installation.state === 'found' && installation.cronJob && installation.name;
   const cronJobs = objectsIn(listing).filter((one) => !own || mountedConfigMaps(one).includes(own));
   const outages = await Promise.all(cronJobs.map((cronJob) => readOutage(session, cronJob)));
@@ -125,7 +125,7 @@ export async function readScheduler(session: Session): Promise<Scheduler> {
   const installation = await installationOf(session);
   if (ref.kind !== 'cluster') return { ...schedulerOf(installation), hasConfig };
   if (installation.state !== 'several') return readInstalled(session, installation);
-  // It is not known for which release the caller's configuration stands.
+  // A configuration from the caller does not identify a release.
   if (hasConfig || installation.doubt)
     return readInstalled(session, { state: 'unknown', problem: installation.problem });
   const schedulers = await Promise.all(

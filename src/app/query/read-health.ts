@@ -62,7 +62,7 @@ function observeOperatorRuns(
   });
 }
 
-/** Lists the workloads of the running runs that should name theirs in the status, and do not. */
+/** Lists the workloads of active runs whose status lacks the workload's name. */
 async function readUnnamedWorkloads(
   reader: Reader,
   entries: readonly Entry[],

@@ -72,7 +72,7 @@ function isReported(one: Diagnostic, reported: readonly Diagnostic[]): boolean {
   );
 }
 
-/** The kind has judged the name's length, and knows whether Minutehand's limit applies to this object. */
+/** Whether the kind has already reported the name's length. Only the kind knows if the limit applies to this object. */
 function isJudgedName({ what }: Diagnostic, reported: readonly Diagnostic[]): boolean {
   return what.startsWith('the name has more than') && reported.some(({ code }) => code === 'NameTooLong');
 }

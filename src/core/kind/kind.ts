@@ -331,6 +331,8 @@ export interface ScheduleKind extends BaseKind<Opened>, ManifestCapability, Runs
   readonly settings?: Readonly<Record<string, KindSetting>>;
   readonly rules: KindRules;
   readonly suspension: Suspension;
+  /** Whether the mode `manage` does not apply to this schedule, as for the CronJob that starts the ticks. */
+  readonly isAlwaysObserved?: (object: KubeObject) => boolean;
   /** Notes on valid but risky settings. Only `validate` reports them. */
   readonly advice?: (schedule: Schedule) => readonly Finding[];
   /** Lets simulations start and finish runs. */

@@ -4,7 +4,6 @@ import { withoutAnnotatedAnchor } from './annotated-anchor.ts';
 import { isHandedOver } from './handover.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
 import { settingsFor } from './settings-for.ts';
-import { startsTicks } from './tick-cron-job.ts';
 
 export const FIELD_MANAGER = 'minutehand';
 
@@ -81,8 +80,8 @@ export function statusWriter(object: KubeObject, { fields, mode, otherWriter }: 
 export function writerOf(kind: ScheduleKind, object: KubeObject, settings: Settings): Writer {
   if (isHandedOver(kind, object)) return OURS;
   const { id, rules } = kind;
-  // Ticks never start themselves, whatever the mode.
-  const mode = startsTicks(object) ? 'observe' : (settingsFor(settings, object).writers[id] ?? rules.writer);
+  const configured = settingsFor(settings, object).writers[id] ?? rules.writer;
+  const mode = kind.isAlwaysObserved?.(object) ? 'observe' : configured;
   return statusWriter(withoutAnnotatedAnchor(rules, object), {
     fields: rules.statusFields,
     mode,

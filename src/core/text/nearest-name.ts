@@ -39,7 +39,7 @@ export function nearestName(name: string, known: Iterable<string>, lettersPerSli
   return best;
 }
 
-/** Like `nearestName`, for the names of objects. Another version, as in `postgres-14`, is not a spelling of this one. */
+/** Like `nearestName`, but suggests only names with the same version number, such as the 17 in `postgres-17`. */
 export function nearestOfSameVersion(name: string, known: readonly string[]): string | undefined {
   const versionOf = (text: string): string | undefined => /\d+/.exec(text)?.[0];
   const candidates = known.filter((one) => versionOf(one) === versionOf(name));

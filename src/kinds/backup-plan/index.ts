@@ -84,7 +84,7 @@ function hasOtherWriter(object: KubeObject, { settings }: OpenContext): boolean 
   return writerOf(backupPlan, object, settings).state === 'observed';
 }
 
-/** The limit comes from the names of Minutehand's own Jobs. */
+/** Checks the name's length, which is limited by the names of Minutehand's Jobs. */
 function nameLengthFindings(object: KubeObject, context: OpenContext): readonly Finding[] {
   const why = 'the names of its Jobs add 16 characters and must not exceed 63';
   const findings = longNameFindings(object.metadata.name, MAX_PLAN_NAME, why);

@@ -4,6 +4,7 @@ import { jobPhase } from '#api/job-phase.ts';
 import { managerWarnings } from '#api/managed-by.ts';
 import { nameWarnings } from '#api/metadata-findings.ts';
 import { JOB } from '#api/resources.ts';
+import { startsTicks } from '#api/tick-cron-job.ts';
 import { zodFindings } from '#api/zod-findings.ts';
 import { deadlineWarnings, shortTtlWarnings } from '#core/checks/spec-warnings.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
@@ -196,6 +197,7 @@ export const cronJob: ScheduleKind = {
     deleteMarks: {},
   },
   suspension: { field: ['suspend'] },
+  isAlwaysObserved: startsTicks,
   referents: [],
   isSameTarget: () => true,
   mayPrune: (job) => ['succeeded', 'failed'].includes(jobPhase(job)),
