@@ -362,6 +362,9 @@ spec:
       )
       secret_keys() (cd "$SECRET_DIRECTORY" && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
+      # Prints the path of the CA that the server's certificate must chain to, if the login's Secret has one.
+      ca_file() { [ ! -s "${SECRET_DIRECTORY:-}/ca.crt" ] || echo "$SECRET_DIRECTORY/ca.crt"; }
+
       login_advice() {
         if has_own_secret; then
           echo 'Check the Secret <application>-backup.'
