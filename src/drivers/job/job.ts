@@ -39,14 +39,24 @@ function podTemplate(template: Json, labels: Readonly<Record<string, string>>): 
 /** The exit codes after SIGKILL and SIGTERM. */
 const KILLED = [137, 143];
 
-/** Retries the container `restore` only if it was killed. After any other failure, a retry would repeat the harm. */
-function restoreFailurePolicy(template: JsonObject): JsonObject | undefined {
-  const containerName = 'restore';
-  const hasOne = containersOf(template).some((one) => textMember(one, 'name') === containerName);
-  if (!hasOne || textMember(template.spec, 'restartPolicy') !== 'Never') return undefined;
-  return {
-    rules: [{ action: 'FailJob', onExitCodes: { containerName, operator: 'NotIn', values: KILLED } }],
-  };
+/**
+ * Retries a restore only if it was killed. After any other failure, a retry would repeat the harm or the refusal.
+ * A strategy asks for all retries with its own `backoffLimit`. The API server fills in the default, so that value
+ * is no request.
+ */
+function restoreFailurePolicy(template: JsonObject, backoffLimit: number): JsonObject | undefined {
+  if (backoffLimit !== DEFAULT_BACKOFF_LIMIT) return undefined;
+  if (textMember(template.spec, 'restartPolicy') !== 'Never') return undefined;
+  const names = containersOf(template).map((one) => textMember(one, 'name'));
+  if (!names.includes('restore')) return undefined;
+  // The rules name their containers, because the exit code of an injected sidecar says nothing about the restore.
+  const rules = ['download', 'restore']
+    .filter((name) => names.includes(name))
+    .map((containerName) => ({
+      action: 'FailJob',
+      onExitCodes: { containerName, operator: 'NotIn', values: KILLED },
+    }));
+  return { rules };
 }
 
 /** The API server accepts such a pod, but no kubelet starts it. */
@@ -77,15 +87,13 @@ export function renderJobSpec(
       "the pod has runAsUser 0 and runAsNonRoot; change one in the BackupClass's securityContext";
     return { ok: false, problem };
   }
-  const podFailurePolicy =
-    field === 'restoreTemplate' && strategy.backoffLimit === undefined && restoreFailurePolicy(pod);
   const { backoffLimit = DEFAULT_BACKOFF_LIMIT, ttlSecondsAfterFinished } = strategy;
   const { activeDeadlineSeconds = strategy.activeDeadlineSeconds } = settings;
   const value = omitUndefined({
     backoffLimit,
     activeDeadlineSeconds,
     ttlSecondsAfterFinished,
-    podFailurePolicy: podFailurePolicy || undefined,
+    podFailurePolicy: field === 'restoreTemplate' ? restoreFailurePolicy(pod, backoffLimit) : undefined,
     template: pod,
   });
   return { ok: true, value };

@@ -17,7 +17,7 @@ function backupName({ object, status }: Order): string | undefined {
   return textAt(status, 'backupRef', 'name') ?? textAt(object.spec, 'backupRef', 'name');
 }
 
-/** Kubernetes Job failure reasons. If the Job failed, the order's message starts with one of them. */
+/** Kubernetes Job failure reasons. If the Job failed, the order's message starts with one of them, or with a container. */
 const JOB_FAILURES = [
   'BackoffLimitExceeded',
   'DeadlineExceeded',
@@ -39,7 +39,7 @@ function hadJob(order: Order, ran: UsedStrategy | undefined, input: DriverInput)
   if (orderPhase(order.object) === 'succeeded') return true;
   const message = textMember(order.status, 'message') ?? '';
   const isOfJob = JOB_FAILURES.some((reason) => message === reason || message.startsWith(`${reason}: `));
-  return isOfJob || message.startsWith(`Job ${order.jobName} `);
+  return isOfJob || [`Job ${order.jobName} `, 'container '].some((start) => message.startsWith(start));
 }
 
 /** Returns undefined if the Backup is missing or unreadable. */

@@ -132,8 +132,10 @@ export function failureOf(pods: readonly KubeObject[], job: KubeObject, known?: 
   const isLost = known && (found.length === 0 || condition?.reason === 'DeadlineExceeded');
   const texts = [...found.map(({ text }) => text), ...(isLost ? [splitLogs(known).text] : [])];
   const detail = [...new Set(texts)].slice(0, MAX_CAUSES).join(' Then ') || textMember(condition, 'message');
-  const text =
-    [textMember(condition, 'reason'), detail].filter(Boolean).join(': ') || `Job ${job.metadata.name} failed`;
+  // The driver's own failure policy adds nothing to the cause that a container has reported.
+  const isExplained = condition?.reason === 'PodFailurePolicy' && found.length > 0;
+  const reason = isExplained ? undefined : textMember(condition, 'reason');
+  const text = [reason, detail].filter(Boolean).join(': ') || `Job ${job.metadata.name} failed`;
   return causeText({ ...found.findLast(({ logs }) => logs), text });
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { BackupCluster } from './support/site.ts';
+import { modeOf, SHIPPED, StorageCluster } from './support/storage-site.ts';
 
 async function afterFailure(message: string, spec = {}, annotations = {}) {
   const site = await new BackupCluster({ retention: 'latest=2', ...annotations }).days(2);
@@ -41,4 +42,23 @@ test('the earlier Backups outlast a restore history limit of 0, and expire after
   site.restore('second');
   await site.settle();
   expect((await site.days(2)).dates()).toEqual(['01-07', '01-08']);
+});
+
+test.each([
+  [{}, ['download', 'restore']],
+  // The API server fills in this value.
+  [{ backoffLimit: 2 }, ['download', 'restore']],
+  [{ backoffLimit: 1 }, undefined],
+  [{ backoffLimit: 3 }, undefined],
+])('with %j in the strategy, a failure of the containers %j ends the restore Job', async (spec, names) => {
+  const site = await new StorageCluster({}, { ...SHIPPED, ...spec }).backUp();
+  site.restore('first');
+  await site.work();
+  const job = site.all('Job').find((one) => modeOf(one) === 'restore');
+  expect(job.spec.podFailurePolicy?.rules).toEqual(
+    names?.map((containerName) => ({
+      action: 'FailJob',
+      onExitCodes: { containerName, operator: 'NotIn', values: [137, 143] },
+    })),
+  );
 });

@@ -44,3 +44,10 @@ test('collects the warnings of a succeeded pod', () => {
     reportedLines('warning', pods([exit('warning: One.\nother\nwarning: Two.', 0)], 'Succeeded'), job(0)),
   ).toBe('One. Two.');
 });
+
+test("after the driver's failure policy has ended a Job, the message starts with the container's cause", () => {
+  expect(failureOf(pods([{ exitCode: 1, message: 'No room.' }]), job(1, 'PodFailurePolicy'))).toMatch(
+    /^container load exited with 1: No room\./,
+  );
+  expect(failureOf([], job(1, 'PodFailurePolicy'))).toBe('PodFailurePolicy: gave up');
+});
