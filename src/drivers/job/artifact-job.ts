@@ -55,6 +55,42 @@ export function strategyOf(backup: KubeObject, live: Live): KubeObject | undefin
     : undefined;
 }
 
+/** Says why no Job of this Backup can start, if its strategy is missing or invalid. */
+function strategyProblem(backup: KubeObject, live: Live): string | undefined {
+  if (live.labelled(ALL_STRATEGIES).state !== 'read') return undefined;
+  const strategy = readOwnStrategy(backup, live);
+  return strategy.state === 'notReady' ? strategy.message : undefined;
+}
+
+function readOwnStrategy(backup: KubeObject, live: Live): ReturnType<typeof readStrategy> {
+  const object = strategyOf(backup, live);
+  return readStrategy(object ? { state: 'found', object } : { state: 'missing' }, strategyRefOf(backup).name);
+}
+
+const TASKS = {
+  verify: { action: 'Verify', subject: 'the restore test' },
+  check: { action: 'Check', subject: 'the storage check' },
+  delete: { action: 'Delete', subject: 'the deletion' },
+} as const;
+
+/**
+ * Returns the wait of a Job whose strategy is missing or invalid, as during a GitOps sync. It stores nothing, so the
+ * Job starts in the first tick that finds the strategy.
+ */
+export function waitForStrategy(
+  backup: KubeObject,
+  mode: ArtifactMode,
+  live: Live,
+): BackupDecision | undefined {
+  const problem = strategyProblem(backup, live);
+  if (problem === undefined) return undefined;
+  const { action, subject } = TASKS[mode];
+  const reason = 'StrategyNotReady';
+  const detail = `${subject} waits: ${problem}`;
+  const event: EventDraft = { type: 'Warning', reason, action, note: detail, identity: mode };
+  return { state: 'waiting', reason, detail, events: [event] };
+}
+
 export function artifactJobsOf(
   { metadata: { namespace = '' } }: KubeObject,
   mode: ArtifactMode,
@@ -111,8 +147,7 @@ export function buildArtifactJob(
   const { kind, name } = strategyRefOf(backup);
   const unread = strategyOrClassReadError(live);
   if (unread !== undefined) return { ok: false, problem: unread };
-  const object = strategyOf(backup, live);
-  const strategy = readStrategy(object ? { state: 'found', object } : { state: 'missing' }, name);
+  const strategy = readOwnStrategy(backup, live);
   if (strategy.state !== 'found')
     return { ok: false, problem: strategy.state === 'notReady' ? strategy.message : strategy.reason };
   const { ttlSecondsAfterFinished: _ttl, ...spec } = strategy.spec;

@@ -87,9 +87,7 @@ function decideStorage(
   group: BackupGroup,
   input: OrderInput,
 ): readonly (readonly [KubeObject, BackupDecision])[] {
-  const checks = pendingStorageChecks(group, input)
-    .filter((check) => canRun(check, input.live))
-    .map((check) => decideStorageCheck(check, input));
+  const checks = pendingStorageChecks(group, input).map((check) => decideStorageCheck(check, input));
   const latest = new Map<KubeObject, Observation | undefined>();
   for (const [{ object }, seen] of [
     ...checks.flatMap(({ seen = [] }) => seen),

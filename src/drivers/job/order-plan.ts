@@ -7,7 +7,7 @@ import type { Order } from './order.ts';
 import { readyReason, type StatusDraft, startedAt, statusOf, statusSteps } from './status.ts';
 
 /** Seconds that a started order waits for a missing prerequisite. */
-const WAIT_SECONDS = 1800;
+export const WAIT_SECONDS = 1800;
 
 export function orderPlan(order: Order, state: OrderState, details: PlanDetails = {}): OrderPlan {
   return planOf(order.kindInfo.type, order.source, state, details);

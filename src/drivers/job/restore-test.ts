@@ -35,10 +35,12 @@ import {
   createJobStep,
   ownArtifactJobs,
   strategyOrClassReadError,
+  waitForStrategy,
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
 import { causeOnBackup, failureCause, readJobPods, trackArtifactJob } from './job-cause.ts';
 import { jobEnd } from './job-state.ts';
+import { WAIT_SECONDS } from './order-plan.ts';
 import { podsOf, restoreSecondsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 
@@ -133,6 +135,9 @@ function startTest(test: RestoreTest, input: OrderInput): BackupDecision {
   const { backup, jobName: name, check = '' } = test;
   const unread = strategyOrClassReadError(input.live);
   if (unread !== undefined) return { state: 'unreadable', detail: unread };
+  // A stored request holds back the Plan's later tests, so its wait ends. A scheduled test is not stored yet.
+  const wait = waitForStrategy(backup, 'verify', input.live);
+  if (wait !== undefined && input.now <= test.requestedAt + WAIT_SECONDS) return wait;
   const [variables, overrides] = [{ Verify: { Check: check } }, testParameters(backup, test.requestedAt)];
   const task = { mode: 'verify', name, variables, overrides, defaults: JOB_DEFAULTS } as const;
   const built = buildArtifactJob(backup, task, input);

@@ -30,6 +30,7 @@ import {
   ownArtifactJobs,
   strategyOf,
   strategyOrClassReadError,
+  waitForStrategy,
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
 import { artifactLines } from './context.ts';
@@ -205,8 +206,12 @@ function finish(check: OpenCheck, job: KubeObject, { live, now }: OrderInput): C
 
 export function decideStorageCheck(check: OpenCheck, input: OrderInput): CheckProgress {
   const { live, now } = input;
-  if (live.labelled(artifactJobsOf(check.owner.object, 'check')).state !== 'read') return { decisions: [] };
+  const owner = check.owner.object;
   const job = jobOfCheck(check, live);
+  const wait = job === undefined ? waitForStrategy(owner, 'check', live) : undefined;
+  if (wait !== undefined) return { decisions: [[owner, wait]] };
+  if (!canRun(check, live)) return { decisions: [] };
+  if (live.labelled(artifactJobsOf(owner, 'check')).state !== 'read') return { decisions: [] };
   if (job === undefined) return start(check, input);
   const phase = jobPhase(job);
   if (phase === 'failed')

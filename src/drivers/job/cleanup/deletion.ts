@@ -27,6 +27,7 @@ import {
   buildArtifactJob,
   createJobStep,
   ownArtifactJobs,
+  waitForStrategy,
 } from '#drivers/job/artifact-job.ts';
 import type { BackupGroup } from '#drivers/job/backup-groups.ts';
 import { replacementContext } from '#drivers/job/context.ts';
@@ -108,7 +109,7 @@ function startDeletion(
   const variables = { Replacement: replacementContext(replacements, isLastCopy) };
   const name = artifactJobName(backup, '-delete');
   const built = buildArtifactJob(backup, { mode: 'delete', name, variables }, input);
-  if (!built.ok) return blocked(built.problem);
+  if (!built.ok) return { ...blocked(built.problem), ...waitForStrategy(backup, 'delete', input.live) };
   const { job } = built;
   const mark = annotation(BACKUP, backup, DELETING_ANNOTATION, formatInstant(input.now));
   const steps: OrderStep[] = isMarkedDeleting(backup)
