@@ -37,7 +37,7 @@ import {
 import { recordTick, type Sink, type SinkPorts, sendToSinks } from '#app/sinks/sink.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
 import { reconcileStore, type ReconcileOptions as TickOptions } from '#app/tick/reconcile.ts';
-import type { TickResult } from '#app/tick/run-tick.ts';
+import type { TickResult } from '#app/tick/tick-result.ts';
 import { type ValidateOptions, validate } from '#app/validate/validate.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { nodePorts } from './node-ports.ts';

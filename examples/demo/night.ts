@@ -164,9 +164,9 @@ export const NIGHT: readonly Step[] = [
   {
     at: `${SAT}23:15:20Z`,
     title: 'A Plan fires',
-    story: ['The Plan creates a BackupJob. The next tick starts a Job from its backup strategy.'],
+    story: ['The Plan creates a BackupJob. The same tick starts a Job from its backup strategy.'],
     ends: [ended('sync', `${SAT}23:00:00Z`, `${SAT}23:09:00Z`)],
-    ordersThen: { [BACKUP]: 'started' },
+    orders: { [BACKUP]: 'started' },
     expect: { sessions: { code: 'fired', slot: `${SAT}23:15:00Z`, starts: [BACKUP] } },
   },
   {

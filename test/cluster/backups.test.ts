@@ -39,10 +39,9 @@ function describeChain(serverOf: () => ApiServer): void {
     tenant = await createTenant(serverOf(), 'tenant-shop', 'succeeded');
   });
 
-  test('a due Plan produces a Ready Backup in three ticks', { timeout: MINUTES }, async () => {
+  test('a due Plan produces a Ready Backup in two ticks', { timeout: MINUTES }, async () => {
     expect(await backUp(tenant)).toEqual([
-      { did: 'the Plan fires', code: 0, phases: '-', jobs: 0 },
-      { did: 'the Job is created', code: 0, phases: 'Running', jobs: 1 },
+      { did: 'the Plan fires', code: 0, phases: 'Running', jobs: 1 },
       { did: 'the end is recorded', code: 0, phases: 'Succeeded', jobs: 1 },
       { did: 'nothing is left', code: 0, phases: 'Succeeded', jobs: 1 },
     ]);
@@ -117,7 +116,7 @@ function describeChain(serverOf: () => ApiServer): void {
   }, async () => {
     const failing = await createTenant(serverOf(), 'tenant-failing', 'failed');
     const steps = await backUp(failing);
-    expect(steps.map(({ phases }) => phases)).toEqual(['-', 'Running', 'Failed', 'Failed']);
+    expect(steps.map(({ phases }) => phases)).toEqual(['Running', 'Failed', 'Failed']);
     const [order] = await backupJobs(failing);
     expect(order?.status['message']).toMatch(/^BackoffLimitExceeded/);
     expect(await backups(failing)).toEqual([]);

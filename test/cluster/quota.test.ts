@@ -85,9 +85,9 @@ describeOnServer('a full quota', () => {
     async (namespace) => {
       const server = await sharedServer();
       const tenant = await createTenant(server, namespace, 'succeeded');
+      await setZeroQuota(tenant, 'jobs.batch');
       await tick(tenant);
-      if (namespace === 'quota') await setZeroQuota(tenant, 'jobs.batch');
-      else await mustRequest(server, 'DELETE', `/api/v1/namespaces/${namespace}`);
+      if (namespace === 'terminating') await mustRequest(server, 'DELETE', `/api/v1/namespaces/${namespace}`);
       const { url, received } = await startReceiver();
       const notifications = { sinks: [{ name: 'ops', type: 'webhook', urlEnv: 'HOOK' }] };
       const config = JSON.stringify({ jobDriver: 'manage', lease: `default/${namespace}`, notifications });

@@ -4,6 +4,7 @@ import { narrowingOptions, selectionOf } from '#app/load/select.ts';
 import { assertOneInstallation, type Call, withSession } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, notice, type UseCaseResult } from '#app/result.ts';
+import { predictFollowUp } from '#app/tick/follow-up.ts';
 import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/tick/tick.ts';
 import { VERSION } from '#app/version.ts';
 import type { Capture } from '#core/capture/capture.ts';
@@ -50,6 +51,8 @@ export async function capture(
     const options = session.hasConfig ? session.options : narrowingOptions(session.options, config);
     const recorder = recordingStore(session.store);
     const evaluation = await evaluate({ ...session, store: recorder.store });
+    // A plan from the capture needs the reads of the follow-up too.
+    await predictFollowUp(evaluation, 'whole');
     const recording: Capture = {
       ...recorder.recording(),
       program: VERSION,

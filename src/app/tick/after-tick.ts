@@ -25,9 +25,9 @@ import type { Shard } from '#core/reconcile/shard.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
 import { type AfterTick, LATER_TICK } from './read-for-health.ts';
-import type { TickResult } from './run-tick.ts';
 import { findStillHealthy } from './still-healthy.ts';
 import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
+import type { TickResult } from './tick-result.ts';
 
 type AfterRequest = Pick<NotifyRequest, 'session' | 'ports' | 'shard' | 'elapsedMs'> & {
   /** The run history and the notification state are named after it. */

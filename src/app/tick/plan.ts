@@ -40,7 +40,8 @@ import type { Shard } from '#core/reconcile/shard.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
-import { joinDiagnostics, joinPlans } from './join-plans.ts';
+import { predictFollowUp } from './follow-up.ts';
+import { joinChangeSets, joinDiagnostics, joinPlans } from './join-plans.ts';
 import {
   type EvaluateOptions,
   type Evaluation,
@@ -102,9 +103,18 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
 }
 
 async function planTick(session: Session, options: PlanOptions): Promise<PlanResult> {
-  const evaluation = await evaluate(session, evaluateOptionsOf(session, options));
-  if (session.saved) assertPlanIsCurrent(session.saved, evaluation, false);
+  const request = evaluateOptionsOf(session, options);
+  const evaluation = await evaluate(session, request);
+  await assertPlanIsCurrent(evaluation, request, false);
   if (options.shard === undefined) noteEmptySelection(evaluation);
+  const first = checkedPlan(evaluation);
+  const tick = { ...evaluation.tick, reconciliation: first.reconciliation };
+  const followUp = await predictFollowUp({ ...evaluation, tick }, request.reading);
+  return followUp === undefined ? first : joinResults(first, checkedPlan(followUp));
+}
+
+/** The plan without the changes that fail the self-check. */
+function checkedPlan(evaluation: Evaluation): PlanResult {
   const { tick, failedReads } = evaluation;
   const { changeSet, problems } = dropUnsafeChanges(evaluation.changeSet, tick);
   const diagnostics = [...evaluation.diagnostics, ...problems];
@@ -143,7 +153,7 @@ export async function plan(call: Call<PlanOptions>): Promise<PlanResult> {
 
 const MAX_DIFFERENCES = 10;
 
-export type PlanFile = NonNullable<Loaded['saved']>;
+type PlanFile = NonNullable<Loaded['saved']>;
 
 function stalePlan(file: string, reason: string, details: readonly string[] = []): MinutehandError {
   return new MinutehandError('StalePlan', `stale plan ${file}, nothing was applied: ${reason}`, [], details);
@@ -201,14 +211,22 @@ function statusesIn(observed: Observed): StatusOf {
 }
 
 /**
- * Throws unless the new decision matches the saved plan. A saved plan has masked secrets, so it is only compared.
+ * Throws if the session has a saved plan that differs from the new decision. A saved plan has masked secrets, so it is
+ * only compared.
  * @param ignoreVersions set once a state directory has assigned UIDs and resource versions
  */
-export function assertPlanIsCurrent(
-  { file, document }: PlanFile,
-  { tick, changeSet }: Evaluation,
+export async function assertPlanIsCurrent(
+  evaluation: Evaluation,
+  { reading }: EvaluateOptions,
   ignoreVersions: boolean,
-): void {
+): Promise<void> {
+  const { saved, tick } = evaluation;
+  if (saved === undefined) return;
+  const { file, document, followUps } = saved;
+  const followUp = followUps.size > 0 ? await predictFollowUp(evaluation, reading) : undefined;
+  const changeSet = followUp
+    ? joinChangeSets(evaluation.changeSet, followUp.changeSet)
+    : evaluation.changeSet;
   const current: JsonObject = JSON.parse(canonicalJson(toChangeSetDocument(changeSet)));
   const differences = ignoreVersions
     ? planDifferences(planOutline(document), planOutline(current))

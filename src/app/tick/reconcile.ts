@@ -8,7 +8,8 @@ import { invalidOptions, MinutehandError } from '#app/result.ts';
 import type { SinkPorts, TickObserver } from '#app/sinks/sink.ts';
 import { withLease } from './lease.ts';
 import { evaluateOptionsOf, loadTickOptions, type PlanOptions } from './plan.ts';
-import { runTick, type TickResult } from './run-tick.ts';
+import { runTick } from './run-tick.ts';
+import type { TickResult } from './tick-result.ts';
 
 export type ReconcileOptions = PlanOptions &
   Optional<{

@@ -10,7 +10,7 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { incompleteReason, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { TickResult } from './run-tick.ts';
+import type { TickResult } from './tick-result.ts';
 
 /** Returns a test for whether none of the runs that were read has one of the keys. */
 function runlessTest(

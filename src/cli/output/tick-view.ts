@@ -1,6 +1,6 @@
 import type { ExitCode } from '#app/exit-code.ts';
 import { type PlanOptions, plan } from '#app/tick/plan.ts';
-import type { TickResult } from '#app/tick/run-tick.ts';
+import type { TickResult } from '#app/tick/tick-result.ts';
 import type { CommonFlags, failOnFlags, outputFlags } from '#cli/args/flags.ts';
 import { callOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';

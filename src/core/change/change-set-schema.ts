@@ -73,6 +73,8 @@ function changeSetSchema() {
     state: z.enum(ORDER_STATES),
     reason: z.optional(z.string()),
     detail: z.optional(z.string()),
+    /** It follows a create of the same tick. A plan has a placeholder for the created object's uid. */
+    followUp: z.optional(z.literal(true)),
   });
   // Optional counts are omitted if they are zero.
   const works = z.strictObject({

@@ -39,6 +39,8 @@ export interface OrderChanges extends ChangeOwner {
   readonly state: OrderState;
   readonly reason?: string;
   readonly detail?: string;
+  /** It is decided after the other changes, because it starts an order that they create. */
+  readonly followUp?: true;
   /** Applied in order, stopping at the first failure. */
   readonly changes: readonly OrderChange[];
 }

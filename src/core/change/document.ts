@@ -27,8 +27,8 @@ function toScheduleDocument(schedule: ScheduleChanges): ScheduleDocument {
 
 function toOrderChangesDocument(work: OrderChanges): OrderChangesDocument {
   const { changes, ...owner } = toOwnerDocument(work);
-  const { driver, state, reason, detail } = work;
-  return omitUndefined({ ...owner, driver, state, reason, detail, changes });
+  const { driver, state, reason, detail, followUp } = work;
+  return omitUndefined({ ...owner, driver, state, reason, detail, followUp, changes });
 }
 
 export function toChangeSetDocument(set: ChangeSet): ChangeSetDocument {

@@ -1,5 +1,5 @@
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
-import { compareText } from '#core/object/key.ts';
+import { isObject, sameValue, textMember, textMembers } from '#core/object/canonical.ts';
+import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { ChangeSetDocument } from './change-set-schema.ts';
@@ -11,6 +11,8 @@ import type { ChangeSetDocument } from './change-set-schema.ts';
 export interface SavedPlan {
   readonly now: Instant;
   readonly document: JsonObject;
+  /** The `keyId` of each follow-up that it lists. */
+  readonly followUps: ReadonlySet<string>;
 }
 
 export type SavedPlanResult =
@@ -30,7 +32,17 @@ export function parseSavedPlan(value: unknown): SavedPlanResult {
     return { state: 'otherFormat', version: JSON.stringify(formatVersion).slice(0, 40) };
   const at = typeof now === 'string' ? parseInstant(now) : undefined;
   if (at === undefined || !Array.isArray(value.schedules)) return NO_PLAN;
-  return { state: 'read', plan: { now: at, document: value } };
+  return { state: 'read', plan: { now: at, document: value, followUps: followUpsOf(value) } };
+}
+
+function followUpsOf({ works }: JsonObject): ReadonlySet<string> {
+  const ids = new Set<string>();
+  for (const entry of indexPlanEntries(works).values()) {
+    if (entry.followUp !== true) continue;
+    const { apiVersion = '', kind = '', namespace = '', name = '' } = textMembers(entry);
+    ids.add(keyId(keyOf({ apiVersion, kind, metadata: { namespace, name } })));
+  }
+  return ids;
 }
 
 const PLAN_LIST_FIELDS = ['schedules', 'retention', 'works'] as const;
@@ -225,7 +237,7 @@ export function wasApplied(saved: JsonObject, current: JsonObject, statusOf: Sta
   for (const list of PLAN_LIST_FIELDS) {
     const now = indexPlanEntries(current[list]);
     for (const [id, entry] of indexPlanEntries(saved[list])) {
-      if (changesOf(entry).length === 0) continue;
+      if (changesOf(entry).length === 0 || entry.followUp === true) continue;
       any = true;
       if (!isDone(entry, now.get(id), statusOf(entry))) return false;
     }

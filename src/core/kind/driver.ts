@@ -262,6 +262,11 @@ export interface Driver {
    */
   readonly schedulesOf?: (order: KubeObject, referents: Referents) => readonly KubeObject[] | undefined;
   readonly creates: readonly ResourceType[];
+  /**
+   * If set, the tick that creates an order also starts it. `rereads` are the types that it lists again first, because
+   * a new object of those can forbid the start.
+   */
+  readonly followUp?: { readonly rereads: readonly ResourceType[] };
   /** For the self-check: whether the driver may delete, or remove a finalizer from, the order or one of its pods. */
   readonly mayEnd: (object: KubeObject, order: KubeObject, verb: 'delete' | 'release') => boolean;
   /** For the self-check: describes each of these objects that retention must not mark for deletion. */

@@ -141,6 +141,7 @@ export const JOB_DRIVER: Driver = {
   openIn: (observed) => lookups(observed).flatMap(({ type, namespace }) => (type === JOB ? [namespace] : [])),
   schedulesOf: plansOf,
   creates: [JOB, BACKUP],
+  followUp: { rereads: [RESTORE_JOB] },
   mayEnd: (object, order, verb) => (verb === 'release' ? isTerminating(object) : mayDelete(object, order)),
   checkExpiry,
   knownFields: KNOWN_FIELDS,

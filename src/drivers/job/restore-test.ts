@@ -6,7 +6,7 @@ import {
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/annotations.ts';
 import { backupStatus } from '#backups/backup-status.ts';
-import { isOfSameApplication } from '#backups/plan-backups.ts';
+import { backupsOfPlan } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import {
   type StoredVerification,
@@ -62,11 +62,12 @@ interface RestoreTest {
 
 /** A Plan runs one scheduled test at a time, always of its newest Backup. */
 function dueBackup(
-  { plan, ready, settings: { verify, suspend } }: BackupGroup,
-  { now }: DriverInput,
+  { plan, settings: { verify, suspend } }: BackupGroup,
+  { referents, now }: DriverInput,
 ): KubeObject | undefined {
   if (plan === undefined || verify === undefined || suspend === 'true') return undefined;
-  const backups = ready.filter(({ object }) => isOfSameApplication(object, plan));
+  // The group has only the Backups of this shard or follow-up.
+  const backups = backupsOfPlan(plan, referents, now) ?? [];
   const dueAt = verificationDueAt(verify, backups);
   const isBusy = backups.some(({ verifyingSince }) => verifyingSince);
   return dueAt === undefined || dueAt > now || isBusy ? undefined : backups[0]?.object;

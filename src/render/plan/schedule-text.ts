@@ -120,13 +120,17 @@ export function retentionText({ key, changes }: RetentionChanges, options: TextO
   return [heading, ...changeLines(changes, options)].join('\n');
 }
 
+const FOLLOW_UP =
+  'it is created in this tick; before that, its uid and the names made from it are placeholders';
+
 /** Renders an order's state, reason and changes. */
 export function orderChangesText(
-  { key, state, reason, detail, changes }: OrderChanges,
+  { key, state, reason, detail, followUp, changes }: OrderChanges,
   options: TextOptions,
 ): string {
   const heading = headingText(orderStateWord(state, options.palette), key, options, reason);
   const facts = detail === undefined ? [] : [labelled('because', escapeText(detail), options)];
+  if (followUp && state === 'started') facts.push(labelled('after', FOLLOW_UP, options));
   return [heading, ...facts, ...changeLines(changes, options)].join('\n');
 }
 

@@ -28,7 +28,7 @@ test.each([
   { size: 'large', secondsPerWrite: 0, backupJobs: 2, deleteJobs: 2 },
   { size: 'small', secondsPerWrite: 30, backupJobs: 4, deleteJobs: 0 },
   { size: 'large', secondsPerWrite: 30, backupJobs: 4, deleteJobs: 0 },
-  { size: 'large', secondsPerWrite: 15, backupJobs: 3, deleteJobs: 0 },
+  { size: 'large', secondsPerWrite: 6, backupJobs: 3, deleteJobs: 0 },
 ])(
   'with a $size history and $secondsPerWrite s per write, the slot fires and cleanup respects cleanupTime',
   async (row) => {

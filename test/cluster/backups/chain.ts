@@ -31,11 +31,10 @@ async function step(tenant: Tenant, did: string): Promise<Step> {
 
 /** Runs a backup from the Plan's slot to its end, with one tick per step. */
 export async function backUp(tenant: Tenant): Promise<readonly Step[]> {
-  const fired = await step(tenant, 'the Plan fires');
-  const started = await step(tenant, 'the Job is created');
+  const started = await step(tenant, 'the Plan fires');
   await endPods(tenant);
   const ended = await step(tenant, 'the end is recorded');
-  return [fired, started, ended, await step(tenant, 'nothing is left')];
+  return [started, ended, await step(tenant, 'nothing is left')];
 }
 
 export async function restore(tenant: Tenant, backup: string): Promise<readonly Step[]> {

@@ -112,8 +112,8 @@ test('in a large cluster, a manual restore test starts at once and scheduled one
 });
 
 test.each([
-  [undefined, ['passed 1', 'timestamp_seconds 1767312240', 'restore_duration_seconds 0']],
-  ['verify', ['passed 0', 'timestamp_seconds 1767312240']],
+  [undefined, ['passed 1', 'timestamp_seconds 1767312120', 'restore_duration_seconds 0']],
+  ['verify', ['passed 0', 'timestamp_seconds 1767312120']],
 ])('the metrics show the result of a restore test (failing mode: %s)', async (failing, expected) => {
   const site = await new BackupCluster({ verify: 'each' }).days(1, failing);
   const text = expositionText(tickMetrics({ exitCode: 0, durations: {}, health: [await site.health()] }, 0));

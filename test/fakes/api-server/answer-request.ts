@@ -74,7 +74,13 @@ function withoutVersion(answer: Answer): Answer {
 
 function carryOutDry(scene: ServerState, call: ParsedRequest): Answer {
   const answer = carryOut(dryScene(scene), call);
-  return call.access.verb === 'create' ? withoutVersion(answer) : answer;
+  if (call.access.verb === 'create') return withoutVersion(answer);
+  // A dry run leaves the version of an existing object as it is.
+  const stored = carryOut(scene, { ...call, access: { ...call.access, verb: 'get' } }).body;
+  const { body } = answer;
+  if (answer.code !== 200 || !isObject(body?.['metadata'])) return answer;
+  const resourceVersion = stored?.['metadata']?.resourceVersion;
+  return { ...answer, body: { ...body, metadata: { ...body['metadata'], resourceVersion } } };
 }
 
 function carryOut(scene: ServerState, call: ParsedRequest): Answer {

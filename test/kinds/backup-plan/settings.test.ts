@@ -49,8 +49,12 @@ test.each(['whole', 'needed'] as const)(
 test('a BackupJob created just before a restore waits for the restore', async () => {
   const site = await new BackupCluster().days(1);
   site.nextDay();
-  await site.tick();
-  site.restore('undo');
+  const { create } = site.store;
+  site.store.create = (type, object) => {
+    if (object.kind === 'BackupJob') site.restore('undo');
+    return create(type, object);
+  };
+  expect((await site.tick())?.changeSet.works).toEqual([]);
   expect((await site.tick())?.changeSet.works.map(({ reason }) => reason)).toEqual([
     'HistoryLimit',
     'RestoreInProgress',
@@ -79,7 +83,7 @@ test('a Plan counts consecutive failures beyond its history limit, until a succe
   await site.days(3, 'backup');
   expect(site.first('Plan').status).toMatchObject({
     consecutiveFailures: 3,
-    lastSuccessfulTime: '2026-01-02T00:02:00Z',
+    lastSuccessfulTime: '2026-01-02T00:01:00Z',
   });
   expect([site.all('BackupJob').length, site.all('Job').length]).toEqual([1, 1]);
   await site.days(1);
@@ -94,6 +98,8 @@ test('the history limit does not prune a BackupJob that owns its Backup', async 
     metadata: { ...old.metadata, ownerReferences },
   }));
   site.annotate(site.first('Plan'), { 'successful-history-limit': '0' });
+  // A BackupJob is kept for as long as Cozystack could start its slot again.
+  site.now = instant(site.now + 300);
   await site.settle();
   expect([site.all('BackupJob').length, site.all('Backup').length]).toEqual([1, 2]);
 });

@@ -19,7 +19,9 @@ function rejecting(
 
 function done({ writes }: FaultyStore, wanted: WriteRequest['verb']): readonly string[] {
   return writes.flatMap(({ verb, key, result }) =>
-    verb === wanted && result === 'done' && key.kind !== 'Event' ? [key.namespace] : [],
+    verb === wanted && result === 'done' && key.kind !== 'Event' && !key.name.endsWith('-backup')
+      ? [key.namespace]
+      : [],
   );
 }
 
@@ -121,7 +123,8 @@ describe('budgets', () => {
 describe.each(['Job', 'Backup'])('a BackupJob whose %s is forbidden', (kind) => {
   async function rejectedAt(at: number): Promise<{ store: MemoryStore; faulty: Store }> {
     const store = tenantStore([plan('shop', 'daily')]);
-    await runTick(store, minute(0));
+    // The first tick only creates the BackupJob, so that a later one creates its Job.
+    await runTick(store, minute(0), { ...SETTINGS, writers: { 'job-driver': 'observe' } });
     if (kind === 'Backup') await runTick(store, minute(1));
     finishWorkloads(store, minute(2));
     const faulty = rejecting(store, ({ key }) => key.kind === kind);
