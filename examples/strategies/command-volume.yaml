@@ -918,13 +918,15 @@ spec:
         echo "$1" >&2
         exit 1
       }
-      client() { "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" --connect-timeout=30 --binary-mode --comments --skip-column-names "$@"; }
+      . "${0%/*}/mysql-session.sh"
       # A server that was upgraded to MySQL 8.4 can have foreign keys that it would reject as new ones.
       ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
       SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
         lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */ $ANY_KEY;"
       # Runs the SQL $1, or standard input, in the database $db if that is set.
-      sql() { { echo "$SESSION" && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw ${db:+"--database=$db"}; }
+      sql() { { echo "$SESSION" && use_database && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw; }
+      # The option --database would fail before the check of the server, on a replica that lacks the database.
+      use_database() { [ -z "${db:-}" ] || echo "USE $(identifier "$db");"; }
       identifier() { printf '`%s`' "${1//\`/\`\`}"; }
       literal() { printf "convert(from_base64('%s') USING utf8mb4)" "$(printf %s "$1" | base64 -w0)"; }
       # Prints an SQL expression that quotes the name in the column $1.
@@ -932,14 +934,20 @@ spec:
       # Prints the server's error, from the file named error.
       cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' | cut -c -220; }
 
-      # Sets engine, and account as a dump spells it.
+      # Chooses the server of this run.
       connect() {
-        local answer
-        if ! answer=$(sql 'SELECT version(), current_user()' 2>error); then
+        if ! choose_server 2>error; then
           grep -q '^ERROR 1045' error || fail "$(cause)"
           . "${0%/*}/connection.sh"
           fail "$(cause). $(login_advice)"
         fi
+        read_account
+      }
+
+      # Sets engine, and account as a dump spells it. Writes the user's privileges to the file named grants.
+      read_account() {
+        local answer
+        answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
         account=${answer#*$'\t'} engine=mysql
         account=$(identifier "${account%@*}")@$(identifier "${account##*@}")
         [[ $answer != *MariaDB*$'\t'* ]] || engine=mariadb
@@ -1100,11 +1108,9 @@ spec:
       echo 'note: Users and grants are not included.' >&2
 
       # --hex-blob would double a value, and take it over the server's max_allowed_packet. Locks would keep a table from its sequence.
-      {
-        cat facts
-        "$dumper" "${server[@]}" "${options[@]}" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
-          --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
-      } | gzip
+      run_dump "$dumper" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
+        --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
+      cat dump.gz
       for db in "${readable[@]}"; do check_whole; done
     mysql-journal.sh: |
       # shellcheck shell=bash disable=SC2154,SC2016
@@ -1168,8 +1174,11 @@ spec:
       }
       save_programs() {
         local kind table field text probe context
-        sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode |
-          client --database="$db" --init-command='SET character_set_results = binary' | tr '\t' '\037' |
+        {
+          use_database
+          echo 'SET character_set_results = binary;'
+          sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode
+        } | client | tr '\t' '\037' |
           while read -r kind && IFS=$'\037' read -ra field; do
             # The fields: name, mode, an event's time zone, text, character set, collation, and the database's collation.
             context="sql_mode = '${field[1]}'"
@@ -1401,7 +1410,11 @@ spec:
           clean_up 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
         done
         [ $phase != finished ] || exit $((status ? 98 : 0))
-        for db in "${created[@]}"; do sql "DROP DATABASE $(identifier "$db")"; done
+        for db in "${created[@]}"; do
+          sql "DROP DATABASE $(identifier "$db")" 2>error && continue
+          echo "No data was changed, but the new, empty database $db may be left." >&2
+          exit 98
+        done
         exit 99
       }
 
@@ -1454,17 +1467,50 @@ spec:
         phase=finished
         if_killed "The Backup is loaded. Drop the old tables and views ${OWN}_*, or run the restore again."
       }
+    mysql-primary.sh: |
+      # shellcheck shell=bash disable=SC2154
+      # Chooses the server of a restore, which must not be a replica. Writes nothing to any server.
+      # An administrator can write to a replica, which then differs from its primary and stops replicating.
+
+      is_replica() {
+        if replica_status >replica 2>error; then
+          [ -s replica ]
+          return
+        fi
+        # Every user can read these. Without a RESET, a source that was set since the server's start is still set.
+        sql 'SHOW GLOBAL STATUS' >replica || fail 'The state of replication cannot be read'
+        grep -qE $'^Slaves?_running\t(ON|[1-9])' replica && return
+        grep -qE $'^Com_change_(master|replication_source)\t[1-9]' replica && grep -qx $'Com_reset\t0' replica
+      }
+
+      # Connects to the primary, also if the address leads to its replicas too.
+      connect_to_primary() {
+        local problem use_primary="Name the primary's Service with --parameter service."
+        connect
+        for _ in {1..30}; do
+          if [[ ! $(sql 'SELECT @@read_only') =~ ^(0|OFF)$ ]]; then
+            problem="The server is read-only. $use_primary"
+          elif is_replica; then
+            problem="The server is a replica. $use_primary If it is the primary now, run STOP REPLICA; RESET REPLICA ALL."
+          else
+            # A switchover can make this server a replica later.
+            is_other="($is_other) OR concat(@@read_only) NOT IN ('0', 'OFF')"
+            read_account
+            return
+          fi
+          choose_server 2>error || fail "$(cause)"
+        done
+        fail "$problem"
+      }
     mysql-restore.sh: |
       # shellcheck shell=bash
       . "${0%/*}/mysql-load.sh"
       . "${0%/*}/mysql-room.sh"
+      . "${0%/*}/mysql-primary.sh"
 
       trap settle EXIT
       scan_dump
-      connect
-      # An administrator could write to it, and the replica would then differ from its primary.
-      [[ $(sql 'SELECT @@read_only') =~ ^(0|OFF)$ ]] || fail "The server is read-only. Name the primary's Service with --parameter service."
-      [ -z "$(replica_status 2>error)" ] || echo 'warning: The server is a replica, and its primary may not get the restored data.' >&2
+      connect_to_primary
       restore check_room
       restore_system
     mysql-room.sh: |
@@ -1512,6 +1558,53 @@ spec:
         need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
         [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB. The server uses about $(((capacity - free) >> 20)) of $((capacity >> 20)) MiB, so $((((need - free) >> 20) + 1)) MiB of room are missing. \
       Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
+      }
+    mysql-session.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2119,SC2120
+      # Opens the connections of the client and the dump program, all to one server. Reads FORMAT, server and options.
+      # choose_server sets is_other, an SQL condition that is true on every other server.
+      . "${0%/*}/one-server.sh"
+
+      # A clone of the data directory runs on another host or port.
+      SERVER_IDENTITY="sha2(concat_ws(' ', hex(@@hostname), @@port, @@server_id, hex(@@datadir)), 256)"
+      is_other=false on_connect=''
+
+      any_client() {
+        "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" \
+          --connect-timeout=30 --skip-reconnect --binary-mode --comments --skip-column-names "$@"
+      }
+
+      # Records the server that answers next. The nodes of a Galera cluster count as one server.
+      choose_server() {
+        local answer identity cluster status=performance_schema.global_status
+        answer=$(any_client <<<"SELECT $SERVER_IDENTITY, version(); SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'") ||
+          return
+        identity=${answer%%$'\t'*}
+        cluster=$(sed -n 's/^wsrep_cluster_state_uuid\t\(.*[1-9a-f].*\)/\1/p' <<<"$answer")
+        if [ -z "$cluster" ]; then
+          is_other="$SERVER_IDENTITY <> '$identity'" on_connect=''
+          return
+        fi
+        [[ $answer != *MariaDB* ]] || status=information_schema.global_status
+        is_other="NOT EXISTS (SELECT 1 FROM $status
+          WHERE variable_name = 'wsrep_cluster_state_uuid' AND variable_value = '$cluster')"
+        # A node then waits for what earlier connections have written on the others.
+        on_connect=', wsrep_sync_wait = 15'
+      }
+
+      # Prints an expression that is 1 on the recorded server, and raises error 1242 on every other.
+      server_check() { echo "(SELECT 1 UNION SELECT 2 FROM DUAL WHERE $is_other)" | tr '\n' ' '; }
+
+      # An error in the input would have a line number.
+      client_missed() { [[ $2 =~ (^|$'\n')'ERROR 1242 (21000): ' ]]; } # STATUS ERRORS
+      client() { until_reached client_missed any_client --init-command="SET @checked = $(server_check)$on_connect" "$@"; }
+
+      dump_missed() { [[ $2 == *'(1242)'* ]]; } # STATUS ERRORS
+      dump_to_file() { { cat facts && "$@"; } | gzip >dump.gz; } # COMMAND...
+      # Writes ./facts and the dump to ./dump.gz.
+      # mariadb-dump cannot run a statement when it connects, so the query of each table has the check.
+      run_dump() { # PROGRAM OPTION...
+        until_reached dump_missed dump_to_file "$1" "${server[@]}" "${options[@]}" --where="$(server_check)" "${@:2}"
       }
     mysql-test.sh: |
       # shellcheck shell=bash disable=SC2154,SC2034,SC2016
@@ -1577,6 +1670,33 @@ spec:
       [ ${#names[@]} != 1 ] || server+=(--database="${names[0]}")
       answer=$(client <<<"$CHECK" 2>error) || fail "The check failed: $(cause)"
       [ "$answer" = 1 ] || fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${names[0]}.TABLE"
+    one-server.sh: |
+      # shellcheck shell=dash
+      # Keeps a run on one server, although a Service sends each connection to any of its pods.
+      # An engine records the identity of the first server, and starts each later connection with a check of it.
+      # This file repeats a connection whose check has failed. It reads no variables and leaves no files.
+
+      # The exit status after the last attempt.
+      NOT_REACHED=75
+
+      # Runs COMMAND until it reaches the recorded server. Its check must fail before it reads its input or writes anything.
+      # The function MISSED gets the command's exit status and error output, and says whether the check has failed.
+      until_reached() { # MISSED COMMAND...
+        local missed="$1" attempts=100 status errors
+        shift
+        while [ $attempts -gt 0 ]; do
+          status=0
+          { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
+          if [ $status = 0 ] || ! "$missed" $status "$errors"; then
+            [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+            return $status
+          fi
+          attempts=$((attempts - 1))
+        done
+        echo 'ERROR: The address no longer leads to the server that this run started on, as after a restart or failover.' \
+          "Use a Service that selects only the primary" >&2
+        return $NOT_REACHED
+      }
     sqlite-common.sh: |
       #!/bin/sh
       # Shared by the SQLite steps, which command.sh runs.

@@ -638,6 +638,33 @@ spec:
           "$1"
         done 3<artifacts
       }
+    one-server.sh: |
+      # shellcheck shell=dash
+      # Keeps a run on one server, although a Service sends each connection to any of its pods.
+      # An engine records the identity of the first server, and starts each later connection with a check of it.
+      # This file repeats a connection whose check has failed. It reads no variables and leaves no files.
+
+      # The exit status after the last attempt.
+      NOT_REACHED=75
+
+      # Runs COMMAND until it reaches the recorded server. Its check must fail before it reads its input or writes anything.
+      # The function MISSED gets the command's exit status and error output, and says whether the check has failed.
+      until_reached() { # MISSED COMMAND...
+        local missed="$1" attempts=100 status errors
+        shift
+        while [ $attempts -gt 0 ]; do
+          status=0
+          { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
+          if [ $status = 0 ] || ! "$missed" $status "$errors"; then
+            [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+            return $status
+          fi
+          attempts=$((attempts - 1))
+        done
+        echo 'ERROR: The address no longer leads to the server that this run started on, as after a restart or failover.' \
+          "Use a Service that selects only the primary" >&2
+        return $NOT_REACHED
+      }
     postgres-archive.sh: |
       # shellcheck shell=bash disable=SC2154,SC2034
       # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
@@ -830,6 +857,7 @@ spec:
       outcome=''
       touch "$tmp/warnings"
       exec 3>&2 2>>"$tmp/errors"
+      . "${0%/*}/postgres-session.sh"
 
       warn() { echo "warning: $*" >>"$tmp/warnings"; }
       note() { echo "note: $*" >>"$tmp/warnings"; }
@@ -866,6 +894,7 @@ spec:
             error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
             fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
           *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
+          *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
           *'being accessed'*) fix='End its sessions and prepared transactions' ;;
           *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
           *'version mismatch'*)
@@ -912,14 +941,6 @@ spec:
         rm -rf "$tmp"
       }
       succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
-
-      # sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
-      sql() {
-        PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
-          SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
-          SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-          SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
-      }
 
       # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
       dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
@@ -1149,6 +1170,7 @@ spec:
         export PGDATABASE=$INTO
       fi
       rm -rf "$tmp"
+      unset SERVER_FILE
       exec bash "$script" 2>&3
     postgres-dump.sh: |
       #!/usr/bin/env bash
@@ -1241,13 +1263,15 @@ spec:
       SQL
       }
 
-      answer=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END, current_database()")
-      standby=${answer%%|*} database=${answer#*|}
+      database=$(sql "$PGDATABASE" <<<'SELECT current_database()')
       record databases "$database"
-      [ -n "$standby" ] || inspect_standby
+      standby=null
+      if is_standby; then inspect_standby; fi
 
       prepare_exclusions
-      pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${exclusions[@]}" --dbname="$PGDATABASE"
+      run_pg_dump "$PGDATABASE" --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" \
+        "${exclusions[@]}"
+      $is_confirmed || record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
       report_exclusions
 
       server=$(dumped from) client=$(dumped by)
@@ -1362,7 +1386,7 @@ spec:
         local item
         excluded=null
         # A standby's dump lacks the rows of every unlogged table, so it does not show which of them the user has chosen.
-        if [[ $standby != null && ${#rowless[@]} != 0 ]] && pg_dump -w -Fc -s -f "$tmp/rowless" "${rowless[@]}" -d "$PGDATABASE"; then
+        if [[ $standby != null && ${#rowless[@]} != 0 ]] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${rowless[@]}"; then
           list "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
         fi >"$tmp/chosen"
         forget_errors
@@ -1590,12 +1614,22 @@ spec:
       SQL
       }
 
-      # Loads the new database. pg_restore copies the rows itself, several tables at a time, unless it is newer than the server.
+      # pg_restore cannot check its server, but only the recorded one and its read-only standbys have the new database.
+      # It would fail on a standby, and on a server that is older than itself.
+      can_load_directly() { # DATABASE
+        local own server
+        [ ! -e "$tmp/balanced" ] || return
+        own=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+        server=$(sql "$1" <<<'SHOW server_version_num') || return
+        [ "$own" -le $((server / 10000)) ]
+      }
+
+      # Loads the new database. If it can, pg_restore copies the rows itself, several tables at a time.
       # Indexes are built one by one, because the space was checked for that.
       fill() { # DATABASE
         local jobs
         without "$FOUNDATION" <"$tmp/all" >"$tmp/after"
-        if [ "$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')" -le "$(($(sql "$1" <<<'SHOW server_version_num') / 10000))" ]; then
+        if can_load_directly "$1"; then
           entries ROWS <"$tmp/after" >"$tmp/rows"
           awk 'NR == FNR { if ($4 == "ROWS") last = FNR; next } FNR < last' "$tmp/after" "$tmp/after" | without 'ROWS|ACL|DEFAULT ACL' >"$tmp/before"
           {
@@ -1641,10 +1675,11 @@ spec:
       SQL
         renaming=$!
         while kill -0 "$renaming"; do
+          printf '%s\n' '\set ON_ERROR_STOP off'
           echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity WHERE datid = ANY('$oids') AND datid IN (
             SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
           sleep 0.05
-        done 2>/dev/null | sql "$admin" -v ON_ERROR_STOP=0 >/dev/null 2>&3 &
+        done 2>/dev/null | sql "$admin" >/dev/null 2>&3 &
         wait "$renaming" || status=$?
         wait $! || true
         [ "$status" != 3 ] || outcome=$UNCHANGED
@@ -1678,7 +1713,7 @@ spec:
       SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
       SQL
         mapfile -d '' skip <"$tmp/skip"
-        pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
+        run_pg_dump "$home" -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}"
       }
 
       # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
@@ -1794,7 +1829,9 @@ spec:
         local name found reason='' owns=t
         [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
         connect
-        [ "$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
+        if is_standby; then
+          fail "The server is a standby. Pass --parameter service, or put the primary's PGHOST into the restore Secret."
+        fi
         lock
         if $exists; then
           found=$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
@@ -1863,7 +1900,7 @@ spec:
         size=$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
           FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") &&
           room "$size" false && [ "$fits" = t ] &&
-          pg_dump -w -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" -d "$(sibling "$1")" &&
+          run_pg_dump "$(sibling "$1")" -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" &&
           properties "$tmp/undo" >"$tmp/undo.properties" || return
         name_scratch
         # FILE_COPY, the only strategy before version 15, writes no log.
@@ -2096,6 +2133,85 @@ spec:
           echo "$UNKNOWN_CAPACITY"
         fi
       }
+    postgres-session.sh: |
+      # shellcheck shell=bash disable=SC2154,SC2034
+      # Opens the connections of psql and pg_dump, all to one server. Reads tmp and lock_timeout.
+      # The first connection writes "IDENTITY|IS_STANDBY" to SERVER_FILE, which the scripts of all databases share.
+      # The file $tmp/balanced says that a connection has reached another server.
+      . "${0%/*}/one-server.sh"
+      export SERVER_FILE=${SERVER_FILE:-$tmp/server}
+
+      # A physical clone has the same system identifier, but starts in another microsecond.
+      IDENTITY="to_char(pg_postmaster_start_time() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS')"
+
+      run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; }
+      is_standby() { [[ $(<"$SERVER_FILE") = *'|t' ]]; }
+
+      # Records the primary if the address leads to it, and otherwise a standby.
+      choose_server() { # DATABASE
+        local answer
+        for _ in {1..30}; do
+          # Pgpool sends a query with several statements to the primary.
+          answer=$(run_psql "$1" -c "SET search_path = pg_catalog; SELECT $IDENTITY, pg_is_in_recovery()") || return
+          [[ $answer = *'|t' ]] || break
+        done
+        echo "$answer" >"$SERVER_FILE"
+      }
+
+      psql_missed() { # STATUS ERRORS
+        case $1:$2 in
+          1:*minutehand_other_server*) touch "$tmp/balanced" ;;
+          # A standby that is behind lacks the restore's new database.
+          '2:psql: error: '*'database "minutehand_new_'*'does not exist'*) touch "$tmp/balanced" ;;
+          *) return 1 ;;
+        esac
+      }
+
+      # Runs standard input, without the limits that are meant for the application.
+      sql() { # DATABASE [OPTION...]
+        local recorded
+        [ -s "$SERVER_FILE" ] || choose_server "$1" || return
+        IFS='|' read -r recorded _ <"$SERVER_FILE"
+        until_reached psql_missed run_psql "$@" -c "
+          SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
+          SELECT 1 WHERE (CASE $IDENTITY WHEN '$recorded' THEN 'false' ELSE 'minutehand_other_server' END)::boolean;
+          SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
+          SET standard_conforming_strings = on; SET client_min_messages = warning;
+          SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+      }
+
+      pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
+
+      # pg_dump cannot run a check, but it can import a snapshot, which only the server that exports it knows.
+      dump_snapshot() ( # DATABASE OPTION...
+        local snapshot
+        rm -f "$tmp/snapshot"
+        mkfifo "$tmp/snapshot"
+        # The session lasts until this subshell ends and closes the descriptor.
+        exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
+          sql "$1" >"$tmp/snapshot")
+        read -r snapshot <"$tmp/snapshot" || exit
+        until_reached pg_dump_missed pg_dump -w --snapshot="$snapshot" -d "$@"
+      )
+
+      # Runs pg_dump on the recorded server. Sets is_confirmed to false if a proxy or a connection limit has prevented the
+      # check. It fails in that case if the address is known to lead to several servers.
+      run_pg_dump() { # DATABASE OPTION...
+        local status=0
+        is_confirmed=true
+        dump_snapshot "$@" 2>"$tmp/dump-errors" || status=$?
+        if [ $status = "$NOT_REACHED" ] || grep -q 'too many connections' "$tmp/dump-errors"; then
+          # This confirms that the recorded server still answers.
+          sql "$1" </dev/null || return
+          if [ ! -e "$tmp/balanced" ]; then
+            is_confirmed=false
+            pg_dump -w -d "$@"
+            return
+          fi
+        fi
+        cat "$tmp/dump-errors" >&2
+        return $status
+      }
     postgres-space.sh: |
       # shellcheck shell=bash disable=SC2154,SC2034
       # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
@@ -2159,6 +2275,8 @@ spec:
       leave_replicas() { :; }
 
       unset "${!PG@}"
+      # Each database is tested on its own server.
+      SERVER_FILE=$tmp/server
       # The path of a socket is limited to about 100 bytes.
       PGHOST=$tmp
       [ ${#tmp} -lt 80 ] || PGHOST=$(mktemp -d)

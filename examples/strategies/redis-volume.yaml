@@ -606,12 +606,40 @@ spec:
           "$1"
         done 3<artifacts
       }
+    one-server.sh: |
+      # shellcheck shell=dash
+      # Keeps a run on one server, although a Service sends each connection to any of its pods.
+      # An engine records the identity of the first server, and starts each later connection with a check of it.
+      # This file repeats a connection whose check has failed. It reads no variables and leaves no files.
+
+      # The exit status after the last attempt.
+      NOT_REACHED=75
+
+      # Runs COMMAND until it reaches the recorded server. Its check must fail before it reads its input or writes anything.
+      # The function MISSED gets the command's exit status and error output, and says whether the check has failed.
+      until_reached() { # MISSED COMMAND...
+        local missed="$1" attempts=100 status errors
+        shift
+        while [ $attempts -gt 0 ]; do
+          status=0
+          { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
+          if [ $status = 0 ] || ! "$missed" $status "$errors"; then
+            [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+            return $status
+          fi
+          attempts=$((attempts - 1))
+        done
+        echo 'ERROR: The address no longer leads to the server that this run started on, as after a restart or failover.' \
+          "Use a Service that selects only the primary" >&2
+        return $NOT_REACHED
+      }
     redis-common.sh: |
       #!/bin/sh
       # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
       # shellcheck shell=dash
       set -eu
       . "${0%/*}/connection.sh"
+      . "${0%/*}/redis-session.sh"
       export LC_ALL=C
       [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
       unset VALKEYCLI_AUTH
@@ -621,6 +649,7 @@ spec:
       probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
       # A database with this key holds only a restore's working copy.
       SCRATCH=minutehand-restore-scratch
+      USE_PRIMARY="Set REDIS_HOST to the primary in the application's restore Secret, or pass --parameter service."
 
       one_line() { printf %s "$1" | tr '\n' ' '; }
       fail() { # MESSAGE [EXIT_CODE]
@@ -796,8 +825,10 @@ spec:
         [ "$(field repl_backlog_active)" != 1 ] || needed=$((needed + $(number repl_backlog_size)))
         if [ "$(field cluster_enabled)" = 1 ]; then
           echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+        elif ! is_alone; then
+          echo "The address leads to several servers. $USE_PRIMARY"
         elif [ "$(field role)" != master ]; then
-          echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+          echo "The server is a replica. $USE_PRIMARY"
         elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
           echo "The data needs about $((needed / 1048576 + 1)) MiB, but maxmemory is $((limit / 1048576)) MiB, so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
         elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
@@ -826,6 +857,7 @@ spec:
 
       find_server
       [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
+      survey before
       if ! snapshot dump; then
         case $(cause) in
           *"Error reading"* | *"closed the connection"* | *"ended early"*)
@@ -844,7 +876,18 @@ spec:
 
       sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do record databases "$database"; done
 
-      if ! remote INFO >info 2>errors || [ -z "$(field role)" ]; then
+      # A snapshot does not name its server, but each server counts the snapshots that it has sent.
+      survey after
+      sources=$(snapshot_sources)
+      if [ -f "after/$sources" ]; then
+        cp "after/$sources" info
+      else
+        remote INFO >info 2>errors || : >info
+        if [ -s info ] && { [ "$(ls before)" != "$(ls after)" ] || ! is_alone; }; then
+          record uncertain "Several servers have answered, so the snapshot may be from a stale replica. Back up the primary."
+        fi
+      fi
+      if [ -z "$(field role)" ]; then
         record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, and a restore into it would fail. Allow INFO."
         exit 0
       fi
@@ -1031,7 +1074,6 @@ spec:
         echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
       }
       data_memory() { echo $(($(number used_memory "$1") - $(number used_memory_startup "$1"))); } # INFO_FILE
-      send() { remote --pipe --pipe-timeout 0 2>errors; }
       # Prints the command that gives a server the functions of this one.
       copy_functions() { # SERVER POLICY
         "$1" -D '' function dump >payload || return
@@ -1124,6 +1166,8 @@ spec:
           return 1
         fi
         stop temporary
+        difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
+        is_alone || return
         difference="The result cannot be compared. Check the pod's disk."
         # Keys that have expired by now may be missing on either side.
         now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
@@ -1202,7 +1246,8 @@ spec:
           remote -n "$database" --no-raw --scan >names || return
           awk -v last="\"$SCRATCH\"" 'length($0) < 60000 && $0 != last { print "DEL " $0 } END { print "DEL " last }' names || return
           # The server accepts only 64 KiB in a quoted command, so these keys go at once.
-          awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+          awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
+          [ ! -s long-deletions ] || write -n "$database" <long-deletions || return
         done
       } 2>errors
       erase() { # DATABASES
@@ -1210,7 +1255,12 @@ spec:
         # Memory that is still being freed counts towards maxmemory.
         while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
       }
-      discard_scratch() { remote echo 1 >/dev/null 2>errors && erase "$(scratch_databases remote)"; }
+      discard_scratch() {
+        remote echo 1 >/dev/null 2>errors || return
+        # Another server could name a database that holds the application's keys on this one.
+        is_alone || { echo 'another server has answered' >errors && return 1; }
+        erase "$(scratch_databases remote)"
+      }
 
       # Pairs each database of the Backup or the target with an unused one, in ./pairs.
       find_spares() {
@@ -1360,7 +1410,7 @@ spec:
       refresh() {
         remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). Check its memory limit and restore again."
         [ "$(field run_id now)" = "$(field run_id)" ] ||
-          fail "The target restarted before it had saved the keys. Check its memory limit and restore again."
+          fail "The target restarted before it had saved the keys, or another server has answered. Check its memory limit and restore again."
       }
       wait_while() { # FIELD_PATTERN
         while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
@@ -1389,7 +1439,7 @@ spec:
       # WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
       # if the server does not call fsync. A rewrite always ends with fsync.
       sync_append_only_file() {
-        { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | remote >reply 2>/dev/null || true
+        { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | write || true
         [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
       }
 
@@ -1427,6 +1477,81 @@ spec:
         warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
       expired=$(number rdb_last_load_keys_expired loaded)
       [ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
+    redis-session.sh: |
+      #!/bin/sh
+      # Tells which servers the address leads to, and lets a connection write only on the recorded one.
+      # Uses "remote", and the server's INFO in ./info. Leaves the directories of "survey", and the files answer and reply.
+      # shellcheck shell=dash disable=SC2154
+      . "${0%/*}/one-server.sh"
+
+      # Connects many times, and saves the INFO of each server that answers as DIRECTORY/server-RUN_ID.
+      survey() { # DIRECTORY
+        rm -rf "$1"
+        mkdir "$1"
+        for _ in $(seq 20); do
+          remote INFO >sample 2>/dev/null || break
+          mv sample "$1/server-$(field run_id sample)"
+        done
+      }
+      # Whether only the recorded server answers.
+      is_alone() {
+        survey reached
+        [ "$(ls reached)" = "server-$(field run_id)" ]
+      }
+
+      # Prints the name of each server in the survey ./after that has sent a snapshot since the survey ./before.
+      snapshot_sources() {
+        local name
+        for name in after/*; do
+          name=${name#after/}
+          [ -f "before/$name" ] || continue
+          [ "$(number sync_full "after/$name")" = "$(number sync_full "before/$name")" ] || echo "$name"
+        done
+      }
+
+      # redis-cli --pipe shows only errors. EVAL fails on another server, WAIT on a replica, and the last command everywhere.
+      print_check() {
+        local script="local info = redis.call('INFO', 'server') .. redis.call('INFO', 'replication')"
+        script="$script if info:find('run_id:' .. ARGV[1], 1, true) and info:find('role:master') then return 1 end"
+        printf 'EVAL "%s return {err = ARGV[2]}" 0 "%s" OTHERSERVER\n' "$script" "$(field run_id)"
+        printf 'WAIT 0 0\nminutehand-checked\n'
+      }
+      check_has_failed() { sed '/minutehand-checked/q' answer | grep -qE 'OTHERSERVER|WAIT cannot|^(LOADING|BUSY) '; }
+
+      # Prints the check, and then standard input if the answer in ./answer allows that.
+      print_after_check() {
+        print_check
+        until grep -q minutehand-checked answer; do
+          # redis-cli --pipe reads replies only after it has written 128 KiB. The server ignores empty lines.
+          printf '%132000s' '' | tr ' ' '\n' || return
+          sleep 0.01
+        done
+        check_has_failed || cat
+      }
+      write_once() { # OPTION...
+        : >answer
+        print_after_check 2>/dev/null | remote "$@" >>answer 2>&1 || true
+        ! check_has_failed
+      }
+
+      # Sends the commands on standard input to the recorded server. Writes what redis-cli has printed for them to ./reply.
+      write() { # OPTION...
+        until_reached true write_once "$@" 2>reply || return
+        if grep -q minutehand-checked answer; then
+          awk 'checked; /minutehand-checked/ { checked = 1 }' answer >reply
+        else
+          cp answer reply
+          return 1
+        fi
+      }
+
+      # Sends many commands at once. If one fails, the errors are in ./errors.
+      send() {
+        local status=0
+        write --pipe --pipe-timeout 0 || status=$?
+        sed -E '/^(All data transferred|Last reply received|errors: )/d' reply >errors
+        [ $status = 0 ] && [ ! -s errors ] && grep -q '^Last reply received' reply
+      }
     redis-verify.sh: |
       #!/bin/sh
       # Restores ./dump into a throwaway server in this pod, then runs the Redis commands in CHECK, one per line.

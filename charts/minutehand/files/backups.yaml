@@ -315,6 +315,7 @@ strategies:
       - delete.sh
       - download.sh
       - inspect.sh
+      - one-server.sh
       - postgres-archive.sh
       - postgres-common.sh
       - postgres-databases.sh
@@ -326,6 +327,7 @@ strategies:
       - postgres-restore.sh
       - postgres-roles.sh
       - postgres-room.sh
+      - postgres-session.sh
       - postgres-space.sh
       - postgres-verify.sh
       - storage.sh
@@ -630,6 +632,7 @@ strategies:
       - delete.sh
       - download.sh
       - inspect.sh
+      - one-server.sh
       - postgres-archive.sh
       - postgres-common.sh
       - postgres-databases.sh
@@ -641,6 +644,7 @@ strategies:
       - postgres-restore.sh
       - postgres-roles.sh
       - postgres-room.sh
+      - postgres-session.sh
       - postgres-space.sh
       - postgres-verify.sh
       - storage.sh
@@ -889,11 +893,13 @@ strategies:
       - delete.sh
       - download.sh
       - inspect.sh
+      - one-server.sh
       - redis-common.sh
       - redis-dump.sh
       - redis-load.sh
       - redis-replace.sh
       - redis-restore.sh
+      - redis-session.sh
       - redis-verify.sh
       - storage.sh
       - upload.sh
@@ -1153,11 +1159,13 @@ strategies:
       - delete.sh
       - download.sh
       - inspect.sh
+      - one-server.sh
       - redis-common.sh
       - redis-dump.sh
       - redis-load.sh
       - redis-replace.sh
       - redis-restore.sh
+      - redis-session.sh
       - redis-verify.sh
       - storage.sh
       - upload.sh
@@ -1540,9 +1548,12 @@ strategies:
       - mysql-dump.sh
       - mysql-journal.sh
       - mysql-load.sh
+      - mysql-primary.sh
       - mysql-restore.sh
       - mysql-room.sh
+      - mysql-session.sh
       - mysql-test.sh
+      - one-server.sh
       - sqlite-common.sh
       - sqlite-dump.sh
       - sqlite-restore.sh
@@ -1940,9 +1951,12 @@ strategies:
       - mysql-dump.sh
       - mysql-journal.sh
       - mysql-load.sh
+      - mysql-primary.sh
       - mysql-restore.sh
       - mysql-room.sh
+      - mysql-session.sh
       - mysql-test.sh
+      - one-server.sh
       - sqlite-common.sh
       - sqlite-dump.sh
       - sqlite-restore.sh

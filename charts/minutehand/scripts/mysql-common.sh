@@ -22,13 +22,15 @@ fail() {
   echo "$1" >&2
   exit 1
 }
-client() { "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" --connect-timeout=30 --binary-mode --comments --skip-column-names "$@"; }
+. "${0%/*}/mysql-session.sh"
 # A server that was upgraded to MySQL 8.4 can have foreign keys that it would reject as new ones.
 ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
 SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
   lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */ $ANY_KEY;"
 # Runs the SQL $1, or standard input, in the database $db if that is set.
-sql() { { echo "$SESSION" && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw ${db:+"--database=$db"}; }
+sql() { { echo "$SESSION" && use_database && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw; }
+# The option --database would fail before the check of the server, on a replica that lacks the database.
+use_database() { [ -z "${db:-}" ] || echo "USE $(identifier "$db");"; }
 identifier() { printf '`%s`' "${1//\`/\`\`}"; }
 literal() { printf "convert(from_base64('%s') USING utf8mb4)" "$(printf %s "$1" | base64 -w0)"; }
 # Prints an SQL expression that quotes the name in the column $1.
@@ -36,14 +38,20 @@ quoted() { printf "concat('\`', replace(%s, '\`', '\`\`'), '\`')" "$1"; }
 # Prints the server's error, from the file named error.
 cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' | cut -c -220; }
 
-# Sets engine, and account as a dump spells it.
+# Chooses the server of this run.
 connect() {
-  local answer
-  if ! answer=$(sql 'SELECT version(), current_user()' 2>error); then
+  if ! choose_server 2>error; then
     grep -q '^ERROR 1045' error || fail "$(cause)"
     . "${0%/*}/connection.sh"
     fail "$(cause). $(login_advice)"
   fi
+  read_account
+}
+
+# Sets engine, and account as a dump spells it. Writes the user's privileges to the file named grants.
+read_account() {
+  local answer
+  answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
   account=${answer#*$'\t'} engine=mysql
   account=$(identifier "${account%@*}")@$(identifier "${account##*@}")
   [[ $answer != *MariaDB*$'\t'* ]] || engine=mariadb

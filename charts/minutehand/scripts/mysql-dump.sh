@@ -132,9 +132,7 @@ echo "$total" >../data-bytes
 echo 'note: Users and grants are not included.' >&2
 
 # --hex-blob would double a value, and take it over the server's max_allowed_packet. Locks would keep a table from its sequence.
-{
-  cat facts
-  "$dumper" "${server[@]}" "${options[@]}" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
-    --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
-} | gzip
+run_dump "$dumper" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
+  --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
+cat dump.gz
 for db in "${readable[@]}"; do check_whole; done

@@ -59,8 +59,11 @@ save_constraints() {
 }
 save_programs() {
   local kind table field text probe context
-  sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode |
-    client --database="$db" --init-command='SET character_set_results = binary' | tr '\t' '\037' |
+  {
+    use_database
+    echo 'SET character_set_results = binary;'
+    sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode
+  } | client | tr '\t' '\037' |
     while read -r kind && IFS=$'\037' read -ra field; do
       # The fields: name, mode, an event's time zone, text, character set, collation, and the database's collation.
       context="sql_mode = '${field[1]}'"

@@ -140,7 +140,11 @@ settle() {
     clean_up 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
   done
   [ $phase != finished ] || exit $((status ? 98 : 0))
-  for db in "${created[@]}"; do sql "DROP DATABASE $(identifier "$db")"; done
+  for db in "${created[@]}"; do
+    sql "DROP DATABASE $(identifier "$db")" 2>error && continue
+    echo "No data was changed, but the new, empty database $db may be left." >&2
+    exit 98
+  done
   exit 99
 }
 

@@ -12,6 +12,7 @@ UNCOMMITTED='The restore was not committed, but the server may be down.'
 outcome=''
 touch "$tmp/warnings"
 exec 3>&2 2>>"$tmp/errors"
+. "${0%/*}/postgres-session.sh"
 
 warn() { echo "warning: $*" >>"$tmp/warnings"; }
 note() { echo "note: $*" >>"$tmp/warnings"; }
@@ -48,6 +49,7 @@ cause() {
       error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
       fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
     *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
+    *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
     *'being accessed'*) fix='End its sessions and prepared transactions' ;;
     *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
     *'version mismatch'*)
@@ -94,14 +96,6 @@ on_exit() {
   rm -rf "$tmp"
 }
 succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
-
-# sql DATABASE [OPTION...] runs standard input, without the limits that are meant for the application.
-sql() {
-  PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@" -c "
-    SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
-    SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-    SET standard_conforming_strings = on; SET client_min_messages = warning; SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
-}
 
 # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
 dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }

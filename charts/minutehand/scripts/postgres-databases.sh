@@ -223,4 +223,5 @@ if [ -n "${INTO:-}" ]; then
   export PGDATABASE=$INTO
 fi
 rm -rf "$tmp"
+unset SERVER_FILE
 exec bash "$script" 2>&3

@@ -88,13 +88,15 @@ SHOW minutehand.size;
 SQL
 }
 
-answer=$(sql "$PGDATABASE" <<<"SELECT CASE WHEN NOT pg_is_in_recovery() THEN 'null' END, current_database()")
-standby=${answer%%|*} database=${answer#*|}
+database=$(sql "$PGDATABASE" <<<'SELECT current_database()')
 record databases "$database"
-[ -n "$standby" ] || inspect_standby
+standby=null
+if is_standby; then inspect_standby; fi
 
 prepare_exclusions
-pg_dump -w --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${exclusions[@]}" --dbname="$PGDATABASE"
+run_pg_dump "$PGDATABASE" --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" \
+  "${exclusions[@]}"
+$is_confirmed || record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
 report_exclusions
 
 server=$(dumped from) client=$(dumped by)

@@ -23,7 +23,7 @@ report_exclusions() {
   local item
   excluded=null
   # A standby's dump lacks the rows of every unlogged table, so it does not show which of them the user has chosen.
-  if [[ $standby != null && ${#rowless[@]} != 0 ]] && pg_dump -w -Fc -s -f "$tmp/rowless" "${rowless[@]}" -d "$PGDATABASE"; then
+  if [[ $standby != null && ${#rowless[@]} != 0 ]] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${rowless[@]}"; then
     list "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
   fi >"$tmp/chosen"
   forget_errors

@@ -113,12 +113,22 @@ FROM pg_roles WHERE rolname = session_user
 SQL
 }
 
-# Loads the new database. pg_restore copies the rows itself, several tables at a time, unless it is newer than the server.
+# pg_restore cannot check its server, but only the recorded one and its read-only standbys have the new database.
+# It would fail on a standby, and on a server that is older than itself.
+can_load_directly() { # DATABASE
+  local own server
+  [ ! -e "$tmp/balanced" ] || return
+  own=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+  server=$(sql "$1" <<<'SHOW server_version_num') || return
+  [ "$own" -le $((server / 10000)) ]
+}
+
+# Loads the new database. If it can, pg_restore copies the rows itself, several tables at a time.
 # Indexes are built one by one, because the space was checked for that.
 fill() { # DATABASE
   local jobs
   without "$FOUNDATION" <"$tmp/all" >"$tmp/after"
-  if [ "$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')" -le "$(($(sql "$1" <<<'SHOW server_version_num') / 10000))" ]; then
+  if can_load_directly "$1"; then
     entries ROWS <"$tmp/after" >"$tmp/rows"
     awk 'NR == FNR { if ($4 == "ROWS") last = FNR; next } FNR < last' "$tmp/after" "$tmp/after" | without 'ROWS|ACL|DEFAULT ACL' >"$tmp/before"
     {
@@ -164,10 +174,11 @@ COMMIT;
 SQL
   renaming=$!
   while kill -0 "$renaming"; do
+    printf '%s\n' '\set ON_ERROR_STOP off'
     echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity WHERE datid = ANY('$oids') AND datid IN (
       SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
     sleep 0.05
-  done 2>/dev/null | sql "$admin" -v ON_ERROR_STOP=0 >/dev/null 2>&3 &
+  done 2>/dev/null | sql "$admin" >/dev/null 2>&3 &
   wait "$renaming" || status=$?
   wait $! || true
   [ "$status" != 3 ] || outcome=$UNCHANGED
@@ -201,7 +212,7 @@ dump_target() {
 SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
 SQL
   mapfile -d '' skip <"$tmp/skip"
-  pg_dump -w -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}" -d "$home"
+  run_pg_dump "$home" -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}"
 }
 
 # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
@@ -317,7 +328,9 @@ restore() {
   local name found reason='' owns=t
   [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
   connect
-  [ "$(sql "$home" <<<'SELECT pg_is_in_recovery()')" = f ] || fail "The server is a standby. Put the primary's PGHOST into the restore Secret."
+  if is_standby; then
+    fail "The server is a standby. Pass --parameter service, or put the primary's PGHOST into the restore Secret."
+  fi
   lock
   if $exists; then
     found=$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")

@@ -15,7 +15,7 @@ renew() {
   size=$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
     FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") &&
     room "$size" false && [ "$fits" = t ] &&
-    pg_dump -w -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" -d "$(sibling "$1")" &&
+    run_pg_dump "$(sibling "$1")" -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" &&
     properties "$tmp/undo" >"$tmp/undo.properties" || return
   name_scratch
   # FILE_COPY, the only strategy before version 15, writes no log.

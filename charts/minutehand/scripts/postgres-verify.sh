@@ -14,6 +14,8 @@ stop_watching() { :; }
 leave_replicas() { :; }
 
 unset "${!PG@}"
+# Each database is tested on its own server.
+SERVER_FILE=$tmp/server
 # The path of a socket is limited to about 100 bytes.
 PGHOST=$tmp
 [ ${#tmp} -lt 80 ] || PGHOST=$(mktemp -d)

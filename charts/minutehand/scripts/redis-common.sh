@@ -3,6 +3,7 @@
 # shellcheck shell=dash
 set -eu
 . "${0%/*}/connection.sh"
+. "${0%/*}/redis-session.sh"
 export LC_ALL=C
 [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
 unset VALKEYCLI_AUTH
@@ -12,6 +13,7 @@ outcome='' undo=:
 probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
 # A database with this key holds only a restore's working copy.
 SCRATCH=minutehand-restore-scratch
+USE_PRIMARY="Set REDIS_HOST to the primary in the application's restore Secret, or pass --parameter service."
 
 one_line() { printf %s "$1" | tr '\n' ' '; }
 fail() { # MESSAGE [EXIT_CODE]
@@ -187,8 +189,10 @@ obstacle() { # BYTES_OF_DATA
   [ "$(field repl_backlog_active)" != 1 ] || needed=$((needed + $(number repl_backlog_size)))
   if [ "$(field cluster_enabled)" = 1 ]; then
     echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
+  elif ! is_alone; then
+    echo "The address leads to several servers. $USE_PRIMARY"
   elif [ "$(field role)" != master ]; then
-    echo "The server is a replica. Set REDIS_HOST to the primary in the application's restore Secret."
+    echo "The server is a replica. $USE_PRIMARY"
   elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
     echo "The data needs about $((needed / 1048576 + 1)) MiB, but maxmemory is $((limit / 1048576)) MiB, so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
   elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then

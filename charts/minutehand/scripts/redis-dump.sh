@@ -6,6 +6,7 @@
 
 find_server
 [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
+survey before
 if ! snapshot dump; then
   case $(cause) in
     *"Error reading"* | *"closed the connection"* | *"ended early"*)
@@ -24,7 +25,18 @@ fi
 
 sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do record databases "$database"; done
 
-if ! remote INFO >info 2>errors || [ -z "$(field role)" ]; then
+# A snapshot does not name its server, but each server counts the snapshots that it has sent.
+survey after
+sources=$(snapshot_sources)
+if [ -f "after/$sources" ]; then
+  cp "after/$sources" info
+else
+  remote INFO >info 2>errors || : >info
+  if [ -s info ] && { [ "$(ls before)" != "$(ls after)" ] || ! is_alone; }; then
+    record uncertain "Several servers have answered, so the snapshot may be from a stale replica. Back up the primary."
+  fi
+fi
+if [ -z "$(field role)" ]; then
   record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, and a restore into it would fail. Allow INFO."
   exit 0
 fi

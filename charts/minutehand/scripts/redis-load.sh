@@ -133,7 +133,6 @@ stage() {
   echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
 }
 data_memory() { echo $(($(number used_memory "$1") - $(number used_memory_startup "$1"))); } # INFO_FILE
-send() { remote --pipe --pipe-timeout 0 2>errors; }
 # Prints the command that gives a server the functions of this one.
 copy_functions() { # SERVER POLICY
   "$1" -D '' function dump >payload || return
@@ -226,6 +225,8 @@ has_keys() { # DIGEST_FILE [DATABASES]
     return 1
   fi
   stop temporary
+  difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
+  is_alone || return
   difference="The result cannot be compared. Check the pod's disk."
   # Keys that have expired by now may be missing on either side.
   now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)

@@ -56,7 +56,8 @@ erasure() { # SYNC|ASYNC DATABASES
     remote -n "$database" --no-raw --scan >names || return
     awk -v last="\"$SCRATCH\"" 'length($0) < 60000 && $0 != last { print "DEL " $0 } END { print "DEL " last }' names || return
     # The server accepts only 64 KiB in a quoted command, so these keys go at once.
-    awk 'length($0) >= 60000 { print "DEL " $0 }' names | remote -n "$database" >/dev/null || return
+    awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
+    [ ! -s long-deletions ] || write -n "$database" <long-deletions || return
   done
 } 2>errors
 erase() { # DATABASES
@@ -64,7 +65,12 @@ erase() { # DATABASES
   # Memory that is still being freed counts towards maxmemory.
   while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
 }
-discard_scratch() { remote echo 1 >/dev/null 2>errors && erase "$(scratch_databases remote)"; }
+discard_scratch() {
+  remote echo 1 >/dev/null 2>errors || return
+  # Another server could name a database that holds the application's keys on this one.
+  is_alone || { echo 'another server has answered' >errors && return 1; }
+  erase "$(scratch_databases remote)"
+}
 
 # Pairs each database of the Backup or the target with an unused one, in ./pairs.
 find_spares() {

@@ -7,7 +7,7 @@
 refresh() {
   remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). Check its memory limit and restore again."
   [ "$(field run_id now)" = "$(field run_id)" ] ||
-    fail "The target restarted before it had saved the keys. Check its memory limit and restore again."
+    fail "The target restarted before it had saved the keys, or another server has answered. Check its memory limit and restore again."
 }
 wait_while() { # FIELD_PATTERN
   while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
@@ -36,7 +36,7 @@ save_snapshot() {
 # WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
 # if the server does not call fsync. A rewrite always ends with fsync.
 sync_append_only_file() {
-  { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | remote >reply 2>/dev/null || true
+  { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | write || true
   [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
 }
 

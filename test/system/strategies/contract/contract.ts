@@ -54,7 +54,7 @@ export async function documentedCommands(page: string, heading: string): Promise
   return /```sh\n(.*?)```/s.exec(section)?.[1] ?? expect.fail(`${page} has no commands under "${heading}"`);
 }
 
-const succeeds = ({ ok, message }) => expect(ok, message).toBe(true);
+export const succeeds = ({ ok, message }) => expect(ok, message).toBe(true);
 
 /** Defines the tests of the contract in docs/backups/guarantees.md. Each title starts with the number of its point. */
 export function describeContract<S extends Subject>(
