@@ -56,6 +56,7 @@ notifications:
 # missing CRDs, and sets config.jobDriver to manage.
 backups:
   # An S3 bucket, optionally with a prefix. Each namespace needs the Secret backup-s3.
+  # For another back end of rclone, write TYPE:PATH, such as azureblob:backups or sftp:/srv/backups. Its Secret is backup-TYPE.
   bucket: ""
   # A PersistentVolumeClaim of this name in each namespace, instead of a bucket.
   claim: ""

@@ -360,7 +360,9 @@ spec:
           command: [ sh, /scripts/delete.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
-            - { secretRef: { name: backup-s3, optional: true } }
+            - secretRef:
+                name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                optional: true
             - prefix: ENCRYPTION_
               secretRef:
                 name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -410,6 +412,56 @@ spec:
       }
       undecryptable() { # URI
         echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+      }
+    backend.sh: |
+      #!/bin/sh
+      # Prepares one of rclone's back ends. It reads the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE.
+      # It leaves the files that these variables contain in ./settings. The caller defines fail.
+      # shellcheck disable=SC3043
+
+      # This precedes the defaults below, which would count as settings.
+      configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
+
+      # The credentials need no access to the bucket or container itself, and no shell on the server.
+      export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+
+      # Whether this names a back end with its own server. The others would read the pod's files or another back end.
+      is_remote_backend() { # TYPE
+        case $1 in
+          '' | *[!a-z0-9]*) return 1 ;;
+          local | memory | alias | archive | cache | chunker | combine | compress | crypt | hasher | union) return 1 ;;
+        esac
+      }
+
+      has_settings() { # TYPE
+        case $configured_backends in
+          *" $1 "*) return 0 ;;
+          *) return 1 ;;
+        esac
+      }
+
+      # rclone reads some settings only from files. The variable NAME_FILE_CONTENT gives the file for the setting NAME_FILE.
+      write_setting_files() {
+        local setting
+        for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
+          [ -d settings ] || mkdir -m 700 settings
+          eval "printf '%s\n' \"\${${setting}_CONTENT:-}\"" >"settings/$setting"
+          export "$setting=$PWD/settings/$setting"
+          unset "${setting}_CONTENT"
+        done
+      }
+
+      use_backend() { # TYPE
+        local prefix
+        if ! has_settings "$1"; then
+          prefix=RCLONE_$(printf %s "$1" | tr '[:lower:]' '[:upper:]')_
+          fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
+        fi
+        write_setting_files
+        # Without this file, rclone accepts any server.
+        if [ "$1" = sftp ] && [ -z "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-}" ]; then
+          fail "The host key of $URI cannot be verified. Add RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT to Secret backup-sftp."
+        fi
       }
     capacity.sh: |
       #!/bin/sh
@@ -749,7 +801,8 @@ spec:
       else
         mv stored/* .
       fi
-      rm -rf stored listing record sha256 rclone.log
+      # The next container shares this directory, and must not get the storage's keys.
+      rm -rf settings stored listing record sha256 rclone.log
     inspect.sh: |
       #!/bin/sh
       # Compares artifacts with what their Backups record, and downloads as little as possible.
@@ -1905,26 +1958,33 @@ spec:
     storage.sh: |
       #!/bin/sh
       # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-      export RCLONE_CONFIG=/dev/null RCLONE_S3_NO_CHECK_BUCKET=true
+      # shellcheck disable=SC3043
+      . "${0%/*}/backend.sh"
+      export RCLONE_CONFIG=/dev/null
       # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
       export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+      # An exit code of rclone.
+      DIRECTORY_NOT_FOUND=3
 
       fail() {
         printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
         exit 1
       }
 
-      # Sets URI, and the rclone paths of that artifact.
+      # Sets URI, its back end, and the rclone paths of that artifact.
       locate() { # URI
         URI=$1
+        backend=${URI%%://*}
         object=
         # shellcheck disable=SC2254
         case $URI in
           */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-          s3://?*/?*) [ -n "${VOLUME:-}" ] && [ -z "${RCLONE_S3_PROVIDER:-}${RCLONE_S3_ENDPOINT:-}" ] || object=:s3:${URI#s3://} ;;
           pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
+          pvc://*) ;;
+          ?*://?*/?*) ! is_remote_backend "$backend" || object=:$backend:${URI#*://} ;;
         esac
         [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
+        on_volume || use_backend "$backend"
         # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
         case $object in
           *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
@@ -1934,18 +1994,42 @@ spec:
       }
       on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
+      # Prints the cause of the error in rclone.log. Azure's errors have several lines.
+      rclone_error() {
+        if grep -q '^ERROR CODE: ' rclone.log; then
+          sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
+          return
+        fi
+        tail -n 1 rclone.log |
+          sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
+          sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
+          tail -c 250
+      }
+
       explain() { # ACTION
+        local cause secret="Secret backup-$backend"
         cat rclone.log >&2
-        cause=$(tail -n 1 rclone.log | sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' | tail -c 250)
+        cause=$(rclone_error)
         case $cause in
           *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
         esac
         ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $(id -u) can use the volume."
         case $cause in
-          *NoSuchBucket* | *"directory not found"*) fail "The bucket of $URI does not exist. Check its name, and the endpoint in Secret backup-s3." ;;
-          *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden*)
-            fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in Secret backup-s3 and their permissions." ;;
-          *) fail "Cannot $1 $URI: $cause. Check the settings in Secret backup-s3." ;;
+          *NoSuchBucket* | *ContainerNotFound* | *"directory not found"*)
+            [ "$backend" != s3 ] || fail "The bucket of $URI does not exist. Check its name, and the endpoint in $secret."
+            fail "Cannot $1 $URI: its container or directory does not exist. Create it, or check the server in $secret."
+            ;;
+          *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
+            fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in $secret and their permissions." ;;
+          *"unable to authenticate"* | *"permission denied"*)
+            fail "Access to $1 $URI was denied (${cause##*: }). Check the credentials in $secret and their permissions." ;;
+          *knownhosts:*)
+            fail "The host key of $URI is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
+            ;;
+          *"is it obscured"*) fail "A password in $secret is not obscured. Store the output of rclone obscure instead." ;;
+          *"didn't find backend"*) fail "rclone has no back end $backend. Correct the bucket of the BackupClass." ;;
+          *SSH_FX_FAILURE*) fail "Cannot $1 $URI: $cause. Check the free space on the server." ;;
+          *) fail "Cannot $1 $URI: $cause. Check the settings in $secret." ;;
         esac
       }
 
@@ -1957,9 +2041,19 @@ spec:
 
       # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
       list() {
+        local status=0 parent="${directory%/}"
         : >listing
         if on_volume && [ ! -e "$directory" ]; then return; fi
-        storage list lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" >listing
+        rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
+          >listing 2>rclone.log || status=$?
+        [ "$status" != 0 ] || return 0
+        [ "$status" = "$DIRECTORY_NOT_FOUND" ] || explain list
+        # A file server has no directory for the namespace before its first backup. The one above must exist, so that a
+        # wrong path or an unmounted disk is neither filled with backups nor reported as their loss.
+        case $parent in
+          */*) storage list lsf --dirs-only "${parent%/*}/" >/dev/null ;;
+          *) explain list ;;
+        esac
       }
       # Prints the modification time (1) or size (2) of the file with this suffix.
       listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
@@ -2044,6 +2138,8 @@ spec:
         rclone lsf --files-only "$directory" >listing || return 0
         grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
       }
+      # A file server keeps the partial file of a pod that was killed.
+      if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
       trap discard EXIT
       # An evicted pod must stop at once, because its replacement writes the same key.
       trap 'trap - EXIT; kill $! || true; exit 143' TERM

@@ -75,6 +75,8 @@ backups:
   classes:
     encrypted: { type: postgres, image: "postgres:17", parameters: { encryptionSecret: passphrase } }
     mistyped: { type: postgres, image: "postgres:17", parameters: { encryptionSecrt: passphrase } }
+    as-url: { type: postgres, image: "postgres:17", parameters: { bucket: "sftp://host/backups" } }
+    azure: { type: postgres, image: "postgres:17", parameters: { bucket: "azureblob:backups" } }
     account: { type: postgres, image: "postgres:17", pods: { serviceAccountName: backup } }
     trust: { type: postgres, image: "postgres:17", pods: { caBundle: { configMap: trust } } }
     greedy: { type: postgres, image: "postgres:17", pods: { resources: { requests: { memory: 2Gi } } } }
@@ -98,6 +100,7 @@ export const DECLARED_MISTAKES: Mistakes = [
   ['mariadb-as-mysql', 'use a class for mariadb', { image: 'mariadb:11.4', className: 'mysql' }],
   ['sqlite-without-file', 'parameter.dataClaim', { image: 'wiki:1', className: 'sqlite' }],
   ['class-parameter', 'did you mean encryptionSecret?', { className: 'mistyped' }],
+  ['bucket-as-url', 'or TYPE:PATH', { className: 'as-url' }],
   ['request-above-limit', 'memory limit', { className: 'greedy' }],
   ['no-group', 'apiGroup to apps', { application: { apiGroup: undefined } }],
   ['group-with-version', 'apiGroup to apps', { application: { apiGroup: 'apps/v1' } }],
@@ -111,6 +114,7 @@ export const MISSING_OBJECTS: Mistakes = [
   ['wrong-kind', 'Deployment wrong-kind of apps does not exist', { application: { kind: 'Deployment' } }],
   ['no-operator', 'does not serve', { application: { apiGroup: 'postgresql.cnpg.io', kind: 'Cluster' } }],
   ['no-storage-secret', 'no Secret backup-s3', { namespace: 'bare' }],
+  ['no-azure-secret', 'no Secret backup-azureblob', { className: 'azure' }],
   ['no-password', 'no Secret no-password or', { without: ['Secret'] }],
   ['secret-name', 'no Secret login', { parameters: { secret: 'login' } }],
   ['service-name', 'no Service primary', { parameters: { service: 'primary' } }],

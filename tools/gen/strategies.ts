@@ -158,8 +158,18 @@ const DATABASES: readonly Database[] = [
     },
   },
 ];
+
+/** The parameter `bucket` is an S3 bucket, or `TYPE:PATH` for another back end of rclone. */
+const REMOTE_ROOT =
+  '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}';
+/** The Secret with the settings of the back end that these parameters select. */
+const storageSecret = (parameters: string): string =>
+  `{% assign bucket = ${parameters}.bucket | default: "" %}` +
+  'backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}';
+
+/** Stored Backups name their strategy, so `s3` keeps its name although it serves all back ends. */
 const DESTINATIONS = [
-  { name: 's3', subject: 'S3', root: 's3://{{ Parameters.bucket }}' },
+  { name: 's3', subject: 'S3 or another back end of rclone', root: REMOTE_ROOT },
   { name: 'volume', subject: 'a volume', root: 'pvc://{{ Parameters.claim }}' },
 ];
 type Destination = (typeof DESTINATIONS)[number];
@@ -261,7 +271,7 @@ function specOf(database: Database, destination: Destination): object {
     container(step, database.image, database.command(step), joined(more, steps[step]));
   const storage = (name: string, { envFrom = [], env }: PodPart): object =>
     container(name, STORAGE_IMAGE, ['sh', `/scripts/${name}.sh`], {
-      envFrom: onVolume ? envFrom : [{ secretRef: { name: 'backup-s3' } }, ...envFrom],
+      envFrom: onVolume ? envFrom : [{ secretRef: { name: storageSecret('Parameters') } }, ...envFrom],
       env: { ...env, ...(onVolume && { VOLUME: '/backups' }) },
       mounts: onVolume
         ? [{ name: 'backups', mountPath: '/backups', readOnly: ['download', 'check'].includes(name) }]
@@ -295,9 +305,9 @@ function specOf(database: Database, destination: Destination): object {
   });
   const replacementKey = keySecret('Replacement.Parameters');
   const remove = storage('delete', {
-    // The Plan may have moved from the volume to S3.
+    // The Plan may have moved to another back end.
     envFrom: [
-      ...(onVolume ? [{ secretRef: { name: 'backup-s3', optional: true } }] : []),
+      { secretRef: { name: storageSecret('Replacement.Parameters'), optional: true } },
       ...passphrases(replacementKey),
     ],
     env: {

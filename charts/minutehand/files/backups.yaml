@@ -49,7 +49,7 @@ strategies:
       - into
       - discardExcluded
     artifact:
-      uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
+      uri: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump'
     defaults:
       pod:
         automountServiceAccountToken: false
@@ -127,14 +127,15 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/upload.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
                   optional: true
             env:
               - name: URI
-                value: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump"
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.pgdump'
               - { name: BACKUP_JOB_UID, value: "{{ BackupJob.UID }}" }
               - { name: RECORD, value: '{{ BackupJob.Record | replace: "$", "$$" }}' }
               - { name: PARAMETERS, value: '{{ Parameters | json | replace: "$", "$$" }}' }
@@ -150,7 +151,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/download.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -162,7 +164,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: pgdump }
               - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
               - name: KEY_SECRET
@@ -234,7 +236,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/download.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -246,7 +249,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: pgdump }
               - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
               - name: KEY_SECRET
@@ -273,7 +276,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/check.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -287,7 +291,11 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/delete.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+              - secretRef:
+                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  optional: true
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -299,7 +307,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: pgdump }
               - name: ARTIFACTS
                 value: '{{ Replacement.Artifacts | default: "" | replace: "$", "$$" }}'
@@ -307,6 +315,7 @@ strategies:
                 value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
     scripts:
       - artifact.sh
+      - backend.sh
       - capacity.sh
       - check.sh
       - connection.sh
@@ -602,7 +611,9 @@ strategies:
             command: [ sh, /scripts/delete.sh ]
             volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
             envFrom:
-              - { secretRef: { name: backup-s3, optional: true } }
+              - secretRef:
+                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  optional: true
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -624,6 +635,7 @@ strategies:
               - { name: VOLUME, value: /backups }
     scripts:
       - artifact.sh
+      - backend.sh
       - capacity.sh
       - check.sh
       - connection.sh
@@ -654,7 +666,7 @@ strategies:
     planParameters: [ secret, passwordKey, user, service, port, capacity ]
     overridableParameters: [ encryptionSecret, capacity, restoreMode, eraseFirst ]
     artifact:
-      uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
+      uri: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb'
     defaults:
       pod:
         automountServiceAccountToken: false
@@ -719,14 +731,15 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/upload.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
                   optional: true
             env:
               - name: URI
-                value: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb"
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.rdb'
               - { name: BACKUP_JOB_UID, value: "{{ BackupJob.UID }}" }
               - { name: RECORD, value: '{{ BackupJob.Record | replace: "$", "$$" }}' }
               - { name: PARAMETERS, value: '{{ Parameters | json | replace: "$", "$$" }}' }
@@ -742,7 +755,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/download.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -754,7 +768,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: rdb }
               - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
               - name: KEY_SECRET
@@ -815,7 +829,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/download.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -827,7 +842,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: rdb }
               - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
               - name: KEY_SECRET
@@ -851,7 +866,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/check.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -865,7 +881,11 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/delete.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+              - secretRef:
+                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  optional: true
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -877,7 +897,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: rdb }
               - name: ARTIFACTS
                 value: '{{ Replacement.Artifacts | default: "" | replace: "$", "$$" }}'
@@ -885,6 +905,7 @@ strategies:
                 value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
     scripts:
       - artifact.sh
+      - backend.sh
       - capacity.sh
       - check.sh
       - connection.sh
@@ -1129,7 +1150,9 @@ strategies:
             command: [ sh, /scripts/delete.sh ]
             volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
             envFrom:
-              - { secretRef: { name: backup-s3, optional: true } }
+              - secretRef:
+                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  optional: true
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1151,6 +1174,7 @@ strategies:
               - { name: VOLUME, value: /backups }
     scripts:
       - artifact.sh
+      - backend.sh
       - capacity.sh
       - check.sh
       - connection.sh
@@ -1183,7 +1207,7 @@ strategies:
       - path
     overridableParameters: [ encryptionSecret, capacity, database, discardExcluded ]
     artifact:
-      uri: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
+      uri: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump'
     defaults:
       pod:
         automountServiceAccountToken: false
@@ -1302,14 +1326,15 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/upload.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
                   optional: true
             env:
               - name: URI
-                value: "s3://{{ Parameters.bucket }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump"
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ BackupJob.Namespace }}/{{ BackupJob.Name }}.{{ BackupJob.UID | slice: 0, 8 }}.dump'
               - { name: BACKUP_JOB_UID, value: "{{ BackupJob.UID }}" }
               - { name: RECORD, value: '{{ BackupJob.Record | replace: "$", "$$" }}' }
               - { name: PARAMETERS, value: '{{ Parameters | json | replace: "$", "$$" }}' }
@@ -1361,7 +1386,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/download.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1373,7 +1399,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: dump }
               - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
               - name: KEY_SECRET
@@ -1458,7 +1484,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/download.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1470,7 +1497,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: dump }
               - { name: SIZE, value: '{{ Backup.Artifact.SizeBytes | default: "" }}' }
               - name: KEY_SECRET
@@ -1500,7 +1527,8 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/check.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1514,7 +1542,11 @@ strategies:
             image: docker.io/rclone/rclone:1.73
             command: [ sh, /scripts/delete.sh ]
             envFrom:
-              - { secretRef: { name: backup-s3 } }
+              - secretRef:
+                  name: '{% assign bucket = Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+              - secretRef:
+                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  optional: true
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1526,7 +1558,7 @@ strategies:
               - name: CHECKSUM
                 value: '{{ Backup.Artifact.Checksum | default: "" | replace: "$", "$$" }}'
               - name: STEM
-                value: s3://{{ Parameters.bucket }}/{{ Backup.Namespace }}/{{ Backup.Name }}
+                value: '{% unless Parameters.bucket contains ":" %}s3://{% endunless %}{{ Parameters.bucket | replace_first: ":", "://" }}/{{ Backup.Namespace }}/{{ Backup.Name }}'
               - { name: EXTENSION, value: dump }
               - name: ARTIFACTS
                 value: '{{ Replacement.Artifacts | default: "" | replace: "$", "$$" }}'
@@ -1534,6 +1566,7 @@ strategies:
                 value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
     scripts:
       - artifact.sh
+      - backend.sh
       - capacity.sh
       - check.sh
       - command.sh
@@ -1915,7 +1948,9 @@ strategies:
             command: [ sh, /scripts/delete.sh ]
             volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
             envFrom:
-              - { secretRef: { name: backup-s3, optional: true } }
+              - secretRef:
+                  name: '{% assign bucket = Replacement.Parameters.bucket | default: "" %}backup-{% if bucket contains ":" %}{{ bucket | split: ":" | first }}{% else %}s3{% endif %}'
+                  optional: true
               - prefix: ENCRYPTION_
                 secretRef:
                   name: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
@@ -1937,6 +1972,7 @@ strategies:
               - { name: VOLUME, value: /backups }
     scripts:
       - artifact.sh
+      - backend.sh
       - capacity.sh
       - check.sh
       - command.sh

@@ -44,4 +44,5 @@ if is_encrypted stored/dump; then
 else
   mv stored/* .
 fi
-rm -rf stored listing record sha256 rclone.log
+# The next container shares this directory, and must not get the storage's keys.
+rm -rf settings stored listing record sha256 rclone.log

@@ -75,6 +75,8 @@ discard() {
   rclone lsf --files-only "$directory" >listing || return 0
   grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
 }
+# A file server keeps the partial file of a pod that was killed.
+if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
 trap discard EXIT
 # An evicted pod must stop at once, because its replacement writes the same key.
 trap 'trap - EXIT; kill $! || true; exit 143' TERM

@@ -122,10 +122,11 @@ export async function readDestination(
   const { readBackupStorage: readStorage } = await import('#source/backup-storage.ts');
   const host = { cwd: session.ports.cwd, env };
   if (source !== undefined)
-    return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), {}, host);
-  if (!directory.startsWith('s3://'))
-    throw new Error('it is not in S3; mount it, and pass its root with `source`');
+    return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), undefined, host);
+  const [, backend, path] = /^([a-z0-9]+):\/\/(.*)$/.exec(directory) ?? [];
+  if (backend === undefined || backend === 'pvc')
+    throw new Error('rclone cannot reach it; mount it, and pass its root with `source`');
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
-  const remote = directory.replace('s3://', ':s3:').replace(/\/+/g, '/');
+  const remote = `:${backend}:${path}`.replace(/\/+/g, '/');
   return readStorage(remote, Object.assign({}, ...values), host);
 }

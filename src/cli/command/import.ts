@@ -52,7 +52,7 @@ export const command = defineCommand({
   description: `Lists the storage of each Plan and creates a Backup for every artifact that has none. Reports
 artifacts without a record, and records or Backups without an artifact. The storage is only read.
 
-The command needs rclone. It reads the strategy's S3 Secret with your credentials, and RCLONE_S3_*
+The command needs rclone. It reads the storage's Secret with your credentials, and RCLONE_*
 variables in your environment override the Secret's keys.
 
 Retention ignores imported Backups until you run the command with --own.`,

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { SINK_TYPES } from '#app/config/parsers.ts';
+import { BUCKET_SYNTAX } from '#backups/bucket.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { CLASS_TYPES } from './backups.ts';
 import { SUBCHARTS } from './crds.ts';
@@ -63,7 +64,7 @@ function backupsSchema(): object {
     not: { const: true },
   };
   return fields({
-    bucket: { ...string, pattern: '^[^:]*$' },
+    bucket: { ...string, pattern: BUCKET_SYNTAX.source },
     claim: string,
     storageImage: string,
     parameters: strings,

@@ -1,5 +1,6 @@
 /** The conditions that the chart's scripts check in the pod, as far as objects show them beforehand. */
 
+import { BUCKET_SYNTAX } from '#backups/bucket.ts';
 import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
 import { type Engine, engineOf, serverImage, serversOf } from '#backups/target/engine.ts';
 import { resolveTarget } from '#backups/target/target.ts';
@@ -21,6 +22,7 @@ const OBJECT_NAME = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;
 const SYNTAX: Readonly<Record<string, readonly [RegExp, string]>> = {
   service: [/^[-a-z0-9]+$/, 'the name of a Service in this namespace, without a domain or a port'],
   port: [/^\d{1,5}$/, 'a port number'],
+  bucket: [BUCKET_SYNTAX, 'an S3 bucket, or TYPE:PATH such as azureblob:backups'],
   secret: [OBJECT_NAME, 'the name of a Secret in this namespace'],
   passwordKey: [/^[-.,\w]+$/, 'a key of a Secret'],
   dataClaim: [OBJECT_NAME, 'the name of a PersistentVolumeClaim in this namespace'],
