@@ -15,6 +15,7 @@ import {
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { findPostgres, startPostgres } from '#test/system/strategies/postgres-server.ts';
 import { guideCommands, PLAN, VALUES } from './guide.ts';
+import { runPodsOfJob } from './kubelet.ts';
 import { MISSING, PATH, startServices, UNPRIVILEGED } from './services.ts';
 import { SERVER_OPTIONS } from './site.ts';
 
@@ -73,7 +74,7 @@ async function define() {
   const resources = await suiteResources();
   let server: ApiServer;
   let services: Awaited<ReturnType<typeof startServices>>;
-  const { kubectl, items, install, minutehand, work } = guideCommands(() => server);
+  const { kubectl, items, install, installedTick, minutehand, work } = guideCommands(() => server);
   beforeAll(async () => {
     server = await startApiServer(SERVER_OPTIONS);
     services = await startServices(server.start);
@@ -94,23 +95,16 @@ async function define() {
     await server?.stop();
   });
 
-  test.each([
-    ['postgres-17', 'postgres.sql', postgres],
-    ['mariadb', 'mysql.sql', mysql],
-    ['mysql', 'mysql.sql', mysql],
-    ['sqlite', 'sqlite.sql', sqlite],
-  ])('with the class %s backs up, tests and exactly restores an application', async (name, file, start) => {
-    const { variable, port = '', path, claims, annotations, sql, state } = await start(resources, name);
-    if (APPLICATIONS) await sql(readFileSync(join(APPLICATIONS, file), 'utf8'));
-    await sql(MARKER);
-    const original = await state();
+  /** Applies the guide's Plan for a class, and takes a Backup. */
+  async function backUp(name, { variable, port = '', path, claims, annotations, password = PASSWORD }) {
     const secrets = {
       'backup-s3': services.secrets['backup-s3'],
-      login: { host: '127.0.0.1', port, admin: PASSWORD },
+      login: { host: '127.0.0.1', port, admin: password },
     };
+    const images = { [classes[name].image]: path };
     const run = async (line) => {
       await minutehand(`run ${line} -n shop`);
-      await work(secrets, claims, { [classes[name].image]: path });
+      await work(secrets, claims, images);
     };
     const plan = parse(PLAN.replace(/db(-postgresql)?\b|postgres-17/g, name));
     Object.assign(plan.metadata.annotations, annotations);
@@ -119,17 +113,64 @@ async function define() {
     await run(`plan/${name}`);
     const { backups } = JSON.parse(await minutehand('get backups -n shop -o json'));
     const backup = backups.find((one) => one.plan === name);
-    expect([backup.verification.result, backup.warnings, backup.contents.databases.length]).toEqual([
-      'Passed',
-      undefined,
-      1,
-    ]);
-    await sql('DELETE FROM marker; CREATE TABLE later (id int);');
-    await run(`restorejob --backup ${backup.name}`);
-    expect(await state()).toEqual(original);
-    expect(new Set((await items('restorejobs')).map(({ status }) => status.phase))).toEqual(
-      new Set(['Succeeded']),
-    );
+    const restores = async () =>
+      (await items('restorejobs')).filter(({ spec }) => spec.backupRef.name === backup.name);
+
+    /** Runs a restore that fails under the real Job controller. Returns the number of its pods, and its message. */
+    async function failRestore(flags: string, login = {}) {
+      const tick = await installedTick();
+      await minutehand(`run restorejob --backup ${backup.name} -n shop ${flags}`.trim());
+      await tick();
+      const { metadata } = (await restores()).find(({ status }) => status.phase === 'Running');
+      const controller = await server.controllerManager(['job-controller']);
+      onTestFinished(() => controller.stop());
+      const job = { namespace: 'shop', name: `${metadata.name}-restore` };
+      const changed = { ...secrets, login: { ...secrets.login, ...login } };
+      const pods = await runPodsOfJob(server, job, changed, claims, images);
+      await tick();
+      const failed = (await restores()).find(({ status }) => status.phase === 'Failed');
+      return { pods, message: failed?.status.message };
+    }
+    return { backup, run, restores, failRestore };
+  }
+
+  const failedOnce = (cause: string) => ({
+    pods: 1,
+    message: expect.stringMatching(new RegExp(`^container restore exited with 1: .*${cause}`)),
+  });
+
+  test.each([
+    ['postgres-17', 'postgres.sql', postgres],
+    ['mariadb', 'mysql.sql', mysql],
+    ['mysql', 'mysql.sql', mysql],
+    ['sqlite', 'sqlite.sql', sqlite],
+  ])(
+    'with the class %s backs up, tests and restores exactly, and runs a refused restore once',
+    async (name, file, start) => {
+      const database = await start(resources, name);
+      const { sql, state } = database;
+      if (APPLICATIONS) await sql(readFileSync(join(APPLICATIONS, file), 'utf8'));
+      await sql(MARKER);
+      const original = await state();
+      const { backup, run, restores, failRestore } = await backUp(name, database);
+      expect([backup.verification.result, backup.warnings, backup.contents.databases.length]).toEqual([
+        'Passed',
+        undefined,
+        1,
+      ]);
+      await sql('DELETE FROM marker; CREATE TABLE later (id int);');
+      await run(`restorejob --backup ${backup.name}`);
+      expect(await state()).toEqual(original);
+      expect((await restores()).map(({ status }) => status.phase)).toEqual(['Succeeded']);
+      expect(await failRestore('--parameter capacity=1k')).toEqual(failedOnce('The restore needs '));
+    },
+  );
+
+  test('with the class redis-7 runs a restore with a wrong password once', async () => {
+    const { REDIS_PORT: port, REDISCLI_AUTH: password } = services.secrets['sessions-backup'];
+    await services.redis('set', 'marker', '1');
+    const { failRestore } = await backUp('redis-7', { variable: 'REDIS_PASSWORD', port, password });
+    expect(await failRestore('', { admin: 'wrong' })).toEqual(failedOnce('WRONGPASS'));
   });
 }
 
@@ -141,4 +182,6 @@ const PROGRAMS = [
   ...MISSING_MYSQL,
   ...(findPostgres(17) ? [] : ['PostgreSQL 17']),
 ];
-describeOnServer('backups from the chart', () => describeWith(PROGRAMS, "the guide's Plan", define));
+describeOnServer('backups from the chart', () => describeWith(PROGRAMS, "the guide's Plan", define), {
+  also: ['kube-controller-manager'],
+});

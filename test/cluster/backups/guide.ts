@@ -28,19 +28,25 @@ export function guideCommands(server: () => ApiServer) {
     return stdout;
   }
 
-  /** Runs ticks with the chart's account and configuration, and the pods that they ask for. */
-  async function work(secrets: Secrets, claims?: Claims, images?: Images) {
+  /** Returns a function that runs a tick with the chart's account and configuration. */
+  async function installedTick() {
     const config = join(server().folder, 'config.yaml');
     const { data } = JSON.parse(await kubectl('get configmap minutehand -n minutehand -o json'));
     await writeFile(config, data['config.yaml']);
     const account = await server().kubeconfigFor(
       await server().tokenFor('minutehand', 'minutehand-reconcile'),
     );
+    return () => minutehand(`reconcile --config ${config}`, account);
+  }
+
+  /** Runs such ticks, and the pods that they ask for. */
+  async function work(secrets: Secrets, claims?: Claims, images?: Images) {
+    const tick = await installedTick();
     for (let round = 0; round < 4; round++) {
-      await minutehand(`reconcile --config ${config}`, account);
+      await tick();
       const now = `${new Date().toISOString().slice(0, 19)}Z`;
       expect(await runJobs(server(), 'shop', secrets, now, claims, images)).toEqual([]);
     }
   }
-  return { kubectl, items, install, minutehand, work };
+  return { kubectl, items, install, installedTick, minutehand, work };
 }

@@ -1,36 +1,26 @@
+import { jobPhase } from '#api/job-phase.ts';
 import { JOB, POD } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
-import { create, listAll, patchStatus } from '#test/cluster/world/api.ts';
+import { until } from '#test/cluster/support/until.ts';
+import { create, listAll, patchStatus, read } from '#test/cluster/world/api.ts';
 import { type Claims, type PodSpec, runContainers, type Secrets } from './container.ts';
 
 export type { Secrets };
 /** The PATH of each image, by its name. A pod with none of these images gets the host's programs. */
 export type Images = Record<string, string>;
 
-async function runJob(
+/** Runs the containers of a pod, and writes its status. Returns the name and output of the one that failed. */
+async function runPod(
   server: ApiServer,
-  job: KubeObject,
+  { metadata, spec },
   secrets: Secrets,
   at: string,
   claims: Claims,
   images: Images,
 ): Promise<string | undefined> {
-  const { name, namespace = '', uid = '' } = job.metadata;
-  // The pod of an earlier Job with this name may still exist.
-  const pod = `${name}-${uid.slice(0, 5)}`;
-  const { metadata, spec } = (
-    job.spec as unknown as { template: { metadata: Pick<PodSpec, 'annotations'>; spec: PodSpec } }
-  ).template;
-  const podMetadata = {
-    ...metadata,
-    name: pod,
-    namespace,
-    ownerReferences: [controllerReference({ ...job, apiVersion: 'batch/v1', kind: 'Job' })],
-  };
-  await create(server, POD, { metadata: podMetadata, spec });
   const path = [...(spec.initContainers ?? []), ...spec.containers]
     .map(({ image }) => images[image])
     .find(Boolean);
@@ -54,13 +44,38 @@ async function runJob(
   };
   await patchStatus(
     server,
-    { type: POD, namespace, name: pod },
+    { type: POD, namespace: metadata.namespace, name: metadata.name },
     {
       phase: failure ? 'Failed' : 'Succeeded',
       initContainerStatuses: (spec.initContainers ?? []).map(statusOf),
       containerStatuses: spec.containers.map(statusOf),
     },
   );
+  return failure;
+}
+
+async function runJob(
+  server: ApiServer,
+  job: KubeObject,
+  secrets: Secrets,
+  at: string,
+  claims: Claims,
+  images: Images,
+): Promise<string | undefined> {
+  const { name, namespace = '', uid = '' } = job.metadata;
+  // The pod of an earlier Job with this name may still exist.
+  const pod = `${name}-${uid.slice(0, 5)}`;
+  const { metadata, spec } = (
+    job.spec as unknown as { template: { metadata: Pick<PodSpec, 'annotations'>; spec: PodSpec } }
+  ).template;
+  const podMetadata = {
+    ...metadata,
+    name: pod,
+    namespace,
+    ownerReferences: [controllerReference({ ...job, apiVersion: 'batch/v1', kind: 'Job' })],
+  };
+  await create(server, POD, { metadata: podMetadata, spec });
+  const failure = await runPod(server, { metadata: podMetadata, spec }, secrets, at, claims, images);
   const types = endConditions(!failure);
   const cause = failure
     ? { reason: 'BackoffLimitExceeded', message: 'Job has reached the specified backoff limit' }
@@ -91,4 +106,31 @@ export async function runJobs(
   return (await Promise.all(fresh.map((job) => runJob(server, job, secrets, at, claims, images)))).filter(
     (one) => one !== undefined,
   );
+}
+
+/**
+ * Acts as the kubelet for the pods that the real Job controller creates, until that controller has ended the Job.
+ * @returns the number of the Job's pods
+ */
+export async function runPodsOfJob(
+  server: ApiServer,
+  job: { namespace: string; name: string },
+  secrets: Secrets,
+  claims: Claims = {},
+  images: Images = {},
+): Promise<number> {
+  const ownPods = async () =>
+    (await listAll(server, POD, job.namespace)).filter(
+      ({ metadata }) => metadata.ownerReferences?.[0]?.name === job.name,
+    );
+  async function step() {
+    for (const pod of await ownPods()) {
+      const now = `${new Date().toISOString().slice(0, 19)}Z`;
+      if (pod.status.phase === 'Pending') await runPod(server, pod, secrets, now, claims, images);
+    }
+    const phase = jobPhase(await read(server, { type: JOB, ...job }));
+    return ['succeeded', 'failed'].includes(phase) || undefined;
+  }
+  await until(`Job ${job.name} ends`, step, 240_000);
+  return (await ownPods()).length;
 }
