@@ -13,7 +13,7 @@ export const BACK_END_PROGRAMS = ['rclone', 'busybox', 'azurite-blob', 'sshd', '
 /** Runs rclone with these settings and no others. */
 export async function rclone(settings: Record<string, string>, ...words: string[]): Promise<string> {
   const env = { PATH, RCLONE_CONFIG: '/dev/null', ...settings };
-  return (await execa('rclone', words, { env, extendEnv: false })).stdout;
+  return (await execa(locate('rclone'), words, { env, extendEnv: false })).stdout;
 }
 
 /** Starts Azurite with the container "backups", and returns the keys of its Secret. */
