@@ -81,7 +81,7 @@ backups:
     valkey-9: { type: redis, image: "docker.io/valkey/valkey:9" }
     mariadb: { type: mariadb, image: "docker.io/library/mariadb:11.4" }
     mysql: { type: mysql, image: "docker.io/library/mysql:8.4" }
-    sqlite: { type: sqlite, image: "docker.io/keinos/sqlite3:3.50.4@sha256:7ea29f0c7e91a8c3f315e831459d07000f34e9e9b25fbc30be2e0481b3e0450f" }
+    sqlite: { type: sqlite, image: "docker.io/keinos/sqlite3:3.53.4" }
   # The kinds that a Plan's applicationRef can name. The account may get them.
   applications:
     - { apiGroup: apps, kind: StatefulSet, resource: statefulsets }

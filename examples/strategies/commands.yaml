@@ -22,7 +22,7 @@ spec:
       strategyRef: { apiGroup: jobdriver.backups.cozystack.io, kind: JobBackupStrategy, name: command-s3 }
       parameters:
         bucket: backups
-        image: docker.io/keinos/sqlite3:3.50.4@sha256:7ea29f0c7e91a8c3f315e831459d07000f34e9e9b25fbc30be2e0481b3e0450f
+        image: docker.io/keinos/sqlite3:3.53.4
         format: sqlite
 ---
 apiVersion: backups.cozystack.io/v1alpha1

@@ -37,6 +37,20 @@ export function readersOf(parameters: Parameters): Parameters {
   return { ...(shippedFormat(parameters, 'dump') && { restore: '', test: '' }), ...Object.fromEntries(own) };
 }
 
+/** The default image of earlier releases. Before SQLite 3.51.3, a checkpoint beside a writer can corrupt the database. */
+const UNSAFE_IMAGE = /^docker\.io\/keinos\/sqlite3:3\.50\.4(@|$)/;
+
+/** The image that replaces a Backup's own, if that is unsafe and its class has one. */
+export function saferImage(recorded: Parameters, ofClass: Parameters): Parameters {
+  const { image } = ofClass;
+  return image !== undefined && UNSAFE_IMAGE.test(recorded['image'] ?? '') ? { image } : {};
+}
+
+/** Whether a shipped script has replaced the recorded restore command, so that the Backup's notes about it are outdated. */
+export function hasReplacedRestore(recorded: Parameters): boolean {
+  return Boolean(recorded['restore']?.trim()) && shippedFormat(recorded, 'restore') !== undefined;
+}
+
 /** Takes the image and the commands from the class that wrote a dump, if its format is another one. */
 export function withFormatOf(writer: Parameters, parameters: Parameters): Parameters {
   if (formatOf(writer) === formatOf(parameters)) return parameters;

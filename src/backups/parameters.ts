@@ -9,7 +9,7 @@ import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { resolveBackupClass } from './backup-class.ts';
 import { strategyRefOf } from './backup-status.ts';
-import { formatOf, readersOf } from './formats.ts';
+import { formatOf, readersOf, saferImage } from './formats.ts';
 import { isOfSameApplication, planNameOf } from './plan-backups.ts';
 import { looseReference } from './reference.ts';
 import { BACKUP_CLASS, JOB_DRIVER_GROUP, PARAMETER_PREFIX, PLAN } from './resources.ts';
@@ -139,6 +139,7 @@ export function effectiveParameters(
     ...Object.entries(sharedParameters(sources, classes)),
     ...recorded.filter(([name]) => !names.includes(name)),
     ...Object.entries(sharedParameters(sources, ofFormat.map(readersOf))),
+    ...Object.entries(saferImage(stored, sharedParameters(sources, ofFormat))),
     ...current.filter(([name]) => names.includes(name) && !isOtherTarget),
     ...Object.entries(overrides),
   ]);

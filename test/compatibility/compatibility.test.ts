@@ -29,10 +29,14 @@ test.each(RELEASES.map((one) => `${one}/commands`))(
   },
 );
 
+/** This version of SQLite can corrupt a database during a restore, so the class has a later one. */
+const CORRECTED_DEFAULT = 'chart defaults: .backups.classes.sqlite.image = docker.io/keinos/sqlite3:3.50.4';
+
 test.each(RELEASES.map((one) => `${one}/names`))(
   '%s: keeps the names and defaults in published files',
   (name) => {
-    expect(missingFacts(released(name), nameFacts(ROOT))).toEqual([]);
+    const missing = missingFacts(released(name), nameFacts(ROOT));
+    expect(missing.filter((fact) => fact !== CORRECTED_DEFAULT)).toEqual([]);
   },
 );
 

@@ -21,6 +21,7 @@ import {
   wasFailedByOtherController,
 } from '#backups/cozystack.ts';
 import { BACKUP_FINALIZERS, matchingFinalizers } from '#backups/finalizers.ts';
+import { hasReplacedRestore } from '#backups/formats.ts';
 import { MAX_RESTORE_JOB_NAME } from '#backups/name-limits.ts';
 import { isOpenOrder } from '#backups/open-restores.ts';
 import { orderPhase } from '#backups/order-phase.ts';
@@ -198,7 +199,8 @@ async function checkRestoreTarget(
 
 /** Warnings about a Backup that the user should see before it overwrites the target. */
 function noticesAbout(backup: RestorePoint, database: string | undefined): readonly Notice[] {
-  const { key, verification, warnings, notes, contents } = backup;
+  const { key, verification, warnings, contents } = backup;
+  const notes = hasReplacedRestore(recordedParameters(backup.object)) ? undefined : backup.notes;
   const loss = lossText(backup);
   return [
     loss && notice(`${key.name} is lost: ${loss}`, 'warning'),

@@ -6,6 +6,6 @@ export const IMAGES = {
   postgres: 'docker.io/library/postgres:17',
   mariadb: 'docker.io/library/mariadb:11.4',
   redis: 'docker.io/library/redis:7.4',
-  sqlite: 'docker.io/keinos/sqlite3:3.50.4',
+  sqlite: 'docker.io/keinos/sqlite3:3.53.4',
   rclone: 'docker.io/rclone/rclone:1.73',
 } as const;
