@@ -528,6 +528,7 @@ spec:
         find_login "$engine"
         export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
       fi
+      export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"
       [ "$step" != restore ] || read_capacity
       if [ -n "${DATA_DIRECTORY:-}" ]; then
         case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
@@ -958,11 +959,10 @@ spec:
       SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
       SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
 
-      server=(--protocol=tcp --host="${DB_HOST:-}" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
+      . "${0%/*}/mysql-tls.sh"
       options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
       if [ "$FORMAT" = mariadb ]; then
-        # With MYSQL_PWD, the client never verifies the certificate. Unless it is told so, it warns of a login without a password.
-        options+=(--skip-ssl-verify-server-cert) quiet=(--skip-print-query-on-error)
+        quiet=(--skip-print-query-on-error)
       else
         options+=(--get-server-public-key)
       fi
@@ -989,7 +989,8 @@ spec:
 
       # Chooses the server of this run.
       connect() {
-        if ! choose_server 2>error; then
+        if ! choose_server 2>error && ! { grep -q '^ERROR 2026' error && try_other_names; }; then
+          if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then fail "$(cause). $(tls_advice)"; fi
           grep -q '^ERROR 1045' error || fail "$(cause)"
           . "${0%/*}/connection.sh"
           fail "$(cause). $(login_advice)"
@@ -1508,7 +1509,8 @@ spec:
         phase=loading
         must 'The present tables cannot be set aside' "RENAME TABLE $(paste -sd, renames)"
         # A table cannot be altered while the sequence in its default is missing.
-        sql <sequences
+        # Galera rejects a sequence with a cache.
+        sed 's/;$/ NOCACHE;/' sequences | sql
         each free_names
         sed s/CREATE/DROP/ sequences | sql
         load 2>error || fail "The dump does not load: $(cause). $(advice)"
@@ -1664,7 +1666,10 @@ spec:
       # Restores the dump into a server in this pod, which has the recorded settings and privileges.
       . "${0%/*}/mysql-load.sh"
 
-      log_in() { DB_USER=$1 server=(--no-defaults --socket="$PWD/socket" --user="$1"); }
+      log_in() {
+        DB_USER=$1 server=(--no-defaults --socket="$PWD/socket" --user="$1")
+        [ "$FORMAT" != mariadb ] || server+=(--skip-ssl-verify-server-cert)
+      }
 
       start_server() {
         local name value log=(--skip-log-bin)
@@ -1723,6 +1728,41 @@ spec:
       [ ${#names[@]} != 1 ] || server+=(--database="${names[0]}")
       answer=$(client <<<"$CHECK" 2>error) || fail "The check failed: $(cause)"
       [ "$answer" = 1 ] || fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${names[0]}.TABLE"
+    mysql-tls.sh: |
+      # shellcheck shell=bash
+      # Sets the array "server" to the options that reach the server, with TLS if it offers that.
+      # With DB_CA_FILE, TLS and a certificate from that CA are required. Reads FORMAT and the DB_* variables.
+
+      set_host() { # HOST
+        server=(--protocol=tcp --host="$1" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
+        case $FORMAT:${DB_CA_FILE:+verified} in
+          mariadb:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-verify-server-cert) ;;
+          # Unless the client is told not to verify, it warns of a login without a password, because that is in MYSQL_PWD.
+          mariadb:) server+=(--ssl --skip-ssl-verify-server-cert) ;;
+          mysql:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-mode=VERIFY_CA) ;;
+        esac
+      }
+
+      # MariaDB's client cannot verify a certificate without its host name. This tries the Service's other names.
+      try_other_names() {
+        local name
+        [[ $FORMAT == mariadb && -n ${DB_CA_FILE:-} && $DB_HOST == *.*.svc ]] || return 1
+        for name in "$DB_HOST.cluster.local" "${DB_HOST%.svc}" "${DB_HOST%.*.svc}"; do
+          set_host "$name"
+          if choose_server 2>other-error; then return 0; fi
+          # The certificate has this name, so the login's error is the one to report.
+          if grep -q '^ERROR 1045' other-error; then cp other-error error; fi
+        done
+        return 1
+      }
+
+      tls_advice() {
+        local name=''
+        [ "$FORMAT" != mariadb ] || name=" for the name $DB_HOST"
+        echo "The Secret has ca.crt, so the server needs TLS with a certificate from that CA$name. Correct one of them"
+      }
+
+      set_host "${DB_HOST:-}"
     one-server.sh: |
       # shellcheck shell=dash
       # Keeps a run on one server, although a Service sends each connection to any of its pods.

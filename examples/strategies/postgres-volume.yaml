@@ -860,7 +860,8 @@ spec:
         SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
       \endif
       SQL
-        render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+        grants_on_extension_schemas <"$1" >"$tmp/late-grants"
+        render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1" | except "$tmp/late-grants")
         # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
         cat <<'SQL'
       DO $do$ DECLARE e jsonb; BEGIN
@@ -871,6 +872,11 @@ spec:
       END $do$;
       SQL
         render dump <(entries EXTENSION <"$1")
+        [ ! -s "$tmp/late-grants" ] || render dump "$tmp/late-grants"
+      }
+      # A schema that an extension creates, such as cron, has grants but no entry of its own.
+      grants_on_extension_schemas() {
+        awk '$4 == "SCHEMA" { own[$6] } $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in own)'
       }
 
       # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
@@ -948,6 +954,7 @@ spec:
         local error fix='See the log of the pod'
         error=$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
         error=$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
+        if grep -aq 'failed: SSL error' "$tmp/errors"; then error="The TLS handshake failed: $error"; fi
         case $error in
           *'No space left'*)
             fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
@@ -961,6 +968,8 @@ spec:
           *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
           *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
           *'being accessed'*) fix='End its sessions and prepared transactions' ;;
+          'permission denied to create extension '*)
+            fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again" ;;
           *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
           *'version mismatch'*)
             error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
@@ -970,6 +979,8 @@ spec:
           *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
           *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
           *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
+          'The TLS handshake'* | *'does not support SSL'*)
+            fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them' ;;
           *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
           'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
         esac
@@ -1017,6 +1028,7 @@ spec:
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/connection.sh"
       . "${0%/*}/contents.sh"
+      . "${0%/*}/postgres-tls.sh"
       trap on_exit EXIT
       script=$1 step=${1##*-}
       step=${step%.sh}
@@ -1029,6 +1041,7 @@ spec:
         # CloudNativePG's superuser Secret has the database "*".
         [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
       fi
+      use_ca
       export LOGIN_ADVICE=${advice:-$(login_advice)}
 
       # The programs would read such a name as a connection string, which can name another server.
@@ -1207,11 +1220,12 @@ spec:
           name=${names[index]}
           tar -xf dump "${directories[index]}"
           run_in "${directories[index]}" "$name" CHECK="${checks[$name]:-$common}" || pass_on "Database $name: $(<"$tmp/message")"
-          seconds=$((seconds + $(tr -dc 0-9 <"$tmp/message")))
+          seconds=$((seconds + $(head -n1 "$tmp/message" | tr -dc 0-9)))
           rm -r "${directories[index]}"
         done
         echo 'The restore test has passed.'
         echo "{\"restoreSeconds\":$seconds}" >"$log"
+        [ ! -f "$tmp/warning" ] || head -n 7 "$tmp/warning" | cut -c-500 >>"$log"
       }
 
       if [ "$step" = dump ]; then
@@ -1409,6 +1423,8 @@ spec:
         UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
           WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
         LIMIT 1) p(name)
+      UNION ALL SELECT format('note: A restore as role %I is in place, without a copy for undo. Take a backup first.', :'user')
+        FROM me WHERE NOT rolsuper AND NOT rolcreatedb
       UNION ALL SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.' WHERE :'standby'
       UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
         FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
@@ -1482,6 +1498,47 @@ spec:
       SQL
         excluded=$(<"$tmp/excluded")
         while IFS= read -r item; do record excluded "$item in $database"; done <"$tmp/items"
+      }
+    postgres-extensions.sh: |
+      # shellcheck shell=bash disable=SC2154
+      # Lets a restore test pass although its image lacks an extension, such as one that an operator adds for monitoring.
+      # Reads ./dump, and takes entries off the list $tmp/all. A real restore always loads everything.
+
+      # Prints the entries that need one of the extensions in the file $1, including those extensions.
+      # A member of an extension has no entry, so its grants and rows depend on an unknown one.
+      dependents() { # FILE
+        pg_restore -lv dump | awk '
+          FILENAME == ARGV[1] { absent[$0]; next }
+          /^[0-9]+; / { id = $1 + 0; entry[id] = $0; if ($4 == "EXTENSION" && $6 in absent) needs[id] }
+          /^;\tdepends on:/ { parents[id] = $0; sub(/^[^:]*:/, "", parents[id]) }
+          END {
+            do {
+              grew = 0
+              for (id in parents) {
+                if (id in needs || entry[id] ~ / - SCHEMA public /) continue
+                is_attached = entry[id] ~ /^[0-9]+; [0-9]+ [0-9]+ (ACL|TABLE DATA|SEQUENCE SET) /
+                for (i = split(parents[id], list, " "); i > 0; i--)
+                  if (list[i] in needs || (is_attached && !(list[i] in entry))) { needs[id]; grew = 1 }
+              }
+            } while (grew)
+            for (id in needs) print entry[id]
+          }' "$1" -
+      }
+
+      skip_absent_extensions() {
+        local names
+        sql postgres <<<'SELECT name FROM pg_available_extensions' >"$tmp/available"
+        entries EXTENSION <"$tmp/all" | cut -d' ' -f6 | except "$tmp/available" >"$tmp/absent"
+        [ -s "$tmp/absent" ] || return 0
+        dependents "$tmp/absent" | sed -E 's/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /' >"$tmp/dependents"
+        # If a table or a part of one needs the extension, the test must fail.
+        entries 'TABLE|MATERIALIZED VIEW|DEFAULT|INDEX|(CHECK |FK )?CONSTRAINT|TRIGGER' <"$tmp/dependents" |
+          without 'DEFAULT ACL' >"$tmp/data-dependents"
+        [ ! -s "$tmp/data-dependents" ] || return 0
+        except "$tmp/dependents" <"$tmp/all" >"$tmp/list"
+        mv "$tmp/list" "$tmp/all"
+        names=$(enumerate <"$tmp/absent")
+        warn "The test skipped the extensions $names, which its image lacks, and what needs them. No table does."
       }
     postgres-kept.sh: |
       # shellcheck shell=bash disable=SC2154,SC2034
@@ -2323,6 +2380,19 @@ spec:
         LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
       SQL
       }
+    postgres-tls.sh: |
+      # shellcheck shell=bash
+      # Makes libpq verify the server's certificate if there is a CA. Without one, libpq uses TLS if the server offers it.
+      # Reads DB_CA_FILE or the login's Secret, and sets PGSSLMODE and PGSSLROOTCERT unless a Secret has chosen them.
+
+      use_ca() {
+        local ca=${DB_CA_FILE-$(ca_file)}
+        [[ -n $ca && -z ${PGSSLROOTCERT:-} ]] || return 0
+        # Certificates often lack the name NAME.NAMESPACE.svc, so the host name is checked only on request.
+        export PGSSLMODE=${PGSSLMODE:-verify-ca}
+        # With a CA, libpq would verify in the weaker modes too.
+        if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
+      }
     postgres-verify.sh: |
       #!/usr/bin/env bash
       # Restores ./dump into a throwaway server, and runs the query in CHECK.
@@ -2332,6 +2402,7 @@ spec:
       . "${0%/*}/postgres-roles.sh"
       . "${0%/*}/postgres-kept.sh"
       . "${0%/*}/postgres-load.sh"
+      . "${0%/*}/postgres-extensions.sh"
 
       # Nothing outlives the pod, and its server has no other users.
       progress() { :; }
@@ -2424,6 +2495,9 @@ spec:
       fi
       outcome=$skipped
 
+      skip_absent_extensions
+      # The warnings of the restores below are about this pod's server.
+      cp "$tmp/warnings" "$tmp/test-warnings"
       home=postgres
       user=$(recorded user) real_mode=$(recorded mode)
       user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
@@ -2455,7 +2529,7 @@ spec:
         [ "$result" != f ] || fail 'The check returned false. Inspect the data of this Backup.'
         [ "$result" = t ] || fail 'The check did not return true. It must return one row with one boolean.'
       fi
-      echo "{\"restoreSeconds\":$seconds}" >"$log"
+      echo "{\"restoreSeconds\":$seconds}" | cat - "$tmp/test-warnings" >"$log"
     storage.sh: |
       #!/bin/sh
       # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.

@@ -693,6 +693,7 @@ spec:
       set -eu
       . "${0%/*}/connection.sh"
       . "${0%/*}/redis-session.sh"
+      . "${0%/*}/redis-tls.sh"
       export LC_ALL=C
       [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
       unset VALKEYCLI_AUTH
@@ -722,14 +723,19 @@ spec:
 
       # Variables from the restore Secret win.
       find_server() {
-        ! has_own_secret || return 0
+        if has_own_secret; then
+          [ -z "${REDIS_HOST:-}" ] || choose_tls
+          return 0
+        fi
         find_login redis
         REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
         [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+        choose_tls
         # The official image ignores REDIS_PASSWORD, so a workload can name a password that its server does not have.
         if [ "$SECRET" = "${WORKLOAD_SECRET:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then unset REDISCLI_AUTH; fi
       }
-      remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
+      # shellcheck disable=SC2086
+      remote() { $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
       in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
       temporary() { in_pod temporary.sock "$@"; }
       field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
@@ -790,8 +796,12 @@ spec:
       }
       use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
 
+      has_relay() {
+        if [ -n "$tls" ]; then command -v openssl; else command -v bash || command -v nc; fi
+      } >/dev/null
       # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
       connect() {
+        [ -z "$tls" ] || connect_with_tls "$@"
         # shellcheck disable=SC2016
         ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
         exec nc "$@"
@@ -819,7 +829,7 @@ spec:
       # "valkey-cli --rdb" does not announce it.
       snapshot() { # FILE
         local status=0
-        if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
+        if [ $program = redis ] || ! has_relay; then
           remote --rdb "$1" || status=$?
         else
           mkfifo requests replies
@@ -1604,6 +1614,53 @@ spec:
         write --pipe --pipe-timeout 0 || status=$?
         sed -E '/^(All data transferred|Last reply received|errors: )/d' reply >errors
         [ $status = 0 ] && [ ! -s errors ] && grep -q '^Last reply received' reply
+      }
+    redis-tls.sh: |
+      #!/bin/sh
+      # Finds out whether the server uses TLS, without sending the password. With a CA, it must.
+      # Reads REDIS_HOST, REDIS_PORT, and DB_CA_FILE or the login's Secret. Sets "tls" to options of redis-cli.
+      # shellcheck shell=dash disable=SC2154,SC2086
+      tls='' ca='' client_key=''
+
+      # Succeeds on any reply, including NOAUTH.
+      answers() { # OPTION...
+        env -u REDISCLI_AUTH timeout 30 $program-cli -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" "$@" ping >errors 2>&1
+      }
+
+      set_tls_options() {
+        tls='--tls --insecure'
+        [ -z "$ca" ] || tls="--tls --cacert $ca"
+        case $REDIS_HOST in *:*) ;; *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;; esac
+        # By default, Redis asks its clients for a certificate. A Secret of cert-manager has one beside the CA.
+        if [ -n "$ca" ] && [ -s "${ca%/*}/tls.crt" ] && [ -s "${ca%/*}/tls.key" ]; then
+          client_key=${ca%/*}/tls.key
+          tls="$tls --cert ${ca%/*}/tls.crt --key $client_key"
+        fi
+      }
+
+      choose_tls() {
+        local required='The Secret has ca.crt, so the server needs TLS with a certificate from that CA.'
+        ca=${DB_CA_FILE-$(ca_file)}
+        # A server without TLS would wait for the rest of a handshake, so the plain attempt comes first.
+        if answers; then
+          [ -z "$ca" ] || fail "The server $REDIS_HOST answers without TLS. $required Correct the port or the Secret."
+          return 0
+        fi
+        # The server is down, which the next command reports.
+        if [ -z "$ca" ] && grep -q '^Could not connect' errors; then return 0; fi
+        set_tls_options
+        if answers $tls; then return 0; fi
+        case $(cause) in
+          *'verify failed'*) fail "The certificate of $REDIS_HOST was rejected: $(cause). $required Correct one of them." ;;
+          *) fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address. If the server asks \
+      for a client certificate, add ca.crt, tls.crt and tls.key to the Secret." ;;
+        esac
+      }
+
+      # Relays standard input and output to the server, over TLS.
+      connect_with_tls() { # HOST PORT
+        exec openssl s_client -quiet -verify_quiet -connect "$1:$2" ${ca:+-CAfile "$ca" -verify_return_error} \
+          ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
       }
     redis-verify.sh: |
       #!/bin/sh

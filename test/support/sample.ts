@@ -13,7 +13,7 @@ const STRIDES: Readonly<Record<string, number>> = {
   'system/properties/{clock-change,crash,needed-reading}.slow': 2,
   'system/pull-request/pull-request': 3,
   'system/strategies/{back-ends,postgres*,redis*,s3-servers,storage}.slow': 3,
-  'system/strategies/contract/{mariadb,postgres,redis,replicated,sqlite}.slow': 3,
+  'system/strategies/contract/{mariadb,postgres,redis,replicated,sqlite,tls}.slow': 3,
   'system/strategies/contract/mysql.slow': 5,
   'tools/build/install.slow': 2,
 };

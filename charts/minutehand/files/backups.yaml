@@ -12,9 +12,7 @@ defaults:
     valkey-9: { type: redis, image: docker.io/valkey/valkey:9 }
     mariadb: { type: mariadb, image: docker.io/library/mariadb:11.4 }
     mysql: { type: mysql, image: docker.io/library/mysql:8.4 }
-    sqlite:
-      type: sqlite
-      image: docker.io/keinos/sqlite3:3.50.4@sha256:7ea29f0c7e91a8c3f315e831459d07000f34e9e9b25fbc30be2e0481b3e0450f
+    sqlite: { type: sqlite, image: docker.io/keinos/sqlite3:3.53.4 }
   applications:
     - { apiGroup: apps, kind: StatefulSet, resource: statefulsets }
     - { apiGroup: apps, kind: Deployment, resource: deployments }
@@ -330,6 +328,7 @@ strategies:
       - postgres-databases.sh
       - postgres-dump.sh
       - postgres-exclusions.sh
+      - postgres-extensions.sh
       - postgres-kept.sh
       - postgres-load.sh
       - postgres-replicas.sh
@@ -338,6 +337,7 @@ strategies:
       - postgres-room.sh
       - postgres-session.sh
       - postgres-space.sh
+      - postgres-tls.sh
       - postgres-verify.sh
       - storage.sh
       - upload.sh
@@ -650,6 +650,7 @@ strategies:
       - postgres-databases.sh
       - postgres-dump.sh
       - postgres-exclusions.sh
+      - postgres-extensions.sh
       - postgres-kept.sh
       - postgres-load.sh
       - postgres-replicas.sh
@@ -658,6 +659,7 @@ strategies:
       - postgres-room.sh
       - postgres-session.sh
       - postgres-space.sh
+      - postgres-tls.sh
       - postgres-verify.sh
       - storage.sh
       - upload.sh
@@ -921,6 +923,7 @@ strategies:
       - redis-replace.sh
       - redis-restore.sh
       - redis-session.sh
+      - redis-tls.sh
       - redis-verify.sh
       - storage.sh
       - upload.sh
@@ -1190,6 +1193,7 @@ strategies:
       - redis-replace.sh
       - redis-restore.sh
       - redis-session.sh
+      - redis-tls.sh
       - redis-verify.sh
       - storage.sh
       - upload.sh
@@ -1586,6 +1590,7 @@ strategies:
       - mysql-room.sh
       - mysql-session.sh
       - mysql-test.sh
+      - mysql-tls.sh
       - one-server.sh
       - sqlite-common.sh
       - sqlite-dump.sh
@@ -1992,6 +1997,7 @@ strategies:
       - mysql-room.sh
       - mysql-session.sh
       - mysql-test.sh
+      - mysql-tls.sh
       - one-server.sh
       - sqlite-common.sh
       - sqlite-dump.sh

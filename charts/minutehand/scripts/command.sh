@@ -33,6 +33,7 @@ if ! has_own_secret; then
   find_login "$engine"
   export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
 fi
+export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"
 [ "$step" != restore ] || read_capacity
 if [ -n "${DATA_DIRECTORY:-}" ]; then
   case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac

@@ -9,11 +9,10 @@ IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
 SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
 SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
 
-server=(--protocol=tcp --host="${DB_HOST:-}" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
+. "${0%/*}/mysql-tls.sh"
 options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
 if [ "$FORMAT" = mariadb ]; then
-  # With MYSQL_PWD, the client never verifies the certificate. Unless it is told so, it warns of a login without a password.
-  options+=(--skip-ssl-verify-server-cert) quiet=(--skip-print-query-on-error)
+  quiet=(--skip-print-query-on-error)
 else
   options+=(--get-server-public-key)
 fi
@@ -40,7 +39,8 @@ cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A
 
 # Chooses the server of this run.
 connect() {
-  if ! choose_server 2>error; then
+  if ! choose_server 2>error && ! { grep -q '^ERROR 2026' error && try_other_names; }; then
+    if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then fail "$(cause). $(tls_advice)"; fi
     grep -q '^ERROR 1045' error || fail "$(cause)"
     . "${0%/*}/connection.sh"
     fail "$(cause). $(login_advice)"

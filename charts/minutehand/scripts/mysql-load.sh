@@ -185,7 +185,8 @@ restore() {
   phase=loading
   must 'The present tables cannot be set aside' "RENAME TABLE $(paste -sd, renames)"
   # A table cannot be altered while the sequence in its default is missing.
-  sql <sequences
+  # Galera rejects a sequence with a cache.
+  sed 's/;$/ NOCACHE;/' sequences | sql
   each free_names
   sed s/CREATE/DROP/ sequences | sql
   load 2>error || fail "The dump does not load: $(cause). $(advice)"

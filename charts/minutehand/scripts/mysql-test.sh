@@ -2,7 +2,10 @@
 # Restores the dump into a server in this pod, which has the recorded settings and privileges.
 . "${0%/*}/mysql-load.sh"
 
-log_in() { DB_USER=$1 server=(--no-defaults --socket="$PWD/socket" --user="$1"); }
+log_in() {
+  DB_USER=$1 server=(--no-defaults --socket="$PWD/socket" --user="$1")
+  [ "$FORMAT" != mariadb ] || server+=(--skip-ssl-verify-server-cert)
+}
 
 start_server() {
   local name value log=(--skip-log-bin)

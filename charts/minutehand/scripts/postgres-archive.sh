@@ -127,7 +127,8 @@ SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_h
   SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
 \endif
 SQL
-  render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1")
+  grants_on_extension_schemas <"$1" >"$tmp/late-grants"
+  render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1" | except "$tmp/late-grants")
   # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
   cat <<'SQL'
 DO $do$ DECLARE e jsonb; BEGIN
@@ -138,6 +139,11 @@ DO $do$ DECLARE e jsonb; BEGIN
 END $do$;
 SQL
   render dump <(entries EXTENSION <"$1")
+  [ ! -s "$tmp/late-grants" ] || render dump "$tmp/late-grants"
+}
+# A schema that an extension creates, such as cron, has grants but no entry of its own.
+grants_on_extension_schemas() {
+  awk '$4 == "SCHEMA" { own[$6] } $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in own)'
 }
 
 # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.

@@ -38,6 +38,7 @@ cause() {
   local error fix='See the log of the pod'
   error=$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
   error=$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
+  if grep -aq 'failed: SSL error' "$tmp/errors"; then error="The TLS handshake failed: $error"; fi
   case $error in
     *'No space left'*)
       fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
@@ -51,6 +52,8 @@ cause() {
     *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
     *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
     *'being accessed'*) fix='End its sessions and prepared transactions' ;;
+    'permission denied to create extension '*)
+      fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again" ;;
     *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
     *'version mismatch'*)
       error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
@@ -60,6 +63,8 @@ cause() {
     *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
     *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
     *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
+    'The TLS handshake'* | *'does not support SSL'*)
+      fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them' ;;
     *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
     'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
   esac

@@ -5,6 +5,7 @@
 . "${0%/*}/postgres-common.sh"
 . "${0%/*}/connection.sh"
 . "${0%/*}/contents.sh"
+. "${0%/*}/postgres-tls.sh"
 trap on_exit EXIT
 script=$1 step=${1##*-}
 step=${step%.sh}
@@ -17,6 +18,7 @@ if ! has_own_secret; then
   # CloudNativePG's superuser Secret has the database "*".
   [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
 fi
+use_ca
 export LOGIN_ADVICE=${advice:-$(login_advice)}
 
 # The programs would read such a name as a connection string, which can name another server.
@@ -195,11 +197,12 @@ verify_all() {
     name=${names[index]}
     tar -xf dump "${directories[index]}"
     run_in "${directories[index]}" "$name" CHECK="${checks[$name]:-$common}" || pass_on "Database $name: $(<"$tmp/message")"
-    seconds=$((seconds + $(tr -dc 0-9 <"$tmp/message")))
+    seconds=$((seconds + $(head -n1 "$tmp/message" | tr -dc 0-9)))
     rm -r "${directories[index]}"
   done
   echo 'The restore test has passed.'
   echo "{\"restoreSeconds\":$seconds}" >"$log"
+  [ ! -f "$tmp/warning" ] || head -n 7 "$tmp/warning" | cut -c-500 >>"$log"
 }
 
 if [ "$step" = dump ]; then

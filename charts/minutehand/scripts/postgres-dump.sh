@@ -169,6 +169,8 @@ SELECT format('warning: Role %I cannot restore %s. Put a role that can into the 
   UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
     WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
   LIMIT 1) p(name)
+UNION ALL SELECT format('note: A restore as role %I is in place, without a copy for undo. Take a backup first.', :'user')
+  FROM me WHERE NOT rolsuper AND NOT rolcreatedb
 UNION ALL SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.' WHERE :'standby'
 UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
   FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')

@@ -6,6 +6,7 @@
 . "${0%/*}/postgres-roles.sh"
 . "${0%/*}/postgres-kept.sh"
 . "${0%/*}/postgres-load.sh"
+. "${0%/*}/postgres-extensions.sh"
 
 # Nothing outlives the pod, and its server has no other users.
 progress() { :; }
@@ -98,6 +99,9 @@ if ! start "$libraries"; then
 fi
 outcome=$skipped
 
+skip_absent_extensions
+# The warnings of the restores below are about this pod's server.
+cp "$tmp/warnings" "$tmp/test-warnings"
 home=postgres
 user=$(recorded user) real_mode=$(recorded mode)
 user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
@@ -129,4 +133,4 @@ if [ -n "${CHECK:-}" ]; then
   [ "$result" != f ] || fail 'The check returned false. Inspect the data of this Backup.'
   [ "$result" = t ] || fail 'The check did not return true. It must return one row with one boolean.'
 fi
-echo "{\"restoreSeconds\":$seconds}" >"$log"
+echo "{\"restoreSeconds\":$seconds}" | cat - "$tmp/test-warnings" >"$log"

@@ -4,6 +4,7 @@
 set -eu
 . "${0%/*}/connection.sh"
 . "${0%/*}/redis-session.sh"
+. "${0%/*}/redis-tls.sh"
 export LC_ALL=C
 [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
 unset VALKEYCLI_AUTH
@@ -33,14 +34,19 @@ version=$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
 
 # Variables from the restore Secret win.
 find_server() {
-  ! has_own_secret || return 0
+  if has_own_secret; then
+    [ -z "${REDIS_HOST:-}" ] || choose_tls
+    return 0
+  fi
   find_login redis
   REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
   [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+  choose_tls
   # The official image ignores REDIS_PASSWORD, so a workload can name a password that its server does not have.
   if [ "$SECRET" = "${WORKLOAD_SECRET:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then unset REDISCLI_AUTH; fi
 }
-remote() { $program-cli -e -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
+# shellcheck disable=SC2086
+remote() { $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
 in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
 temporary() { in_pod temporary.sock "$@"; }
 field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
@@ -101,8 +107,12 @@ start() {
 }
 use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
 
+has_relay() {
+  if [ -n "$tls" ]; then command -v openssl; else command -v bash || command -v nc; fi
+} >/dev/null
 # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
 connect() {
+  [ -z "$tls" ] || connect_with_tls "$@"
   # shellcheck disable=SC2016
   ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
   exec nc "$@"
@@ -130,7 +140,7 @@ receive() ( # FILE
 # "valkey-cli --rdb" does not announce it.
 snapshot() { # FILE
   local status=0
-  if [ $program = redis ] || ! { command -v bash || command -v nc; } >/dev/null; then
+  if [ $program = redis ] || ! has_relay; then
     remote --rdb "$1" || status=$?
   else
     mkfifo requests replies

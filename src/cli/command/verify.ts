@@ -71,7 +71,7 @@ function outcomeText({ key, verification, verifyingSince }: RestorePoint, flags:
   if (verifyingSince !== undefined || verification === undefined)
     return `was requested and has no result yet. To follow it: ${followUp(['explain', `backup/${key.name}`], flags)}`;
   const { result, restoreSeconds = 0, message = '' } = verification;
-  return result === 'Passed'
-    ? `passed. The restore took ${spanText(restoreSeconds)}.`
-    : `failed: ${escapeText(message)}`;
+  if (result !== 'Passed') return `failed: ${escapeText(message)}`;
+  const warning = message && ` Warning: ${escapeText(message)}`;
+  return `passed. The restore took ${spanText(restoreSeconds)}.${warning}`;
 }

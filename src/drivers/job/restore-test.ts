@@ -41,7 +41,7 @@ import type { BackupGroup } from './backup-groups.ts';
 import { causeOnBackup, failureCause, readJobPods, trackArtifactJob } from './job-cause.ts';
 import { jobEnd } from './job-state.ts';
 import { WAIT_SECONDS } from './order-plan.ts';
-import { podsOf, restoreSecondsOf } from './pod-reports.ts';
+import { podsOf, reportedLines, restoreSecondsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
 
 const DAY = 86_400;
@@ -175,8 +175,11 @@ export function decideRestoreTest(test: RestoreTest, input: OrderInput): BackupD
   }
   const end = jobEnd(job, 'Complete') ?? input.now;
   const start = timeOf(readTime(job.status, 'startTime')) ?? test.requestedAt;
+  const pods = readJobPods(job, input.live) ?? [];
+  const warnings = reportedLines('warning', pods, job);
   return recordResult(test, end, {
     result: 'Passed',
-    restoreSeconds: restoreSecondsOf(readJobPods(job, input.live) ?? [], job) ?? Math.max(0, end - start),
+    restoreSeconds: restoreSecondsOf(pods, job) ?? Math.max(0, end - start),
+    ...(warnings && { message: warnings }),
   });
 }

@@ -19,18 +19,24 @@ export const seeded =
   (connection) =>
     ports[hash('sha1', `${seed} ${connection}`, 'buffer').readUInt32BE() % ports.length];
 
-/** A Service with several pods, which lasts until the test ends. */
+/** A Service with several pods, which lasts until the test ends. It keeps the start of each chunk that clients send. */
 export async function startBalancer(route: Route) {
   let connections = 0;
+  let sent = '';
   const proxy = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ port: Number(route(connections++)), host: HOST, noDelay: true });
+    client.on('data', (data) => (sent += data.toString('latin1', 0, 500)));
     client.on('error', () => upstream.destroy());
     upstream.on('error', () => client.destroy());
     client.pipe(upstream).pipe(client);
   });
   await once(proxy.listen(0, HOST), 'listening');
   onTestFinished(() => void proxy.close());
-  return { port: `${(proxy.address() as AddressInfo).port}`, connections: () => connections };
+  return {
+    port: `${(proxy.address() as AddressInfo).port}`,
+    connections: () => connections,
+    sent: () => sent,
+  };
 }
 
 /**

@@ -44,6 +44,16 @@ describeWith(['helm', 'rclone', 'busybox'], "a user's own command class", async 
     expect(await site.restoreNewest()).toMatchObject(passes());
   });
 
+  test("DB_CA_FILE names the Secret's ca.crt", async () => {
+    const setup = setupOf({ dump: 'cat "$DB_CA_FILE"' });
+    const site = await ChartSite.open(
+      { ...setup, secrets: { db: { 'ca.crt': 'the CA' } } },
+      await directory(),
+    );
+    expect(await site.take()).toMatchObject(passes());
+    expect(await readFile(site.artifactPath(), 'utf8')).toBe('the CA');
+  });
+
   test('a restore command that is killed is retried', async () => {
     const site = await backedUp({ dump: 'echo data', restore: 'kill -9 $$' });
     expect(await site.restoreNewest()).toMatchObject({ ...fails('interrupted'), isRetried: true });

@@ -58,8 +58,10 @@ export function describeReplicated(engine: ReplicatedEngine, directory: () => Pr
 
   const outcome = engine.findsPrimary ? 'is exact' : 'changes nothing';
   test(`1, 3, 4: through a balancing Service, a backup succeeds, a restore ${outcome}, and replication goes on`, async () => {
-    const { site, ports, backUp, allHave } = await given();
+    const { site, ports, route, backUp, allHave } = await given();
     const { original, changed } = await backUp(seeded(ports, 1));
+    // A replica answers first, and then the primary twice, which would pass a check on a single connection.
+    await route(seeded(ports, 12));
     const result = await site.restoreNewest();
     await allHave(result.ok ? original : changed, result.message);
     expect(result).toMatchObject(engine.findsPrimary ? { ok: true } : REFUSAL);
