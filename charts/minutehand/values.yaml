@@ -71,6 +71,10 @@ backups:
   # Each class has a type and an image, and can have its own parameters and pods. enabled: false removes a class.
   # The types are postgres, redis, mariadb, mysql, sqlite and command.
   classes:
+    # {version} becomes the server's version, or defaultVersion if its image does not state one.
+    postgres: { type: postgres, image: "docker.io/library/postgres:{version}", defaultVersion: "18" }
+    redis: { type: redis, image: "docker.io/library/redis:{version}", defaultVersion: "8" }
+    valkey: { type: redis, image: "docker.io/valkey/valkey:{version}", defaultVersion: "9" }
     postgres-14: { type: postgres, image: "docker.io/library/postgres:14" }
     postgres-15: { type: postgres, image: "docker.io/library/postgres:15" }
     postgres-16: { type: postgres, image: "docker.io/library/postgres:16" }
@@ -87,6 +91,9 @@ backups:
     - { apiGroup: apps, kind: StatefulSet, resource: statefulsets }
     - { apiGroup: apps, kind: Deployment, resource: deployments }
     - { apiGroup: postgresql.cnpg.io, kind: Cluster, resource: clusters }
+    - { apiGroup: postgres-operator.crunchydata.com, kind: PostgresCluster, resource: postgresclusters }
+    - { apiGroup: acid.zalan.do, kind: postgresql, resource: postgresqls }
+    - { apiGroup: k8s.mariadb.com, kind: MariaDB, resource: mariadbs }
 
 # Number of pods that share each tick.
 shards: 1

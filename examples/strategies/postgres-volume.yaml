@@ -56,6 +56,7 @@ spec:
       volumes:
         - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
         - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+        - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: dump
           image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
@@ -66,6 +67,7 @@ spec:
           volumeMounts:
             - { name: secret, mountPath: /secret, readOnly: true }
             - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
           envFrom:
             - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
             - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -74,12 +76,16 @@ spec:
             - { name: SECRET_DIRECTORY, value: /secret }
             - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
             - { name: WORKLOAD_DIRECTORY, value: /workload }
-            - name: WORKLOAD_PASSWORD_KEY
-              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+            - { name: BACKUP_DIRECTORY, value: /own }
+            - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+            - { $json: "{{ Target.LoginVariables | json }}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
             - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
             - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+            - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+            - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+            - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -94,7 +100,7 @@ spec:
             - name: DATABASES
               value: '{{ Parameters.databases | default: "" | replace: "$", "$$" }}'
             - name: EXCLUDE_DATABASES
-              value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}'
+              value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}{% if Target.ManagerDatabase %}{% unless Parameters.databases %},{{ Target.ManagerDatabase }}{% endunless %}{% endif %}'
             - name: EXCLUDE_TABLES
               value: '{{ Parameters.excludeTables | default: "" | replace: "$", "$$" }}'
             - name: EXCLUDE_ROWS
@@ -128,6 +134,7 @@ spec:
       volumes:
         - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
         - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+        - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: download
           image: docker.io/rclone/rclone:1.73
@@ -161,6 +168,7 @@ spec:
           volumeMounts:
             - { name: secret, mountPath: /secret, readOnly: true }
             - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+            - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
           envFrom:
             - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
             - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -170,12 +178,16 @@ spec:
             - { name: SECRET_DIRECTORY, value: /secret }
             - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
             - { name: WORKLOAD_DIRECTORY, value: /workload }
-            - name: WORKLOAD_PASSWORD_KEY
-              value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-            - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+            - { name: BACKUP_DIRECTORY, value: /own }
+            - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+            - { $json: "{{ Target.LoginVariables | json }}" }
             - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
             - { name: SERVICE, value: "{{ Target.Service }}" }
+            - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
             - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+            - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+            - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+            - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
             - name: PLAN_SECRET
               value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
             - name: PLAN_PASSWORD_KEY
@@ -409,100 +421,148 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     connection.sh: |
       #!/bin/sh
-      # Finds the server and its login. PLAN_* are the Plan's parameters. SECRET is mounted at SECRET_DIRECTORY, and the
-      # Secret that the application's own pods use, WORKLOAD_SECRET, at WORKLOAD_DIRECTORY.
+      # Finds the server and its login. Minutehand has already chosen from the workload's objects, and this file adds what
+      # only a pod can see: which keys the Secrets have, and which server is the primary.
+      #
+      # Reads:
+      #   PLAN_*                  the Plan's parameters
+      #   SECRET, WORKLOAD_SECRET two optional Secrets, mounted at SECRET_DIRECTORY and WORKLOAD_DIRECTORY
+      #   LOGINS                  one line for each possible login: its Secret, the sources of its user and of its password
+      #   SERVICE, SERVICE_PORT   the default address, unless CANDIDATES lists Services between which the user must choose
+      #   PODS, POD_PORT          the servers behind that address, if there are several
+      # Leaves DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME. SECRET and SECRET_DIRECTORY are then those of the login.
+      # shellcheck shell=dash
 
       ANNOTATION=minutehand.dev/parameter
 
       # Whether the Secret <application>-backup exists. It then has the whole connection.
       has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
-      # Prints the value of the first key that the Secret has.
-      secret_value() ( # KEY[,KEY...]
+      secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
+
+      # Prints the first value of a list with commas, and fails if there is none. Each source is a key of the Secret,
+      # @VARIABLE or =TEXT. Only a text can be empty.
+      first_value() ( # SOURCES
         IFS=,
-        for key in $1; do
-          if [ -f "$SECRET_DIRECTORY/$key" ]; then exec cat "$SECRET_DIRECTORY/$key"; fi
+        for source in $1; do
+          case $source in
+            =*) printf %s "${source#=}" && exit ;;
+            @*) value=$(printenv "${source#@}") || true ;;
+            *) value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true ;;
+          esac
+          [ -z "$value" ] || { printf %s "$value" && exit; }
         done
+        exit 1
       )
-      secret_keys() (cd "$SECRET_DIRECTORY" && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
       # Prints the path of the CA that the server's certificate must chain to, if the login's Secret has one.
-      ca_file() { [ ! -s "${SECRET_DIRECTORY:-}/ca.crt" ] || echo "$SECRET_DIRECTORY/ca.crt"; }
+      ca_file() {
+        local directory="${SECRET_DIRECTORY:-}"
+        if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
+        [ ! -s "$directory/ca.crt" ] || echo "$directory/ca.crt"
+      }
 
       login_advice() {
         if has_own_secret; then
           echo 'Check the Secret <application>-backup.'
-        elif [ -z "$(secret_keys)" ]; then
+        elif [ "$SECRET" = - ]; then
+          echo "The login is from the server's own variables. To use a Secret, set the Plan's annotation $ANNOTATION.secret."
+        elif [ -z "$(secret_keys)" ] && [ -z "${DB_PASSWORD:-}" ]; then
           echo "Secret $SECRET does not exist. Name the Secret with the password in the Plan's annotation $ANNOTATION.secret."
         else
-          echo "The login is from Secret $SECRET. To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
+          echo "The login is from Secret $SECRET." \
+            "To change it, set the Plan's annotation $ANNOTATION.secret, .user or .passwordKey."
         fi
       }
 
-      # Sets login_user, and the login_keys that may hold its password, from the usual keys of a Secret.
-      choose_login() { # ENGINE
-        administrator='' administrator_keys='' login_user=$(secret_value username,user,POSTGRES_USER,PGUSER)
-        case $1 in
-          postgres) administrator=postgres administrator_keys=postgres-password, login_keys=password,POSTGRES_PASSWORD,PGPASSWORD ;;
-          redis) login_keys=redis-password,valkey-password,password,REDIS_PASSWORD,VALKEY_PASSWORD ;;
-          mysql)
-            administrator=root administrator_keys=mariadb-root-password,mysql-root-password,MARIADB_ROOT_PASSWORD,MYSQL_ROOT_PASSWORD,
-            login_user=$(secret_value username,user,MARIADB_USER,MYSQL_USER) login_keys=password,mariadb-password,mysql-password,MARIADB_PASSWORD,MYSQL_PASSWORD
-            [ -z "${PLAN_PASSWORD_KEY:-}$(secret_value "$administrator_keys")" ] || login_user=root
-            [ "$SECRET/${PLAN_PASSWORD_KEY:-}" != "${WORKLOAD_SECRET:-}/${WORKLOAD_PASSWORD_KEY:-?}" ] || login_user=${WORKLOAD_USER:-root}
-            ;;
-          *) login_keys=password ;;
+      check_parameters() {
+        # A Plan can name only a Service of its own namespace.
+        case ${PLAN_SERVICE:-} in
+          *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;;
         esac
-        [ "$SECRET" != "${WORKLOAD_SECRET:-}" ] || [ -n "$(secret_value "$administrator_keys")" ] || login_user=${login_user:-${WORKLOAD_USER:-}}
-        login_user=${PLAN_USER:-${login_user:-$administrator}}
-        [ "$login_user" != "$administrator" ] || login_keys=$administrator_keys$login_keys
-        login_keys=${PLAN_PASSWORD_KEY:-$login_keys}
+        case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
+        case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
+        if [ -n "${PLAN_SECRET:-}" ] && [ -z "$(secret_keys)" ]; then
+          fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+        fi
       }
 
-      # Switches to the workload's Secret. The workload's own key applies unless the Plan names another key or user.
-      choose_workload_login() { # ENGINE
-        SECRET=$WORKLOAD_SECRET SECRET_DIRECTORY=$WORKLOAD_DIRECTORY
-        choose_login "$1"
-        # The Secret may also be that of another server, whose user does not apply.
-        [ "$1" != redis ] || login_user=${PLAN_USER:-}
-        [ -n "${WORKLOAD_PASSWORD_KEY:-}" ] && [ -z "${PLAN_PASSWORD_KEY:-}" ] || return 0
-        set -- "${WORKLOAD_USER:-$administrator}"
-        if [ -z "$1" ] || [ "${PLAN_USER:-$1}" = "$1" ]; then login_user=${PLAN_USER:-$1} login_keys=$WORKLOAD_PASSWORD_KEY; fi
+      # A Secret that is not mounted gives its values through variables.
+      use_secret() { # NAME
+        SECRET=$1
+        case $1 in
+          "$default_secret") SECRET_DIRECTORY=$default_directory ;;
+          "${WORKLOAD_SECRET:-}") SECRET_DIRECTORY=$WORKLOAD_DIRECTORY ;;
+          *) SECRET_DIRECTORY=/nonexistent ;;
+        esac
       }
 
-      # Whether the usual keys lead to no password, or the workload itself names the key for the same Secret and user.
-      needs_workload_login() {
-        [ -n "${WORKLOAD_SECRET:-}" ] || return 1
-        [ -z "$(secret_value "$login_keys")" ] || [ "$SECRET $login_user" = "$WORKLOAD_SECRET ${WORKLOAD_USER:-$administrator}" ]
+      # Takes the first login whose user and password exist, and whose user is the Plan's if that names one.
+      choose_login() {
+        local secret users passwords user password
+        while read -r secret users passwords; do
+          use_secret "$secret"
+          user=$(first_value "$users") || continue
+          [ "${PLAN_USER:-$user}" = "$user" ] || continue
+          password=$(first_value "$passwords") || continue
+          : "${DB_USER:=$user}" "${DB_PASSWORD:=$password}"
+          return 0
+        done <<END
+      $LOGINS
+      END
+        return 1
+      }
+
+      explain_missing_login() {
+        use_secret "${WORKLOAD_SECRET:-$default_secret}"
+        [ -n "$(secret_keys)" ] || fail "$(login_advice)"
+        local what="no password${PLAN_USER:+ for the user $PLAN_USER} in a usual key"
+        [ -z "${PLAN_PASSWORD_KEY:-}" ] || what="no key $PLAN_PASSWORD_KEY"
+        fail "Secret $SECRET has $what. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
       }
 
       read_address() {
-        : "${DB_HOST:=$(secret_value host,PGHOST)}" "${DB_PORT:=$(secret_value port,PGPORT)}" "${DB_NAME:=$(secret_value dbname,PGDATABASE)}"
+        : "${DB_HOST:=$(first_value host,PGHOST,=)}" "${DB_PORT:=$(first_value port,PGPORT,=)}"
+        : "${DB_NAME:=$(first_value dbname,PGDATABASE,=)}"
       }
 
-      # Sets DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME, unless the restore Secret has.
-      find_login() { # postgres|redis|mysql|other
-        # A Plan can name only a Service of its own namespace.
-        case ${PLAN_SERVICE:-} in *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;; esac
-        case ${PLAN_PORT:-} in *[!0-9]*) fail "$ANNOTATION.port must be a number." ;; esac
-        case ${PLAN_PASSWORD_KEY:-} in *[!-._,A-Za-z0-9]*) fail "$ANNOTATION.passwordKey must be a key of a Secret." ;; esac
-        [ -z "${PLAN_SECRET:-}" ] || [ -n "$(secret_keys)" ] || fail "Secret $SECRET does not exist in this namespace. Correct $ANNOTATION.secret."
+      resolves() { getent hosts "$1.$NAMESPACE.svc" >/dev/null 2>&1; }
+
+      use_default_address() {
+        if [ -n "${CANDIDATES:-}" ]; then
+          fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
+        fi
+        # FIRST_POD is set if Minutehand has seen no Service of the server.
+        if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
+        DB_HOST=$SERVICE.$NAMESPACE.svc
+        : "${DB_PORT:=${SERVICE_PORT:-}}"
+      }
+
+      # Sets the DB_ variables, unless the restore Secret has.
+      find_login() {
+        local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
+        check_parameters
         : "${DB_HOST:=${PLAN_SERVICE:+$PLAN_SERVICE.$NAMESPACE.svc}}" "${DB_PORT:=${PLAN_PORT:-}}"
         read_address
-        choose_login "$1"
-        if needs_workload_login; then
-          choose_workload_login "$1"
-          [ -z "$(secret_value "$login_keys")" ] || read_address
-        fi
-        # A StatefulSet need not have a Service of its own name.
-        if [ -z "$DB_HOST" ] && [ -n "${FIRST_POD:-}" ] && ! getent hosts "$SERVICE.$NAMESPACE.svc" && getent hosts "$FIRST_POD.$NAMESPACE.svc"; then
-          SERVICE=$FIRST_POD
-        fi >/dev/null 2>&1
-        : "${DB_HOST:=$SERVICE.$NAMESPACE.svc}" "${DB_USER:=$login_user}" "${DB_PASSWORD:=$(secret_value "$login_keys")}"
-        # An engine without an administrator can run without a password.
-        [ -z "$DB_PASSWORD" ] && [ -n "${PLAN_PASSWORD_KEY:-}$administrator" ] || return 0
-        [ -n "$(secret_keys)" ] || fail "$(login_advice)"
-        fail "Secret $SECRET has no key $login_keys. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
+        choose_login || explain_missing_login
+        read_address
+        [ -z "${PLAN_SERVICE:-}" ] || : "${DB_PORT:=${SERVICE_PORT:-}}"
+        [ -n "$DB_HOST" ] || use_default_address
+      }
+
+      # If DB_HOST is the Service of several servers, replaces it with the first pod that the command calls a primary.
+      # Otherwise, and without such a pod, it fails and changes nothing.
+      find_primary_pod() { # COMMAND, which gets a host and a port
+        local pod
+        [ -n "${PODS:-}" ] || return 1
+        case $DB_HOST in "$SERVICE" | "$SERVICE.$NAMESPACE" | "$SERVICE.$NAMESPACE.svc"*) ;; *) return 1 ;; esac
+        for pod in $PODS; do
+          if "$1" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
+            DB_HOST=$pod.$NAMESPACE.svc DB_PORT=$POD_PORT
+            return 0
+          fi
+        done
+        return 1
       }
     contents.awk: |
       # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
@@ -1036,12 +1096,15 @@ spec:
       # Variables from the restore Secret win.
       [ "${PGUSER:-}:${PGPASSWORD:-}" = "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ] || advice='Check the Secret <application>-restore.'
       if ! has_own_secret; then
-        find_login postgres
+        find_login
         export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
         # CloudNativePG's superuser Secret has the database "*".
         [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
       fi
       use_ca
+      if [ "${PGHOST:-}" = "${DB_HOST:-?}" ] && find_primary_pod is_primary_at; then
+        export PGHOST=$DB_HOST PGPORT=$DB_PORT
+      fi
       export LOGIN_ADVICE=${advice:-$(login_advice)}
 
       # The programs would read such a name as a connection string, which can name another server.
@@ -2268,6 +2331,9 @@ spec:
 
       run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; }
       is_standby() { [[ $(<"$SERVER_FILE") = *'|t' ]]; }
+      is_primary_at() { # HOST PORT
+        [ "$(PGHOST=$1 PGPORT=$2 PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
+      }
 
       # Records the primary if the address leads to it, and otherwise a standby.
       choose_server() { # DATABASE

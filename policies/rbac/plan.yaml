@@ -54,7 +54,7 @@ rules:
     resources: [jobbackupstrategies]
     verbs: [list]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims]
+    resources: [persistentvolumeclaims, services]
     verbs: [list]
   - apiGroups: [batch]
     resources: [cronjobs]

@@ -21,7 +21,7 @@ rules:
     resources: [cronjobs, jobs]
     verbs: [list]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims, pods]
+    resources: [persistentvolumeclaims, pods, services]
     verbs: [list]
   - apiGroups: [events.k8s.io]
     resources: [events]

@@ -53,7 +53,7 @@ rules:
     resources: [jobbackupstrategies]
     verbs: [list]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims]
+    resources: [persistentvolumeclaims, services]
     verbs: [list]
   - apiGroups: [batch]
     resources: [cronjobs]

@@ -15,6 +15,7 @@ const STRIDES: Readonly<Record<string, number>> = {
   'system/strategies/{back-ends,postgres*,redis*,s3-servers,storage}.slow': 3,
   'system/strategies/contract/{mariadb,postgres,redis,replicated,sqlite,tls}.slow': 3,
   'system/strategies/contract/mysql.slow': 5,
+  'system/strategies/layouts/layouts.slow': 3,
   'tools/build/install.slow': 2,
 };
 

@@ -96,7 +96,7 @@ export const DECLARED_MISTAKES: Mistakes = [
   ['newer-server', 'runs postgres:18, and BackupClass postgres-17', { image: 'postgres:18' }],
   ['newer-bitnami', 'version 18', { image: 'docker.io/bitnami/postgresql:18.1.0-debian-12-r0' }],
   ['newer-pgvector', 'version 18', { image: 'pgvector/pgvector:0.8.1-pg18' }],
-  ['other-engine', 'use a class for redis', { image: 'valkey/valkey:9' }],
+  ['other-engine', 'use a class for valkey', { image: 'valkey/valkey:9' }],
   ['mariadb-as-mysql', 'use a class for mariadb', { image: 'mariadb:11.4', className: 'mysql' }],
   ['sqlite-without-file', 'parameter.dataClaim', { image: 'wiki:1', className: 'sqlite' }],
   ['class-parameter', 'did you mean encryptionSecret?', { className: 'mistyped' }],
@@ -139,7 +139,7 @@ export const DOUBTS: Mistakes = [
     { service: { clusterIP: 'None', selector: { name: 'db' } } },
   ],
   ['copied-service', 'Service plain does not select the pods', { parameters: { service: 'plain' } }],
-  ['mapped-port', 'parameter.port to 5433', { service: { ports: [{ port: 5433, targetPort: 5432 }] } }],
+  ['other-port', 'parameter.port to 5433', { service: { ports: [{ port: 5433 }] } }],
   [
     'only-web',
     'NetworkPolicy only-web blocks',
@@ -148,6 +148,14 @@ export const DOUBTS: Mistakes = [
   ['misplaced-rule', 'move it to the Plan', { serverAnnotations: { 'minutehand.dev/retention': 'daily=7' } }],
   ['older-server', 'version 16', { image: 'postgres:16-alpine' }],
   ['newer-redis', 'version 8', { image: 'redis:8.2', className: 'redis-7' }],
+  [
+    'redis-minor',
+    "class redis, which takes the server's version 7.0",
+    { image: 'redis:7.0.15', className: 'redis-7' },
+  ],
+  ['redis-8-minor', "the server's version 8.0", { image: 'redis:8.0', className: 'redis-8' }],
+  ['valkey-as-redis', 'use the class valkey', { image: 'valkey/valkey:8.1', className: 'redis-8' }],
+  ['old-redis', 'need version 6.2 or later', { image: 'redis:6.0', className: 'redis' }],
   ['capacity-words', 'restores will fail', { parameters: { capacity: '20 gigs' } }],
 ];
 
@@ -155,6 +163,10 @@ export const CORRECT: readonly (readonly [name: string, setUp: SetUp])[] = [
   ['plain', {}],
   ['own-namespace', { policy: { ingress: [{ from: [{ podSelector: {} }] }] } }],
   ['by-role', { service: { ports: [{ port: 5432 }], selector: { app: 'by-role', role: 'primary' } } }],
+  ['mapped-port', { service: { ports: [{ port: 5433, targetPort: 5432 }] } }],
+  ['any-postgres', { image: 'postgres:15', className: 'postgres' }],
+  ['any-redis', { image: 'redis:7.0.15', className: 'redis' }],
+  ['floating-redis', { image: 'redis:7-alpine', className: 'redis-7' }],
   ['latest', { image: 'postgres:latest' }],
   ['own-image', { image: 'registry.example:5000/team/database:18' }],
   ['dated-tag', { image: 'registry.example/postgres:2026.1' }],

@@ -46,6 +46,9 @@ const RESTORING = {
     DECLARED_LOG_CAPACITY: target('LogCapacityBytes'),
   },
 };
+/** Adds the database of a replication manager to those that are left out, unless the Plan selects databases. */
+const UNLESS_NAMED =
+  '{% if Target.ManagerDatabase %}{% unless Parameters.databases %},{{ Target.ManagerDatabase }}{% endunless %}{% endif %}';
 const REQUESTED_MODE = { env: { REQUESTED_RESTORE_MODE: requested('restoreMode') } };
 
 /** A class's own command for a step. The script of a shipped format replaces it. */
@@ -93,7 +96,7 @@ const DATABASES: readonly Database[] = [
       dump: joined(MODE, {
         env: {
           DATABASES: parameter('databases'),
-          EXCLUDE_DATABASES: parameter('excludeDatabases'),
+          EXCLUDE_DATABASES: parameter('excludeDatabases') + UNLESS_NAMED,
           EXCLUDE_TABLES: parameter('excludeTables'),
           EXCLUDE_ROWS: parameter('excludeRows'),
           // A backup checks and records how it would be restored, without the password for that.

@@ -46,21 +46,31 @@ export const CONNECTION: PodPart = {
       name: 'workload',
       secret: { secretName: '{{ Target.WorkloadSecret }}', optional: true },
     }),
+    ifTarget('BackupSecret', {
+      name: 'own',
+      secret: { secretName: '{{ Target.BackupSecret }}', optional: true },
+    }),
   ],
   mounts: [
     { name: 'secret', mountPath: '/secret', readOnly: true },
     ifTarget('WorkloadSecret', { name: 'workload', mountPath: '/workload', readOnly: true }),
+    ifTarget('BackupSecret', { name: 'own', mountPath: '/own', readOnly: true }),
   ],
   env: {
     SECRET: '{{ Target.Secret }}',
     SECRET_DIRECTORY: '/secret',
     WORKLOAD_SECRET: target('WorkloadSecret'),
     WORKLOAD_DIRECTORY: '/workload',
-    WORKLOAD_PASSWORD_KEY: target('WorkloadPasswordKey'),
-    WORKLOAD_USER: json('{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}'),
+    BACKUP_DIRECTORY: '/own',
+    LOGINS: literal('Target.Logins'),
+    LOGIN_VARIABLES: json('{{ Target.LoginVariables | json }}'),
     NAMESPACE: '{{ Release.Namespace }}',
     SERVICE: '{{ Target.Service }}',
+    SERVICE_PORT: target('Port'),
     FIRST_POD: target('FirstPod'),
+    PODS: '{{ Target.Pods | join: " " }}',
+    POD_PORT: target('PodPort'),
+    CANDIDATES: '{{ Target.Candidates | join: ", " }}',
     ...Object.fromEntries(
       CONNECTION_PARAMETERS.map((name) => [
         `PLAN_${name.replace(/[A-Z]/, '_$&').toUpperCase()}`,

@@ -2,6 +2,9 @@
 defaults:
   storageImage: docker.io/rclone/rclone:1.73
   classes:
+    postgres: { type: postgres, image: "docker.io/library/postgres:{version}", defaultVersion: "18" }
+    redis: { type: redis, image: "docker.io/library/redis:{version}", defaultVersion: "8" }
+    valkey: { type: redis, image: "docker.io/valkey/valkey:{version}", defaultVersion: "9" }
     postgres-14: { type: postgres, image: docker.io/library/postgres:14 }
     postgres-15: { type: postgres, image: docker.io/library/postgres:15 }
     postgres-16: { type: postgres, image: docker.io/library/postgres:16 }
@@ -17,6 +20,11 @@ defaults:
     - { apiGroup: apps, kind: StatefulSet, resource: statefulsets }
     - { apiGroup: apps, kind: Deployment, resource: deployments }
     - { apiGroup: postgresql.cnpg.io, kind: Cluster, resource: clusters }
+    - apiGroup: postgres-operator.crunchydata.com
+      kind: PostgresCluster
+      resource: postgresclusters
+    - { apiGroup: acid.zalan.do, kind: postgresql, resource: postgresqls }
+    - { apiGroup: k8s.mariadb.com, kind: MariaDB, resource: mariadbs }
 types:
   postgres: { strategy: postgres, parameters: { restoreMode: exact } }
   redis: { strategy: redis, parameters: { restoreMode: exact } }
@@ -72,6 +80,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: dump
             image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
@@ -82,6 +91,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -90,12 +100,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -110,7 +124,7 @@ strategies:
               - name: DATABASES
                 value: '{{ Parameters.databases | default: "" | replace: "$", "$$" }}'
               - name: EXCLUDE_DATABASES
-                value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}'
+                value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}{% if Target.ManagerDatabase %}{% unless Parameters.databases %},{{ Target.ManagerDatabase }}{% endunless %}{% endif %}'
               - name: EXCLUDE_TABLES
                 value: '{{ Parameters.excludeTables | default: "" | replace: "$", "$$" }}'
               - name: EXCLUDE_ROWS
@@ -144,6 +158,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: download
             image: docker.io/rclone/rclone:1.73
@@ -177,6 +192,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -186,12 +202,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -392,6 +412,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: dump
             image: '{{ Parameters.image | default: "docker.io/library/postgres:17" }}'
@@ -402,6 +423,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -410,12 +432,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -430,7 +456,7 @@ strategies:
               - name: DATABASES
                 value: '{{ Parameters.databases | default: "" | replace: "$", "$$" }}'
               - name: EXCLUDE_DATABASES
-                value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}'
+                value: '{{ Parameters.excludeDatabases | default: "" | replace: "$", "$$" }}{% if Target.ManagerDatabase %}{% unless Parameters.databases %},{{ Target.ManagerDatabase }}{% endunless %}{% endif %}'
               - name: EXCLUDE_TABLES
                 value: '{{ Parameters.excludeTables | default: "" | replace: "$", "$$" }}'
               - name: EXCLUDE_ROWS
@@ -464,6 +490,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: download
             image: docker.io/rclone/rclone:1.73
@@ -497,6 +524,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -506,12 +534,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -693,6 +725,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: dump
             image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
@@ -703,6 +736,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -711,12 +745,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -752,6 +790,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: download
             image: docker.io/rclone/rclone:1.73
@@ -787,6 +826,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -796,12 +836,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -961,6 +1005,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: dump
             image: '{{ Parameters.image | default: "docker.io/library/redis:7.4" }}'
@@ -971,6 +1016,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -979,12 +1025,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -1020,6 +1070,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
         initContainers:
           - name: download
             image: docker.io/rclone/rclone:1.73
@@ -1055,6 +1106,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
             envFrom:
               - $json: '{% if Target.BackupSecret %}{"secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
               - $json: '{% if Target.BackupSecret %}{"prefix":"OWN_","secretRef":{"name":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
@@ -1064,12 +1116,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -1268,6 +1324,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           - $json: |-
               {% if Parameters.dataClaim %}
               { "name": "data", "persistentVolumeClaim": { "claimName": {{ Parameters.dataClaim | json }} } }
@@ -1286,6 +1343,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
               - $json: |-
                   {% if Parameters.dataClaim %}
                   { "name": "data", "mountPath": "/data" }
@@ -1298,12 +1356,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -1381,6 +1443,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           - $json: |-
               {% if Parameters.dataClaim %}
               { "name": "data", "persistentVolumeClaim": { "claimName": {{ Parameters.dataClaim | json }} } }
@@ -1422,6 +1485,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
               - $json: |-
                   {% if Parameters.dataClaim %}
                   { "name": "data", "mountPath": "/data" }
@@ -1435,12 +1499,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -1673,6 +1741,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           - $json: |-
               {% if Parameters.dataClaim %}
               { "name": "data", "persistentVolumeClaim": { "claimName": {{ Parameters.dataClaim | json }} } }
@@ -1691,6 +1760,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
               - $json: |-
                   {% if Parameters.dataClaim %}
                   { "name": "data", "mountPath": "/data" }
@@ -1703,12 +1773,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY
@@ -1786,6 +1860,7 @@ strategies:
         volumes:
           - { name: secret, secret: { secretName: "{{ Target.Secret }}", optional: true } }
           - $json: '{% if Target.WorkloadSecret %}{"name":"workload","secret":{"secretName":"{{ Target.WorkloadSecret }}","optional":true}}{% endif %}'
+          - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
           - $json: |-
               {% if Parameters.dataClaim %}
               { "name": "data", "persistentVolumeClaim": { "claimName": {{ Parameters.dataClaim | json }} } }
@@ -1827,6 +1902,7 @@ strategies:
             volumeMounts:
               - { name: secret, mountPath: /secret, readOnly: true }
               - $json: '{% if Target.WorkloadSecret %}{"name":"workload","mountPath":"/workload","readOnly":true}{% endif %}'
+              - $json: '{% if Target.BackupSecret %}{"name":"own","mountPath":"/own","readOnly":true}{% endif %}'
               - $json: |-
                   {% if Parameters.dataClaim %}
                   { "name": "data", "mountPath": "/data" }
@@ -1840,12 +1916,16 @@ strategies:
               - { name: SECRET_DIRECTORY, value: /secret }
               - { name: WORKLOAD_SECRET, value: '{{ Target.WorkloadSecret | default: "" }}' }
               - { name: WORKLOAD_DIRECTORY, value: /workload }
-              - name: WORKLOAD_PASSWORD_KEY
-                value: '{{ Target.WorkloadPasswordKey | default: "" }}'
-              - { $json: "{% if Target.WorkloadUser %}{{ Target.WorkloadUser | json }}{% endif %}" }
+              - { name: BACKUP_DIRECTORY, value: /own }
+              - { name: LOGINS, value: '{{ Target.Logins | replace: "$", "$$" }}' }
+              - { $json: "{{ Target.LoginVariables | json }}" }
               - { name: NAMESPACE, value: "{{ Release.Namespace }}" }
               - { name: SERVICE, value: "{{ Target.Service }}" }
+              - { name: SERVICE_PORT, value: '{{ Target.Port | default: "" }}' }
               - { name: FIRST_POD, value: '{{ Target.FirstPod | default: "" }}' }
+              - { name: PODS, value: '{{ Target.Pods | join: " " }}' }
+              - { name: POD_PORT, value: '{{ Target.PodPort | default: "" }}' }
+              - { name: CANDIDATES, value: '{{ Target.Candidates | join: ", " }}' }
               - name: PLAN_SECRET
                 value: '{{ Parameters.secret | default: "" | replace: "$", "$$" }}'
               - name: PLAN_PASSWORD_KEY

@@ -390,6 +390,15 @@ rules:
     when:
       - health=true
   - apiGroups:
+      - ""
+    resources:
+      - services
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
       - events.k8s.io
     resources:
       - events
@@ -915,6 +924,16 @@ rules:
       - snapshotSchedule=manage
       - snapshotSchedule=handover
       - snapshotSchedule=observe
+      - jobDriver=manage
+      - jobDriver=observe
+  - apiGroups:
+      - ""
+    resources:
+      - services
+    verbs:
+      - list
+    scope: Namespaced
+    when:
       - jobDriver=manage
       - jobDriver=observe
   - apiGroups:

@@ -30,7 +30,7 @@ if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
 fi
 
 if ! has_own_secret; then
-  find_login "$engine"
+  find_login
   export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
 fi
 export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"

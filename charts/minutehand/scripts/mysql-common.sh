@@ -9,6 +9,7 @@ IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
 SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
 SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
 
+. "${0%/*}/connection.sh"
 . "${0%/*}/mysql-tls.sh"
 options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
 if [ "$FORMAT" = mariadb ]; then
@@ -39,10 +40,10 @@ cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A
 
 # Chooses the server of this run.
 connect() {
+  if find_primary_pod is_primary_at; then set_host "$DB_HOST"; fi
   if ! choose_server 2>error && ! { grep -q '^ERROR 2026' error && try_other_names; }; then
     if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then fail "$(cause). $(tls_advice)"; fi
     grep -q '^ERROR 1045' error || fail "$(cause)"
-    . "${0%/*}/connection.sh"
     fail "$(cause). $(login_advice)"
   fi
   read_account

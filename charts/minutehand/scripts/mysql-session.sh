@@ -12,6 +12,12 @@ any_client() {
     --connect-timeout=30 --skip-reconnect --binary-mode --comments --skip-column-names "$@"
 }
 
+# A user who may not see the state of replication relies on read_only. A restore checks further.
+is_primary_at() ( # HOST PORT
+  DB_PORT=$2 set_host "$1"
+  [[ $(any_client <<<'SELECT @@read_only') =~ ^(0|OFF)$ && -z $(any_client <<<'SHOW REPLICA STATUS') ]]
+)
+
 # Records the server that answers next. The nodes of a Galera cluster count as one server.
 choose_server() {
   local answer identity cluster status=performance_schema.global_status

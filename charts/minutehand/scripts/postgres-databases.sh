@@ -13,12 +13,15 @@ step=${step%.sh}
 # Variables from the restore Secret win.
 [ "${PGUSER:-}:${PGPASSWORD:-}" = "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ] || advice='Check the Secret <application>-restore.'
 if ! has_own_secret; then
-  find_login postgres
+  find_login
   export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
   # CloudNativePG's superuser Secret has the database "*".
   [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
 fi
 use_ca
+if [ "${PGHOST:-}" = "${DB_HOST:-?}" ] && find_primary_pod is_primary_at; then
+  export PGHOST=$DB_HOST PGPORT=$DB_PORT
+fi
 export LOGIN_ADVICE=${advice:-$(login_advice)}
 
 # The programs would read such a name as a connection string, which can name another server.

@@ -10,6 +10,9 @@ IDENTITY="to_char(pg_postmaster_start_time() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MI
 
 run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; }
 is_standby() { [[ $(<"$SERVER_FILE") = *'|t' ]]; }
+is_primary_at() { # HOST PORT
+  [ "$(PGHOST=$1 PGPORT=$2 PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
+}
 
 # Records the primary if the address leads to it, and otherwise a standby.
 choose_server() { # DATABASE

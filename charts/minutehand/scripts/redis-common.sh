@@ -38,13 +38,21 @@ find_server() {
     [ -z "${REDIS_HOST:-}" ] || choose_tls
     return 0
   fi
-  find_login redis
+  find_login
   REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
   [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+  if [ "$REDIS_HOST" = "$DB_HOST" ] && find_primary_pod is_primary_at; then
+    REDIS_HOST=$DB_HOST REDIS_PORT=$DB_PORT
+  fi
   choose_tls
   # The official image ignores REDIS_PASSWORD, so a workload can name a password that its server does not have.
-  if [ "$SECRET" = "${WORKLOAD_SECRET:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then unset REDISCLI_AUTH; fi
+  if [ -n "${REDISCLI_AUTH:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then
+    unset REDISCLI_AUTH
+  fi
 }
+reports_master() { choose_tls && remote info replication | grep -q '^role:master'; }
+# The subshell keeps a failure from ending the script.
+is_primary_at() (REDIS_HOST=$1 REDIS_PORT=$2 log=/dev/null reports_master) # HOST PORT
 # shellcheck disable=SC2086
 remote() { $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
 in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...

@@ -13,6 +13,10 @@
 {{- if and $class (dig "enabled" true $class) }}
 {{- $type := get $source.types $class.type }}
 {{- $parameters := mergeOverwrite dict $type.parameters (pick $backups (eq $destination "s3" | ternary "bucket" "claim")) ($backups.parameters | default dict) (pick $class "image") ($class.parameters | default dict) }}
+{{- if contains "{version}" $parameters.image }}
+{{- $_ := set $parameters "imagePattern" $parameters.image }}
+{{- $_ := set $parameters "image" (replace "{version}" (toString ($class.defaultVersion | default "latest")) $parameters.image) }}
+{{- end }}
 {{- $pods := mergeOverwrite dict (deepCopy ($backups.pods | default dict)) (deepCopy ($class.pods | default dict)) }}
 {{- $context := $pods.securityContext | default dict }}
 {{- if and (include "minutehand.assignsUsers" $) (kindIs "invalid" $context.runAsUser) }}

@@ -1,29 +1,10 @@
-import { parseQuantity } from '#api/quantity.ts';
 import { textMember } from '#core/object/canonical.ts';
-import type { Json, KubeObject } from '#core/object/object.ts';
-import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
-import { isPostgresCluster } from './cloudnative-pg.ts';
-
-/** The sizes of a server's volumes, in bytes. */
-export interface Capacity {
-  readonly data: number | undefined;
-  /** Set if the write-ahead log has its own volume. */
-  readonly log?: number | undefined;
-}
+import type { KubeObject } from '#core/object/object.ts';
+import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import { operatedServer } from './operators/index.ts';
+import { bytesAt, type Capacity, requestOf } from './sizes.ts';
 
 const DATA_PATH = /postgres|pgdata|pgsql|mysql|mariadb|redis|valkey/;
-
-function bytesAt(root: Json | undefined, ...path: string[]): number | undefined {
-  const size = parseQuantity(valueAt(root, path));
-  return size?.sign === 1 ? Math.floor(Number(`${size.digits}e${size.exponent}`)) : undefined;
-}
-
-const requestOf = (spec: Json | undefined): number | undefined =>
-  bytesAt(spec, 'resources', 'requests', 'storage');
-
-function clusterVolume(storage: Json | undefined): number | undefined {
-  return bytesAt(storage, 'size') ?? requestOf(memberAt(storage, 'pvcTemplate'));
-}
 
 /** The size of each of a workload's persistent volumes, by the volume's name. */
 function volumeSizes(
@@ -53,11 +34,8 @@ function volumeSizes(
  */
 export function capacityOf(application: KubeObject, claims: readonly KubeObject[]): Capacity {
   const { kind, spec } = application;
-  if (isPostgresCluster(application))
-    return {
-      data: clusterVolume(memberAt(spec, 'storage')),
-      log: clusterVolume(memberAt(spec, 'walStorage')),
-    };
+  const operated = operatedServer(application);
+  if (operated) return operated.capacity;
   const sizes = volumeSizes(application, claims);
   const containers = itemsAt(spec, 'template', 'spec', 'containers');
   const mounts = containers

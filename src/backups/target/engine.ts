@@ -1,20 +1,17 @@
 import { shippedFormat } from '#backups/formats.ts';
 import type { Parameters } from '#backups/parameters.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
-import { isPostgresCluster } from './cloudnative-pg.ts';
 
 export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite';
 
 const WORDS: readonly (readonly [Engine, RegExp])[] = [
-  ['postgres', /postg|pgvector|timescaledb/],
+  ['postgres', /postg|pgvector|timescaledb|spilo/],
   ['redis', /redis|valkey/],
   ['mariadb', /mariadb/],
   ['mysql', /mysql/],
   ['sqlite', /sqlite/],
 ];
 
-function engineIn(text: string): Engine | undefined {
+export function engineIn(text: string): Engine | undefined {
   return WORDS.find(([, word]) => word.test(text))?.[0];
 }
 
@@ -36,37 +33,16 @@ export function engineOf(
   return { engine, isShipped: shipped !== undefined };
 }
 
-export interface ServerImage {
-  readonly image: string;
-  readonly engine: Engine | undefined;
-  /** Undefined unless the tag states it. */
-  readonly major: number | undefined;
+/** The engines that share their port, their variables and their administrator. */
+export type Protocol = 'postgres' | 'mysql' | 'redis' | 'other';
+
+export function protocolOf(engine: Engine | undefined): Protocol {
+  if (engine === 'mariadb') return 'mysql';
+  return engine === undefined || engine === 'sqlite' ? 'other' : engine;
 }
 
-const SERVER_IMAGE =
-  /(?:^|\/)(postgres|postgresql|postgis|pgvector|timescaledb(?:-ha)?|redis|valkey|mariadb|mysql)(?::([\w.-]+))?(?:@.*)?$/;
-
-/** Recognises the usual images of database servers. */
-export function serverImage(image: string): ServerImage | undefined {
-  const [, name, tag = ''] = SERVER_IMAGE.exec(image) ?? [];
-  if (name === undefined) return undefined;
-  // The tag of an extension starts with its own version.
-  const pattern = /^(pgvector|timescaledb)/.test(name) ? /\bpg(\d\d)\b/ : /^(\d\d?)(?:[.-]|$)/;
-  return { image, engine: engineIn(name), major: Number(pattern.exec(tag)?.[1]) || undefined };
-}
-
-/** The server in each of an application's containers, if it is recognised. */
-export function serversOf(application: KubeObject): readonly (ServerImage | undefined)[] {
-  const { spec = {}, status } = application;
-  if (!isPostgresCluster(application))
-    return itemsAt(spec, 'template', 'spec', 'containers').map((one) =>
-      serverImage(textAt(one, 'image') ?? ''),
-    );
-  const major = valueAt(spec, ['imageCatalogRef', 'major']);
-  if (typeof major === 'number') return [{ image: `PostgreSQL ${major}`, engine: 'postgres', major }];
-  // CloudNativePG requires a tag that starts with the version, whatever the image's name is.
-  const image = textAt(spec, 'imageName') ?? textAt(status, 'image') ?? 'PostgreSQL';
-  return [
-    { image, engine: 'postgres', major: serverImage(image.replace(/^(.*\/)?[^:@]*/, 'postgres'))?.major },
-  ];
-}
+export const STANDARD_PORTS: Readonly<Partial<Record<Protocol, number>>> = {
+  postgres: 5432,
+  mysql: 3306,
+  redis: 6379,
+};

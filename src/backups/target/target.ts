@@ -1,11 +1,16 @@
 import { SHIPPED_FORMATS, shippedFormat } from '#backups/formats.ts';
 import type { Parameters } from '#backups/parameters.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { type Address, addressOf } from './address.ts';
 import { capacityOf, memoryOf } from './capacity.ts';
-import { clusterSecret, isPostgresCluster } from './cloudnative-pg.ts';
-import { engineOf } from './engine.ts';
-import { type WorkloadLogin, workloadLogin } from './login.ts';
+import { engineOf, protocolOf, STANDARD_PORTS } from './engine.ts';
+import { environmentItem, loginTable } from './login-table.ts';
+import { type LoginSource, loginsFor } from './logins.ts';
+import { clusterSecret, isPostgresCluster } from './operators/cloudnative-pg.ts';
+import { operatedServer } from './operators/index.ts';
+import { managerDatabase } from './server.ts';
+import type { KeySource, WorkloadLogin } from './variables.ts';
+import { importedSecrets, workloadLogins } from './workload-login.ts';
 
 /** The parameters with which a Plan says how to log in. */
 export const CONNECTION_PARAMETERS: readonly string[] = ['secret', 'passwordKey', 'user', 'service', 'port'];
@@ -16,39 +21,86 @@ export interface TargetSource {
   readonly strategyName: string;
   /** The PersistentVolumeClaims of the namespace, if they were read. */
   readonly claims?: readonly KubeObject[] | undefined;
+  /** The Services of the namespace, if they were read. */
+  readonly services?: readonly KubeObject[] | undefined;
 }
 
-/** A Plan that names a Secret never falls back to another. */
-function workloadFields(login: WorkloadLogin | undefined, { secret }: Parameters): JsonObject {
-  if (login === undefined || (secret && secret !== login.secret)) return {};
+/** How a pod finds an application's server and logs in. */
+export interface Connection extends LoginSource {
+  readonly address: Address;
+  /** The optional Secret with the whole connection. */
+  readonly backupSecret: string | undefined;
+}
+
+function passwordKeyOf({ password, isDeclared }: WorkloadLogin): KeySource | undefined {
+  const [source] = password;
+  return isDeclared && source?.kind === 'Secret' ? source : undefined;
+}
+
+export function connectionOf({
+  application,
+  parameters,
+  strategyName,
+  services = [],
+}: TargetSource): Connection {
+  const { name } = application.metadata;
+  const { engine, isShipped } = engineOf(strategyName, parameters, 'dump');
+  const protocol = protocolOf(engine);
+  const operated = operatedServer(application);
+  const stated = operated?.logins ?? workloadLogins(application, protocol, !isShipped);
+  const declared = stated.map(passwordKeyOf).find(Boolean);
+  const imported = protocol === 'other' && isShipped ? [] : importedSecrets(application, protocol);
+  const used = operated?.secret ?? declared?.name ?? imported[0];
+  // A Plan that names a Secret never falls back to another.
+  const named = parameters['secret'];
+  const format = SHIPPED_FORMATS.includes(parameters['format'] ?? '') || shippedFormat(parameters, 'dump');
+  const isStated = CONNECTION_PARAMETERS.some((one) => parameters[one] !== undefined);
   return {
-    WorkloadSecret: login.secret,
-    WorkloadPasswordKey: login.passwordKey ?? null,
-    WorkloadUser: isObject(login.user) ? { ...login.user, name: 'WORKLOAD_USER' } : null,
+    // A class's own commands choose their default user, whatever their image is.
+    protocol: parameters['dump'] && !format ? 'other' : protocol,
+    parameters,
+    stated,
+    secret: named || (isPostgresCluster(application) ? clusterSecret(application) : name),
+    workloadSecret: named && named !== used ? undefined : used,
+    backupSecret: isStated || format ? undefined : `${name}-backup`,
+    address: addressOf({ application, protocol, parameters, services }),
+  };
+}
+
+/** The workload's first login, for strategies that choose the keys themselves. */
+function workloadFields({ stated, workloadSecret }: Connection): JsonObject {
+  if (workloadSecret === undefined) return {};
+  const declared = stated.find(passwordKeyOf);
+  const [user] = (declared ?? stated.find((one) => one.user.length > 0))?.user ?? [];
+  return {
+    WorkloadSecret: workloadSecret,
+    WorkloadPasswordKey: (declared && passwordKeyOf(declared)?.key) ?? null,
+    WorkloadUser: user ? environmentItem('WORKLOAD_USER', user) : null,
   };
 }
 
 /** Resolves how a pod reaches an application's server. This is the template variable `Target`. */
-export function resolveTarget({
-  application,
-  parameters,
-  strategyName,
-  claims = [],
-}: TargetSource): JsonObject {
-  const { name } = application.metadata;
-  const isCluster = isPostgresCluster(application);
-  const format =
-    SHIPPED_FORMATS.find((one) => one === parameters['format']) ?? shippedFormat(parameters, 'dump');
-  const engine = engineOf(strategyName, parameters, 'dump');
-  const isStated = CONNECTION_PARAMETERS.some((one) => parameters[one] !== undefined);
-  const headless = textMember(application.spec, 'serviceName');
+export function resolveTarget(source: TargetSource): JsonObject {
+  const { application, claims = [] } = source;
+  const connection = connectionOf(source);
+  const { address, protocol, secret, workloadSecret, backupSecret } = connection;
+  const logins = loginTable(loginsFor(connection), [secret, workloadSecret]);
+  // The commands of an unknown database have their own default port.
+  const hasPort = STANDARD_PORTS[protocol] !== undefined;
   const { data, log } = capacityOf(application, claims);
   return {
-    BackupSecret: isStated || format ? null : `${name}-backup`,
-    Secret: parameters['secret'] || (isCluster ? clusterSecret(application) : name),
-    ...workloadFields(workloadLogin(application, engine), parameters),
-    Service: isCluster ? `${name}-rw` : name,
-    FirstPod: headless && headless !== name ? `${name}-0.${headless}` : null,
+    BackupSecret: backupSecret ?? null,
+    Secret: secret,
+    ...workloadFields(connection),
+    Logins: logins.text,
+    LoginVariables: logins.variables,
+    Service: address.service,
+    Port: hasPort ? (address.port ?? null) : null,
+    FirstPod: address.firstPod ?? null,
+    Pods: address.pods ?? [],
+    PodPort: address.podPort ?? null,
+    Candidates: address.candidates ?? [],
+    ManagerDatabase: managerDatabase(application) ?? null,
     CapacityBytes: data ?? null,
     LogCapacityBytes: log ?? null,
     MemoryBytes: memoryOf(application) ?? null,

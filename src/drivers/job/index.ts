@@ -34,7 +34,8 @@ import { DRIVER_ID } from './resources.ts';
 import { evaluateRestoreJob } from './restore-order.ts';
 import { hintedBackup } from './restore-test.ts';
 import { needsJobPods, planRunning } from './running.ts';
-import { applicationReference, claimReads, type OrderEvaluation, planStart } from './start.ts';
+import { applicationReference, type OrderEvaluation, planStart } from './start.ts';
+import { targetReads } from './target-reads.ts';
 
 function evaluateOrders(input: DriverInput): readonly OrderEvaluation[] {
   const { observed } = input;
@@ -75,7 +76,7 @@ function wants(input: DriverInput): Wants {
     labelled: [
       ...backups.first,
       ...startingIn(starts).flatMap((namespace) => finishedJobReads(namespace, input)),
-      ...starts.flatMap(claimReads),
+      ...starts.flatMap(targetReads),
       ...running.filter((one) => needsJobPods(one, input)).map(({ order }) => podsOf(order)),
     ],
     followUp: (live) => [

@@ -10,10 +10,8 @@ import {
 import { backupsIn, planNameOf, readyBackups } from '#backups/plan-backups.ts';
 import { type Application, referenceText, type TypedReference } from '#backups/reference.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
-import { CLAIM } from '#core/kind/backup-rules.ts';
 import type {
   DriverInput,
-  LabelledReference,
   LiveReference,
   OrderFact,
   OrderInput,
@@ -22,7 +20,6 @@ import type {
 } from '#core/kind/driver.ts';
 import { orderCreate } from '#core/kind/order-parts.ts';
 import { nameTakenFinding } from '#core/kind/slot-outcome.ts';
-import { objectsIfRead } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -55,6 +52,7 @@ import {
   statusSteps,
 } from './status.ts';
 import { type JobBackupStrategySpec, readStrategy } from './strategy.ts';
+import { targetSourceOf } from './target-reads.ts';
 
 /** The result of evaluating an order before any live reads. A plan is already final. */
 export type OrderEvaluation = OrderPlan | StartableOrder | RunningOrder;
@@ -197,13 +195,6 @@ export function applicationReference({ order, application }: ResolvedOrder): Liv
   return { group, kind, namespace: order.namespace, name };
 }
 
-/** Requests the claims for a restore that uses the capacity. It starts even if they cannot be read. */
-export function claimReads({ order, restore, strategy }: StartableOrder): readonly LabelledReference[] {
-  return restore && JSON.stringify(strategy).includes('Target.CapacityBytes')
-    ? [{ type: CLAIM, namespace: order.namespace, labels: {} }]
-    : [];
-}
-
 /** Sets the phase to Running, creates the Job, then records that the Job exists. */
 function startSteps(order: Order, job: KubeObject): readonly OrderStep[] {
   const { jobName } = order;
@@ -242,7 +233,7 @@ function isManualBackup({ kindInfo, object }: Order): boolean {
 }
 
 export function planStart(start: StartableOrder, { live, render, referents }: OrderInput): OrderPlan {
-  const { order, application, facts, strategyRef, strategy, parameters, backup } = start;
+  const { order, application, facts, strategyRef, strategy, backup } = start;
   const found = live.object(applicationReference(start));
   switch (found.state) {
     case 'failed':
@@ -259,16 +250,9 @@ export function planStart(start: StartableOrder, { live, render, referents }: Or
   if (render === undefined) return planUnreadable(order, 'the template engine is not loaded', facts);
   const overrides = start.restore?.overrides;
   const previous = previousBackup(order, referents);
-  const claims = claimReads(start).map(live.labelled);
-  const context = templateContext(order, {
-    strategyName: strategyRef.name,
-    claims: claims.flatMap(objectsIfRead),
-    application: found.object,
-    parameters,
-    overrides,
-    backup,
-    previous,
-  });
+  const target = targetSourceOf(start, found.object, live);
+  const { parameters } = target;
+  const context = templateContext(order, { ...target, overrides, backup, previous });
   const built = buildJob({ order, strategyRef, strategy, parameters, render: render(context) });
   if (!built.ok)
     return planFailure(order, `JobBackupStrategy ${strategyRef.name}: ${built.problem}`, { facts });

@@ -3,7 +3,8 @@ import { annotatedParameters, type Parameters } from '#backups/parameters.ts';
 import { planSettings } from '#backups/plan-settings.ts';
 import { APPLICATION_GROUP, type Application, applicationOf, looseReference } from '#backups/reference.ts';
 import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
-import { databasesBeyondSecret, POSTGRES_DATABASE } from '#backups/target/cloudnative-pg.ts';
+import { databasesBeyondSecret, POSTGRES_DATABASE } from '#backups/target/operators/cloudnative-pg.ts';
+import { operatorOwner } from '#backups/target/operators/index.ts';
 import {
   type BackupCaveat,
   type BackupRules,
@@ -11,6 +12,7 @@ import {
   type Inventory,
   KEEP_ALL,
   keyIn,
+  STATEFUL_SET,
 } from '#core/kind/backup-rules.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -19,11 +21,11 @@ import { memberAt } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
 import { backupRulesOf } from '#operators/references/declaration.ts';
 
-/** Whether the object has the labels that Cozystack sets on the objects of this application. */
-function belongsTo(
-  { metadata: { labels = {} } }: KubeObject,
-  { apiGroup, kind, name }: Application,
-): boolean {
+/** Whether Cozystack or a database operator has made the object for this application. */
+function belongsTo(object: KubeObject, { apiGroup, kind, name }: Application): boolean {
+  const owner = object.kind === STATEFUL_SET.kind ? operatorOwner(object) : undefined;
+  if (owner?.group === apiGroup && owner.kind === kind) return owner.name === name;
+  const { labels = {} } = object.metadata;
   const label = (field: string): string | undefined => labels[`${APPLICATION_GROUP}/application.${field}`];
   return label('group') === apiGroup && label('kind') === kind && label('name') === name;
 }

@@ -4,12 +4,13 @@ import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
 import { locate, PATH, UNPRIVILEGED } from './services.ts';
 
+type KeyRef = { name: string; key: string };
 interface Container {
   name: string;
   image: string;
   command: string[];
   args?: string[];
-  env?: { name: string; value?: string; valueFrom?: { secretKeyRef: { name: string; key: string } } }[];
+  env?: { name: string; value?: string; valueFrom?: { secretKeyRef?: KeyRef; configMapKeyRef?: KeyRef } }[];
   envFrom?: { prefix?: string; secretRef: { name: string; optional?: boolean } }[];
   volumeMounts?: { name: string; mountPath: string; readOnly?: boolean }[];
   securityContext?: { readOnlyRootFilesystem?: boolean };
@@ -28,6 +29,7 @@ export type PodSpec = {
   /** The pod's annotations, for the downward API. */
   annotations?: Record<string, string>;
 };
+/** The data of each Secret by its name, and of each ConfigMap by `configmap/NAME`. */
 export type Secrets = Record<string, Record<string, string>>;
 /** The directory of each PersistentVolumeClaim. Any user must be able to write to it. */
 export type Claims = Record<string, string>;
@@ -38,15 +40,18 @@ export interface Image {
   readonly path?: string;
   /** Default: true. The rclone image never has an entry for the pod's user. */
   readonly hasPasswdEntry?: boolean;
+  /** A file that replaces /etc/hosts. */
+  readonly hosts?: string;
   /** Kills all processes of the container. */
   readonly signal?: AbortSignal;
 }
 
-/** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD [READ_ONLY...] -- COMMAND... */
+/** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD HOSTS [READ_ONLY...] -- COMMAND... */
 const MOUNT = `
   mount --rbind "$1" "$1"
   [ -z "$2" ] || mount --bind "$2" /etc/passwd
-  shift 2
+  [ -z "$3" ] || mount --bind "$3" /etc/hosts
+  shift 3
   while [ "$1" != -- ]; do
     [ "$1" = / ] || mount --bind "$1" "$1"
     mount -o remount,bind,ro "$1"
@@ -55,9 +60,9 @@ const MOUNT = `
   shift
   cd "$PWD"
   exec "$@"`;
-const isolated = (passwd: string, readOnly: string[]) => [
+const isolated = (passwd: string, readOnly: string[], hosts = '') => [
   ...['unshare', '--mount', '--propagation', 'private', 'sh', '-ec', MOUNT, 'mount'],
-  ...[tmpdir(), passwd, ...readOnly, '--'],
+  ...[tmpdir(), passwd, hosts, ...readOnly, '--'],
 ];
 
 /** Whether containers get their own mounts, which needs root. Otherwise they see the host's files as they are. */
@@ -132,7 +137,8 @@ function withEnv(
   mounts: Mounts,
 ) {
   for (const { name, value = '', valueFrom } of env) {
-    const ref = valueFrom?.secretKeyRef;
+    const { secretKeyRef, configMapKeyRef: inMap } = valueFrom ?? {};
+    const ref = inMap ? { ...inMap, name: `configmap/${inMap.name}` } : secretKeyRef;
     const mount = mounts.find(({ mountPath }) => mountPath === value);
     const text = ref ? secrets[ref.name]?.[ref.key] : (mount?.directory ?? expand(value, variables));
     if (text !== undefined) variables[name] = text;
@@ -160,7 +166,7 @@ async function runContainer(
     : image;
   const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
   if (container.securityContext?.readOnlyRootFilesystem) readOnly.push('/');
-  const mounting = HAS_MOUNTS ? isolated(hasPasswdEntry ? '' : '/dev/null', readOnly) : [];
+  const mounting = HAS_MOUNTS ? isolated(hasPasswdEntry ? '' : '/dev/null', readOnly, image.hosts) : [];
   const child = execa('env', [...mounting, ...UNPRIVILEGED, 'env', `PATH=${path}`, ...words], {
     cwd: join(root, 'work'),
     env: { PATH, HOME: hasPasswdEntry ? root : '/', TERMINATION_LOG: log, ...variables },

@@ -57,8 +57,12 @@ function backupsSchema(): object {
     activeDeadlineSeconds: { type: 'integer', minimum: 1 },
   });
   const type = { enum: Object.keys(CLASS_TYPES) };
+  const defaultVersion = { type: ['string', 'integer'] };
   const backupClass = {
-    ...fields({ enabled: boolean, type, image: string, parameters: strings, pods }, ['type', 'image']),
+    ...fields({ enabled: boolean, type, image: string, defaultVersion, parameters: strings, pods }, [
+      'type',
+      'image',
+    ]),
     // Like `enabled: false`, null and false remove a class.
     type: ['object', 'null', 'boolean'],
     not: { const: true },

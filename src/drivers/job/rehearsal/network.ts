@@ -1,47 +1,67 @@
 /** Whether a backup's pod would reach its application. The Secret can name another host, so these are only doubts. */
 
 import { readLabelSelector } from '#api/label-selector.ts';
-import { type Engine, engineOf } from '#backups/target/engine.ts';
+import { engineOf, STANDARD_PORTS } from '#backups/target/engine.ts';
+import { isHeadless, podLabels, reachOf, servicePorts, serviceSelector } from '#backups/target/routes.ts';
+import type { Connection, TargetSource } from '#backups/target/target.ts';
 import type { Live } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
-import { textMembers } from '#core/object/canonical.ts';
+import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { type ResourceType, resourceType } from '#core/object/resource.ts';
-import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { resourceType } from '#core/object/resource.ts';
+import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
+import { listed } from '#core/text/plural.ts';
 import type { StartableOrder } from '#drivers/job/start.ts';
-import { ANNOTATION, usesScripts } from './script-rules.ts';
+import { ANNOTATION, NAME_THE_SERVICE, usesScripts } from './script-rules.ts';
 
-const SERVICE = resourceType('', 'v1', 'Service', 'services');
 const NETWORK_POLICY = resourceType('networking.k8s.io', 'v1', 'NetworkPolicy', 'networkpolicies');
-const PORTS: Partial<Record<Engine, number>> = { postgres: 5432, redis: 6379, mariadb: 3306, mysql: 3306 };
 
-function podLabels({ spec = {} }: KubeObject): Readonly<Record<string, string>> {
-  return textMembers(valueAt(spec, ['template', 'metadata', 'labels']));
+function namesOf(services: readonly KubeObject[]): string {
+  return listed(services.map(({ metadata }) => metadata.name).sort(compareText), 8);
 }
 
-function serviceDoubt(
-  { metadata, spec }: KubeObject,
+function selectorDoubt(
+  service: KubeObject,
   application: KubeObject,
-  port: number,
+  services: readonly KubeObject[],
 ): StartProblem | undefined {
+  const selector = Object.entries(serviceSelector(service));
+  if (selector.length === 0 || reachOf(service, application) !== undefined) return undefined;
+  // Operators add labels to the pods later, so only a label of the template can contradict.
   const labels = podLabels(application);
-  const selector = Object.entries(textMembers(memberAt(spec, 'selector')));
-  // Operators add labels such as a role to the pods later.
   const known = selector.filter(([key]) => key in labels);
-  const isByPod = selector.some(([key]) => key.endsWith('/pod-name'));
-  if (
-    known.some(([key, value]) => labels[key] !== value) ||
-    (known.length === 0 && selector.length > 0 && !isByPod)
-  ) {
-    const what = `Service ${metadata.name} does not select the pods of ${application.kind} ${application.metadata.name}`;
-    const fix = `unless it is a proxy, correct its selector or ${ANNOTATION}service`;
-    return { effect: 'doubt', what, fix };
-  }
-  const ports = itemsAt(spec, 'ports').map((one) => memberAt(one, 'port'));
-  if (ports.length === 0 || ports.includes(port) || textAt(spec, 'clusterIP') === 'None') return undefined;
+  if (known.length > 0 && known.every(([key, value]) => labels[key] === value)) return undefined;
+  const what = `Service ${service.metadata.name} does not select the pods of ${application.kind} ${application.metadata.name}`;
+  const selecting = services.filter((one) => reachOf(one, application) !== undefined);
+  const fix =
+    selecting.length > 0
+      ? `unless it is a proxy, set ${ANNOTATION}service to one that does: ${namesOf(selecting)}`
+      : `unless it is a proxy, correct its selector or ${ANNOTATION}service`;
+  return { effect: 'doubt', what, fix };
+}
+
+function portDoubt(service: KubeObject, port: number): StartProblem | undefined {
+  const ports = servicePorts(service);
+  if (ports.length === 0 || ports.includes(port) || isHeadless(service)) return undefined;
   const fix = `unless the Secret has the port, set ${ANNOTATION}port to ${ports.join(' or ')}`;
-  return { effect: 'doubt', what: `Service ${metadata.name} has no port ${port}`, fix };
+  return { effect: 'doubt', what: `Service ${service.metadata.name} has no port ${port}`, fix };
+}
+
+function addressDoubt(
+  { address, parameters, protocol }: Connection,
+  application: KubeObject,
+  services: readonly KubeObject[],
+): StartProblem | undefined {
+  if (address.candidates) {
+    const what = `the Services ${listed(address.candidates, 8)} select the pods of ${application.kind} ${application.metadata.name}, but may lead to different servers`;
+    return { effect: 'doubt', what, fix: `unless the Secret has the host, ${NAME_THE_SERVICE}` };
+  }
+  const name = parameters['service'] || address.service;
+  const service = services.find(({ metadata }) => metadata.name === name);
+  if (service === undefined) return undefined;
+  const port = Number(parameters['port'] || address.port || STANDARD_PORTS[protocol]);
+  return selectorDoubt(service, application, services) ?? portDoubt(service, port);
 }
 
 function selects(holder: Json | undefined, workload: KubeObject): boolean {
@@ -73,21 +93,18 @@ function policyDoubt(
 
 export function networkDoubts(
   start: StartableOrder,
-  application: KubeObject,
+  { application, services = [] }: TargetSource,
+  connection: Connection,
   job: KubeObject,
   { labelled }: Live,
 ): readonly StartProblem[] {
-  const { parameters, strategyRef } = start;
-  const { engine, isShipped } = engineOf(strategyRef.name, parameters, 'dump');
-  const port = engine && PORTS[engine];
-  if (!usesScripts(start) || !isShipped || !port || !memberAt(application.spec, 'template')) return [];
-  const { name, namespace = '' } = application.metadata;
-  const all = (type: ResourceType): readonly KubeObject[] =>
-    objectsIfRead(labelled({ type, namespace, labels: {} }));
-  const service = all(SERVICE).find(({ metadata }) => metadata.name === (parameters['service'] || name));
-  const policies = all(NETWORK_POLICY);
+  const { isShipped } = engineOf(start.strategyRef.name, start.parameters, 'dump');
+  const hasServer = isShipped && connection.protocol !== 'other';
+  if (!usesScripts(start) || !hasServer || !memberAt(application.spec, 'template')) return [];
+  const { namespace = '' } = application.metadata;
+  const policies = objectsIfRead(labelled({ type: NETWORK_POLICY, namespace, labels: {} }));
   return [
-    service && serviceDoubt(service, application, Number(parameters['port'] || port)),
+    addressDoubt(connection, application, services),
     policyDoubt(policies, 'Ingress', application, job),
     policyDoubt(policies, 'Egress', job, application),
   ].filter((one) => one !== undefined);

@@ -10,6 +10,7 @@ import {
   unmatchedApplication,
 } from '#backups/backup-class.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+import { connectionOf } from '#backups/target/target.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
@@ -24,6 +25,7 @@ import { listed } from '#core/text/plural.ts';
 import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
 import { containersOf } from '#drivers/job/pod-settings.ts';
 import { applicationReference, planStart, type StartableOrder } from '#drivers/job/start.ts';
+import { targetSourceOf } from '#drivers/job/target-reads.ts';
 import { networkDoubts } from './network.ts';
 import { BAD_PARAMETER, scriptNeeds, scriptProblems } from './script-rules.ts';
 
@@ -98,14 +100,16 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     ...(isUnknown ? [] : problemsOf(work, application ? {} : absent)),
   ];
   if (job && problems.length === 0) problems.push(...rejectionsOf(job, input.live));
-  const doubts =
-    job && application
-      ? [...networkDoubts(start, application, job, input.live), ...misplacedSettings(application)]
-      : [];
+  if (application === undefined) return { job, problems, needs: [] };
+  const target = targetSourceOf(start, application, input.live);
+  const connection = connectionOf(target);
+  const doubts = job
+    ? [...networkDoubts(start, target, connection, job, input.live), ...misplacedSettings(application)]
+    : [];
   return {
     job,
     problems: [...problems, ...doubts],
-    needs: application && problems.length === 0 ? scriptNeeds(start, application) : [],
+    needs: problems.length === 0 ? scriptNeeds(start, application, connection) : [],
   };
 }
 

@@ -2,16 +2,20 @@
 
 import { BUCKET_SYNTAX } from '#backups/bucket.ts';
 import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
-import { type Engine, engineOf, serverImage, serversOf } from '#backups/target/engine.ts';
-import { resolveTarget } from '#backups/target/target.ts';
+import { engineOf } from '#backups/target/engine.ts';
+import { operatorOwner } from '#backups/target/operators/index.ts';
+import type { Connection } from '#backups/target/target.ts';
+import type { WorkloadLogin } from '#backups/target/variables.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
 import type { Need, StartProblem } from '#core/run/start-problem.ts';
 import type { StartableOrder } from '#drivers/job/start.ts';
+import { imageProblems } from './image-rules.ts';
 
 export const ANNOTATION = ANNOTATION_PREFIX + PARAMETER_KEY;
+export const NAME_THE_SERVICE = `name the server's Service in the annotation ${ANNOTATION}service`;
 export const BAD_PARAMETER = {
   effect: 'fails',
   code: 'InvalidField',
@@ -65,38 +69,6 @@ function fileProblems(
   return [{ ...BAD_PARAMETER, effect: 'doubt', what, fix: `did you mean ${path.slice(mount.length)}?` }];
 }
 
-/** Compares the class with the server's image. An image that is not recognised fits. */
-function imageProblems(
-  { order, parameters }: StartableOrder,
-  engine: Engine,
-  application: KubeObject,
-): readonly StartProblem[] {
-  const servers = serversOf(application);
-  const server = servers.find((one) => one?.engine === engine) ?? servers[0];
-  if (server === undefined) return [];
-  const own = serverImage(parameters['image'] ?? '');
-  const name = `BackupClass ${textAt(order.object.spec, 'backupClassName')}`;
-  const runs = `${application.kind} ${application.metadata.name} runs ${server.image}`;
-  const path = ['spec', 'backupClassName'];
-  if (server.engine !== engine) {
-    // MariaDB's programs can dump MySQL, and another container may be the server.
-    const mayWork =
-      (engine === 'mariadb' && server.engine === 'mysql') ||
-      (servers.length > 1 && application.kind === 'Deployment');
-    const fix = `use a class for ${server.engine}`;
-    return [
-      { effect: mayWork ? 'doubt' : 'fails', path, what: `${name} is for ${engine}, but ${runs}`, fix },
-    ];
-  }
-  if (!own?.major || !server.major || own.major === server.major || !['postgres', 'redis'].includes(engine))
-    return [];
-  const isTooOld = engine === 'postgres' && own.major < server.major;
-  const result = isTooOld ? 'cannot dump it' : 'may make Backups that it cannot restore';
-  const what = `${runs}, and ${name} with ${own.image} ${result}`;
-  const fix = `use a class with the server's version ${server.major}`;
-  return [{ effect: isTooOld ? 'fails' : 'doubt', path, what, fix }];
-}
-
 export function scriptProblems(
   start: StartableOrder,
   application: KubeObject | undefined,
@@ -120,29 +92,58 @@ export function scriptProblems(
   return [...problems, ...imageProblems(start, engine, application)];
 }
 
+/** The Secrets of which one must exist. Empty if the workload itself has a login, or if none is needed. */
+function loginSecrets({
+  secret,
+  workloadSecret,
+  backupSecret,
+  stated,
+  parameters,
+}: Connection): readonly string[] {
+  const needsNone = ({ password }: WorkloadLogin): boolean =>
+    password.length === 0 || password.some(({ kind }) => kind !== 'Secret');
+  if (!parameters['secret'] && stated.some((one) => one.isDeclared && needsNone(one))) return [];
+  const sources = parameters['secret'] ? [] : stated.flatMap(({ password }) => password);
+  const others = sources.flatMap((one) => (one.kind === 'Secret' ? one.name : []));
+  return [...new Set([workloadSecret, ...others, secret, backupSecret].filter((one) => one !== undefined))];
+}
+
+function secretFix(application: KubeObject): string {
+  const owner = operatorOwner(application);
+  const annotation = `name the Secret with the password in the annotation ${ANNOTATION}secret`;
+  if (owner === undefined) return annotation;
+  return `set spec.applicationRef to the ${owner.kind} ${owner.name} of ${owner.group}, or ${annotation}`;
+}
+
 /** The pod mounts its Secrets as optional, so that the scripts can choose among them. */
-export function scriptNeeds(start: StartableOrder, application: KubeObject): readonly Need[] {
+export function scriptNeeds(
+  start: StartableOrder,
+  application: KubeObject,
+  connection: Connection,
+): readonly Need[] {
   if (!usesScripts(start)) return [];
   const { parameters, strategyRef } = start;
   const { secret, service, encryptionSecret } = parameters;
   const { engine, isShipped } = engineOf(strategyRef.name, parameters, 'dump');
-  const target = resolveTarget({ application, parameters, strategyName: strategyRef.name });
-  const namesAt = (...fields: string[]): string[] => [
-    ...new Set(fields.flatMap((field) => textAt(target, field) ?? [])),
-  ];
   const hasServer = isShipped && engine !== 'sqlite';
   const needs: Need[] = [];
   if (encryptionSecret)
     needs.push({ kind: 'Secret', names: [encryptionSecret], fix: 'create it with the key PASSPHRASE' });
-  if (secret || (hasServer && engine !== 'redis' && !parameters[JOB_PARAMETER]?.includes('PASSWORD'))) {
-    const fix = `name the Secret with the password in the annotation ${ANNOTATION}secret`;
-    needs.push({ kind: 'Secret', names: namesAt('WorkloadSecret', 'Secret', 'BackupSecret'), fix });
-  }
-  const fix = `name the server's Service in the annotation ${ANNOTATION}service`;
-  if (service) needs.push({ kind: 'Service', names: [service], fix });
-  else if (hasServer) {
-    const names = namesAt('Service', 'FirstPod').map((name) => name.replace(/^.*\./, ''));
-    needs.push({ kind: 'Service', names, effect: 'doubt', fix: `unless the Secret has the host, ${fix}` });
+  const secrets = loginSecrets(connection);
+  const needsPassword = hasServer && engine !== 'redis' && !parameters[JOB_PARAMETER]?.includes('PASSWORD');
+  if (secrets.length > 0 && (secret || needsPassword))
+    needs.push({ kind: 'Secret', names: secrets, fix: secretFix(application) });
+  const { address } = connection;
+  if (service) needs.push({ kind: 'Service', names: [service], fix: NAME_THE_SERVICE });
+  else if (hasServer && !address.candidates) {
+    const hosts = [address.service, address.firstPod].filter((one) => one !== undefined);
+    const names = hosts.map((host) => host.replace(/^.*\./, ''));
+    needs.push({
+      kind: 'Service',
+      names,
+      effect: 'doubt',
+      fix: `unless the Secret has the host, ${NAME_THE_SERVICE}`,
+    });
   }
   return needs;
 }

@@ -60,9 +60,12 @@ function walk(value: Json, path: FieldPath, rendering: Rendering): Json | undefi
   if (typeof value !== 'object' || value === null) return value;
   if (path.length > MAX_DEPTH) return fail(rendering, path, `nested more than ${MAX_DEPTH} levels deep`);
   if (!isObject(value))
-    return value
-      .map((item, index) => walk(item, [...path, index], rendering))
-      .filter((one) => one !== undefined);
+    return value.flatMap((item, index) => {
+      const made = walk(item, [...path, index], rendering);
+      if (made === undefined) return [];
+      // A `$json` item that renders to a list adds each of its items.
+      return isObject(item) && Array.isArray(made) ? made : [made];
+    });
   const template = jsonTemplateOf(value);
   if (template !== undefined) {
     const text = String(renderText(template, path, rendering)).trim();

@@ -1,7 +1,10 @@
 import type { Parameters } from '#backups/parameters.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import { parseImage, type ServerImage, versionIn } from '#backups/target/server-image.ts';
+import { bytesAt, requestOf } from '#backups/target/sizes.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
-import { memberAt, textAt } from '#core/object/value-at.ts';
+import { memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import type { Operator } from './operator.ts';
 
 export const POSTGRES_DATABASE = { group: 'postgresql.cnpg.io', kind: 'Database' } as const;
 
@@ -24,6 +27,33 @@ export function clusterSecret(cluster: KubeObject): string {
     ? textAt(spec, 'superuserSecret', 'name') || `${metadata.name}-superuser`
     : (bootstrapped(cluster, 'secret', 'name') ?? `${metadata.name}-app`);
 }
+
+function imageOf({ spec, status }: KubeObject): ServerImage {
+  const major = valueAt(spec, ['imageCatalogRef', 'major']);
+  if (typeof major === 'number')
+    return { image: `PostgreSQL ${major}`, engine: 'postgres', version: `${major}` };
+  // CloudNativePG requires a tag that starts with the version, whatever the image's name is.
+  const image = textAt(spec, 'imageName') ?? textAt(status, 'image') ?? 'PostgreSQL';
+  return { image, engine: 'postgres', version: versionIn(parseImage(image).tag, 'postgres') };
+}
+
+function volumeSize(storage: Json | undefined): number | undefined {
+  return bytesAt(storage, 'size') ?? requestOf(memberAt(storage, 'pvcTemplate'));
+}
+
+export const CLOUDNATIVE_PG: Operator = {
+  group: POSTGRES_DATABASE.group,
+  kind: 'Cluster',
+  server: (cluster) => ({
+    image: imageOf(cluster),
+    service: `${cluster.metadata.name}-rw`,
+    secret: clusterSecret(cluster),
+    capacity: {
+      data: volumeSize(memberAt(cluster.spec, 'storage')),
+      log: volumeSize(memberAt(cluster.spec, 'walStorage')),
+    },
+  }),
+};
 
 /** The declared databases that a Plan leaves out unintentionally, because the owner's Secret names only its own. */
 export function databasesBeyondSecret(

@@ -1,0 +1,55 @@
+/** Finds the database server in an application. */
+
+import type { KubeObject } from '#core/object/object.ts';
+import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { engineIn, type Protocol, protocolOf } from './engine.ts';
+import { operatedServer } from './operators/index.ts';
+import { type ServerImage, serverImage, versionIn } from './server-image.ts';
+import { type PodContainer, textOf } from './variables.ts';
+
+export function containersIn({ spec }: KubeObject): readonly PodContainer[] {
+  const pod = valueAt(spec, ['template', 'spec']);
+  return itemsAt(pod, 'containers').map((container) => ({ container, pod }));
+}
+
+const imageOf = ({ container }: PodContainer): ServerImage | undefined =>
+  serverImage(textAt(container, 'image') ?? '');
+
+/** The first container with a server's image for this protocol, or else the first container. */
+export function serverContainer(application: KubeObject, protocol: Protocol): PodContainer | undefined {
+  const containers = containersIn(application);
+  const recognised = containers.find((one) => {
+    const image = imageOf(one);
+    return image !== undefined && protocolOf(image.engine) === protocol;
+  });
+  return recognised ?? containers[0];
+}
+
+/** A chart that uses the tag `latest` or a digest still labels its pods with the server's version. */
+function labelledVersion({ spec }: KubeObject, { engine }: ServerImage): string | undefined {
+  const label = (name: string): string =>
+    textAt(spec, 'template', 'metadata', 'labels', `app.kubernetes.io/${name}`) ?? '';
+  // The label of a chart that only includes a database has the version of its own application.
+  return engineIn(label('name')) === engine ? versionIn(label('version'), engine) : undefined;
+}
+
+function serverIn(within: PodContainer, application: KubeObject): ServerImage | undefined {
+  const server = imageOf(within);
+  if (server === undefined) return undefined;
+  // Spilo's images have several versions of PostgreSQL, and this variable selects one.
+  const selected = versionIn(textOf('PGVERSION', within) ?? '', server.engine);
+  return { ...server, version: selected ?? server.version ?? labelledVersion(application, server) };
+}
+
+/** The database in which repmgr keeps the state of a server's replicas. Restoring an older state would mislead it. */
+export function managerDatabase(application: KubeObject): string | undefined {
+  const server = serverContainer(application, 'postgres');
+  return server && textOf('REPMGR_DATABASE', server);
+}
+
+/** The server in each of an application's containers, if it is recognised. */
+export function serversOf(application: KubeObject): readonly (ServerImage | undefined)[] {
+  const operated = operatedServer(application);
+  if (operated) return [operated.image];
+  return containersIn(application).map((one) => serverIn(one, application));
+}

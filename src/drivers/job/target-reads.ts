@@ -1,0 +1,66 @@
+/** The objects beside an application that decide how a pod reaches its server. */
+
+import type { Parameters } from '#backups/parameters.ts';
+import { SERVICE } from '#backups/target/address.ts';
+import { withServerImage } from '#backups/target/class-image.ts';
+import { engineOf } from '#backups/target/engine.ts';
+import type { TargetSource } from '#backups/target/target.ts';
+import { CLAIM } from '#core/kind/backup-rules.ts';
+import type { LabelledReference, Live } from '#core/kind/driver.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
+import { memoized } from '#core/object/memoized.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { Order } from './order.ts';
+import type { JobBackupStrategySpec } from './strategy.ts';
+
+interface Start {
+  readonly order: Order;
+  readonly strategyRef: { readonly name: string };
+  readonly strategy: JobBackupStrategySpec;
+  readonly parameters: Parameters;
+  readonly restore?: { readonly overrides: Parameters };
+}
+
+const templateTexts = new WeakMap<JobBackupStrategySpec, string>();
+
+function usesVariable(strategy: JobBackupStrategySpec, variable: string): boolean {
+  const text = memoized(templateTexts, strategy, () => JSON.stringify({ ...strategy, scripts: undefined }));
+  return text.includes(variable);
+}
+
+/** Requests the Services, and for a restore the claims, if the strategy uses what they say. */
+export function targetReads({
+  order: { namespace },
+  restore,
+  strategy,
+}: Start): readonly LabelledReference[] {
+  const reads: LabelledReference[] = [];
+  if (usesVariable(strategy, 'Target.Service')) reads.push({ type: SERVICE, namespace, labels: {} });
+  if (restore && usesVariable(strategy, 'Target.CapacityBytes'))
+    reads.push({ type: CLAIM, namespace, labels: {} });
+  return reads;
+}
+
+/** An order's parameters, with the image for this server. An image that a RestoreJob names stays as it is. */
+export function parametersFor(
+  { parameters, restore, strategyRef }: Start,
+  application: KubeObject,
+): Parameters {
+  if (restore?.overrides['image'] !== undefined) return parameters;
+  const { engine } = engineOf(strategyRef.name, parameters, 'dump');
+  return withServerImage(parameters, engine, application);
+}
+
+/** An order starts even if the lists cannot be read, because older roles do not allow them. */
+export function targetSourceOf(start: Start, application: KubeObject, live: Live): TargetSource {
+  const reads = targetReads(start);
+  const objectsOf = (type: LabelledReference['type']): readonly KubeObject[] =>
+    reads.filter((one) => one.type === type).flatMap((one) => objectsIfRead(live.labelled(one)));
+  return {
+    application,
+    parameters: parametersFor(start, application),
+    strategyName: start.strategyRef.name,
+    services: objectsOf(SERVICE),
+    claims: objectsOf(CLAIM),
+  };
+}

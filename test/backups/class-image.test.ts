@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { withServerImage } from '#backups/target/class-image.ts';
+import { engineIn } from '#backups/target/engine.ts';
+import { LAYOUTS } from '#test/support/layouts.ts';
+
+function server(image, { labels = {}, env = [] } = {}) {
+  const containers = [{ image: 'quay.io/example/postgres-exporter:v0.15' }, { image, env }];
+  const template = { metadata: { labels }, spec: { containers } };
+  return { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db' }, spec: { template } };
+}
+const labelled = (name, version) => ({
+  labels: { 'app.kubernetes.io/name': name, 'app.kubernetes.io/version': version },
+});
+const imageFor = (image, application, engine = engineIn(image)) =>
+  withServerImage({ image, imagePattern: image.replace(/\d+(?=\D*$)/, '{version}') }, engine, application)[
+    'image'
+  ];
+
+test.each([
+  ['postgres:18', 'postgres:16.4-alpine', 'postgres:16'],
+  ['postgres:18', 'docker.io/bitnami/postgresql:15.4.0-debian-11-r0', 'postgres:15'],
+  ['postgres:18', 'pgvector/pgvector:0.8.1-pg17', 'postgres:17'],
+  ['postgres:18', 'ghcr.io/immich-app/postgres:14-vectorchord0.4.3', 'postgres:14'],
+  ['postgres:18', 'postgres:17@sha256:0a', 'postgres:17'],
+  ['postgres:18-alpine', 'postgres:16', 'postgres:16-alpine'],
+  ['mirror.example:5000/postgres:18', 'other.example/postgres:16', 'mirror.example:5000/postgres:16'],
+  ['pgvector/pgvector:pg18', 'postgres:16', 'pgvector/pgvector:pg16'],
+  ['redis:8', 'redis:7.0.15', 'redis:7.0'],
+  ['redis:8', 'redis:7-alpine', 'redis:7'],
+  ['valkey/valkey:9', 'docker.io/bitnami/valkey:8.1.3-debian-12-r3', 'valkey/valkey:8.1'],
+  ['postgres:18', 'postgres:latest', 'postgres:18'],
+  ['postgres:18', 'registry.example/postgres:2026.1', 'postgres:18'],
+  ['postgres:18', 'registry.example/database:12', 'postgres:18'],
+  ['redis:8', 'valkey/valkey:9', 'redis:8'],
+])('a class with %s, for a server with %s, runs %s', (image, running, expected) => {
+  expect(imageFor(image, server(running))).toBe(expected);
+});
+
+test.each([
+  [
+    "the label of the database's chart",
+    'postgres:17',
+    server('bitnami/postgresql:latest', labelled('postgresql', '17.6.0')),
+  ],
+  ["the label of an application's chart", 'postgres:18', server('postgres:latest', labelled('wiki', '2.5'))],
+  [
+    'a label that contradicts the tag',
+    'postgres:16',
+    server('postgres:16', labelled('postgresql', '17.6.0')),
+  ],
+  ["Spilo's variable", 'postgres:15', server('spilo-17:4.0', { env: [{ name: 'PGVERSION', value: '15' }] })],
+])('with %s, the class postgres runs %s', (_, expected, application) => {
+  expect(imageFor('postgres:18', application)).toBe(expected);
+});
+
+test('a class without imagePattern keeps its image', () => {
+  const parameters = { image: 'postgres:17' };
+  expect(withServerImage(parameters, 'postgres', server('postgres:16'))).toEqual(parameters);
+});
+
+const FOLLOWING = LAYOUTS.filter(({ truth }) => !['mariadb', 'mysql'].includes(truth.engine));
+
+test.each(FOLLOWING)('the layout $name gets the image of its version', ({ truth, find }) => {
+  const operated = truth.alsoApplications.filter(({ apiGroup }) => apiGroup !== 'apps');
+  for (const reference of [truth.application, ...operated])
+    expect(imageFor(`${truth.engine}:99`, find(reference))).toBe(`${truth.engine}:${truth.version}`);
+});
