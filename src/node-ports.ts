@@ -43,6 +43,7 @@ async function newHolder(): Promise<string> {
 /** The built-in kinds, drivers and stores, on the real file system. Each store is loaded on first use. */
 export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'readStdin'> & SinkPorts {
   return {
+    onLargeList: host.onLargeList,
     kinds: KINDS,
     drivers: DRIVERS,
     forecastRecords: FORECAST_RECORDS,

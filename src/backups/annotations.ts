@@ -34,8 +34,11 @@ export const VERIFY_REQUEST_ANNOTATION = 'minutehand.dev/verify-request';
 export const VERIFICATION_ANNOTATION = 'minutehand.dev/verification';
 /** On a Backup: the uid of its verify or delete Job, and the reason why that Job has no working pod. */
 export const CAUSE_ANNOTATION = 'minutehand.dev/job-cause';
-/** On a Plan: the Backup of the latest manual test, for ticks that list Backups only hourly. */
+/** On a Plan: the Backup of the latest manual test. The `verify` command wrote it up to 0.4.0. */
 export const VERIFY_HINT_ANNOTATION = 'minutehand.dev/last-manual-verify';
+
+/** The label of the Backups that every tick reads, even if there are too many to list. */
+export const ACTIVE_LABEL = 'minutehand.dev/active';
 
 /** On a Backup: the uid of the RestoreJob of this name that used it. */
 export function restoreAnnotation(restoreJob: string): string {

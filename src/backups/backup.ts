@@ -48,6 +48,7 @@ export interface BackupFields
   readonly takenAt: Instant;
   readonly parameters: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
+  readonly labels?: Readonly<Record<string, string>>;
 }
 
 /** Builds a Ready Backup of the Job driver. It has no owner reference, because it must outlive its BackupJob. */
@@ -65,7 +66,7 @@ export function newBackup(fields: BackupFields): KubeObject {
     metadata: {
       name,
       ...(namespace === '' ? {} : { namespace }),
-      labels: { ...labels, [BACKUP_JOB_LABEL]: name },
+      labels: { ...labels, ...fields.labels, [BACKUP_JOB_LABEL]: name },
       annotations: {
         ...annotations,
         ...fields.annotations,

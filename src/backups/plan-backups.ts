@@ -30,17 +30,25 @@ export function planNameOf({ spec }: KubeObject): string | undefined {
 /** Indexes the Backups of a namespace. Returns undefined unless all of them were read. */
 export function backupsIn(referents: Referents, namespace = ''): NamespaceBackups | undefined {
   const listed = referents.inNamespace(BACKUP, namespace);
-  if (listed.state !== 'read') return undefined;
-  return memoized(indexes, listed.objects, () => {
+  return listed.state === 'read' ? indexOf(listed.objects) : undefined;
+}
+
+/** The Backups of a Plan that were read. With too many to list, these are the active ones and a few others. */
+export function knownBackupsOf(referents: Referents, namespace: string, plan: string): readonly KubeObject[] {
+  return indexOf(referents.known(BACKUP, namespace)).byPlan.get(plan) ?? [];
+}
+
+function indexOf(backups: readonly KubeObject[]): NamespaceBackups {
+  return memoized(indexes, backups, () => {
     const uriUses = new Map<string | undefined, number>();
-    for (const object of listed.objects) {
+    for (const object of backups) {
       const uri = textMember(backupStatus(object).artifact, 'uri');
       uriUses.set(uri, (uriUses.get(uri) ?? 0) + 1);
     }
     const owners = new Set(
-      listed.objects.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? []),
+      backups.flatMap(({ metadata }) => metadata.ownerReferences?.map(({ uid }) => uid) ?? []),
     );
-    return { byPlan: Map.groupBy(listed.objects, planNameOf), uriUses, owners };
+    return { byPlan: Map.groupBy(backups, planNameOf), uriUses, owners };
   });
 }
 

@@ -112,13 +112,15 @@ export interface Store {
   ): Promise<WriteResult>;
   /**
    * Sets annotations, or removes those that are null. Fails unless uid and resourceVersion still match.
-   * Writes nothing if nothing changes.
+   * Writes nothing if nothing changes. `labels` are written the same way. They only index long lists, so a store that
+   * reads every list whole may ignore them.
    */
   annotate(
     type: ResourceType,
     key: ObjectKey,
     precondition: Precondition,
     annotations: Readonly<Record<string, string | null>>,
+    labels?: Readonly<Record<string, string | null>>,
   ): Promise<WriteResult>;
   /**
    * Removes finalizers, with the same precondition as `annotate`. Removing the last one completes a pending

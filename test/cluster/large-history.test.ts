@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -85,6 +87,20 @@ describeOnServer('a history above the size limit', () => {
       /^(backups|backupjobs|jobs)$/.test(objectRef?.resource ?? ''),
     );
     expect(new Set(lists.map(({ objectRef }) => objectRef?.namespace))).toEqual(new Set([NAMESPACE]));
+  });
+
+  test('a tick finds the Backup that verify has named without paging, and without a write to its Plan', async (context) => {
+    needsKubernetes(context, SINCE.selectableFields);
+    const { kubeconfig, folder } = await sharedServer();
+    const name = `app-2-${SLOT / 60 - 5 * 240}`;
+    const config = join(folder, 'manage.yaml');
+    await writeFile(config, 'jobDriver: manage\n');
+    const verify = await run('verify', kubeconfig, NOW, `backup/${name}`, '-n', NAMESPACE);
+    const patched = verify.requests.filter(({ verb }) => verb === 'patch');
+    expect(patched.map(({ objectRef }) => objectRef?.resource)).toEqual(['backups']);
+    const { document, requests } = await run('plan', kubeconfig, NOW, '--config', config);
+    expect(document.works).toContainEqual(expect.objectContaining({ kind: 'Backup', name }));
+    expect(requests.filter(({ requestURI }) => requestURI.includes('continue='))).toEqual([]);
   });
 
   test('a tick decides the same if the CRD has no selectable fields', async () => {

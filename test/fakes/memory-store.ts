@@ -225,9 +225,9 @@ export function memoryStore(options: MemoryStoreOptions = {}): MemoryStore {
       attempt(scene, { verb: 'apply', key, body, precondition }, () =>
         applyFields(scene, key, precondition, body, annotations, force),
       ),
-    annotate: async (_type, key, precondition, body) =>
+    annotate: async (_type, key, precondition, body, labels) =>
       attempt(scene, { verb: 'annotate', key, body, precondition }, () =>
-        annotateObject(scene, key, precondition, body),
+        annotateObject(scene, key, precondition, body, labels),
       ),
     removeFinalizers: async (_type, key, precondition, finalizers) =>
       attempt(scene, { verb: 'release', key, precondition }, () =>

@@ -141,10 +141,16 @@ export function annotateObject(
   key: ObjectKey,
   precondition: Precondition,
   annotations: Readonly<Record<string, string | null>>,
+  labels?: Readonly<Record<string, string | null>>,
 ): WriteResult {
   const target = findTarget(world, key, precondition);
   if (isFailure(target)) return target;
-  const annotated = withAnnotations(target, annotations);
+  let annotated = withAnnotations(target, annotations);
+  if (labels !== undefined) {
+    const { metadata } = annotated ?? target;
+    const kept = Object.entries({ ...metadata.labels, ...labels }).filter(([, value]) => value !== null);
+    annotated = { ...target, metadata: { ...metadata, labels: Object.fromEntries(kept) } };
+  }
   return { ok: true, object: annotated === undefined ? target : save(world, annotated) };
 }
 

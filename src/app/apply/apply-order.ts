@@ -157,15 +157,15 @@ async function applyAnnotation(
 ): Promise<boolean> {
   const { progress } = order;
   const { store } = progress;
-  const { type, key, precondition, annotations } = change;
+  const { type, key, precondition, annotations, labels } = change;
   const isOwn = precondition.uid === order.version.uid;
-  let result = await store.annotate(type, key, isOwn ? order.version : precondition, annotations);
+  let result = await store.annotate(type, key, isOwn ? order.version : precondition, annotations, labels);
   if (!result.ok && result.failure.kind === 'conflict' && isStill !== undefined) {
     const read = await store.get(type, key);
     if (read.state === 'found' && read.object.metadata.uid === precondition.uid && isStill(read.object))
-      result = await store.annotate(type, key, preconditionOf(read.object), annotations);
+      result = await store.annotate(type, key, preconditionOf(read.object), annotations, labels);
   }
-  const what = `${Object.keys(annotations).join(', ')} was not written`;
+  const what = `${Object.keys({ ...annotations, ...labels }).join(', ')} was not written`;
   if (optional && !result.ok && skipIfDenied(progress, change, result.failure, what)) return true;
   if (result.ok && isOwn) order.version = preconditionOf(result.object);
   return record(progress, change, result);

@@ -1,9 +1,9 @@
 import { type Call, prepareStore, type Session, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import { warnOutsideContext } from '#app/query/object-ref.ts';
-import { notice, rejected, type UseCaseResult } from '#app/result.ts';
+import { rejected, type UseCaseResult } from '#app/result.ts';
 import {
-  VERIFY_HINT_ANNOTATION,
+  ACTIVE_LABEL,
   VERIFY_PARAMETERS_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/annotations.ts';
@@ -17,7 +17,6 @@ import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import {
   assertOverridable,
@@ -58,36 +57,26 @@ async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: R
 
 async function request(
   session: Session,
-  { key, plan }: RestorePoint,
+  { key }: RestorePoint,
   at: Instant,
   parameters: Parameters,
 ): Promise<void> {
   const { store } = session;
   await prepareStore(session);
-  const annotate = async (type: ResourceType, name: string, annotations: Record<string, string>) => {
-    const target = { ...key, kind: type.kind, name };
-    const read = await store.get(type, target);
-    if (read.state !== 'found')
-      return read.state === 'failed' ? read.message : `${type.kind} ${name} does not exist`;
-    const written = await store.annotate(type, target, preconditionOf(read.object), annotations);
-    return written.ok ? undefined : written.failure.message;
-  };
+  const notRequested = (problem: string) => rejected(`the restore test was not requested: ${problem}`);
+  const read = await store.get(BACKUP, key);
+  if (read.state === 'failed') throw notRequested(read.message);
+  if (read.state === 'missing') throw notRequested(`${BACKUP.kind} ${key.name} does not exist`);
   const requestedAt = formatInstant(at);
-  const problem = await annotate(BACKUP, key.name, {
+  const annotations = {
     [VERIFY_REQUEST_ANNOTATION]: requestedAt,
     ...(Object.keys(parameters).length > 0 && {
       [VERIFY_PARAMETERS_ANNOTATION]: canonicalJson({ requestedAt, parameters }),
     }),
-  });
-  if (problem !== undefined) throw rejected(`the restore test was not requested: ${problem}`);
-  if (session.origin !== 'cluster') return;
-  const unhinted = plan
-    ? await annotate(PLAN, plan, { [VERIFY_HINT_ANNOTATION]: key.name })
-    : 'the Backup has no Plan';
-  if (unhinted !== undefined)
-    session.notices.push(
-      notice(`if the cluster has over 1,000 Backups, the test may wait for an hour: ${unhinted}`),
-    );
+  };
+  const labels = { [ACTIVE_LABEL]: 'true' };
+  const written = await store.annotate(BACKUP, key, preconditionOf(read.object), annotations, labels);
+  if (!written.ok) throw notRequested(written.failure.message);
 }
 
 async function awaitResult(

@@ -17,7 +17,6 @@ import {
   filterListing,
   isDeferred,
   listingOf,
-  NOT_IN_THIS_TICK,
   type Observed,
   objectsOf,
   typeId,
@@ -52,6 +51,8 @@ import {
 } from '#core/read-plan/recent-runs.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Listing, ListOptions } from '#store/port.ts';
+import { readLargeArchive, withLimitMarked, withSchedulesInFull } from './read-archives.ts';
+import { type IsSweepDue, listInNamespaces, UNREAD, withSwept } from './read-swept.ts';
 
 function driverLookups(observed: Observed, { drivers }: KindsAndDrivers): readonly Lookup[] {
   return drivers.flatMap(({ lookups }) => lookups?.(observed) ?? []);
@@ -79,10 +80,11 @@ export async function readSchedulesAndReferents(
     const without = completedFilter(type, users);
     return { ...STATUS_RECORDS, ...(without && { without }), ...((without ?? archiveOf(type)) && SMALL) };
   });
+  for (const archive of archives) first = withLimitMarked(first, archive);
   for (const type of types.filter((one) => isTooLarge(listingOf(first, one)))) {
     const [without, archive] = [completedFilter(type, users), archiveOf(type)];
     if (without) first = new Map(first).set(typeId(type), await listUnfinishedOrders(reader, type, without));
-    else if (archive) first = await readArchiveForCleanup(reader, first, archive, users.sweeps);
+    else if (archive) first = await readLargeArchive(reader, first, archive, users.sweeps);
   }
   first = await lookUpMissingObjects(reader, first, driverLookups(first, users));
   return new Map([...first, ...(await observeReferred(reader, first, users))]);
@@ -121,21 +123,10 @@ export async function readRelevantRuns(
     if (ofOrders) observed = new Map([...observed, ...(await observeReferred(reader, observed, input))]);
   }
   const lookups = [...driverLookups(observed, input), ...workloadLookups(observed, input)];
-  return { observed: await lookUpMissingObjects(reader, observed, lookups), quiet: needed.quiet };
-}
-
-/** Whether this tick reads a namespace's large lists in full. An empty name means the whole cluster. */
-export type IsSweepDue = (namespace: string) => boolean;
-
-const UNREAD = { namespaces: new Set<string>(), reason: NOT_IN_THIS_TICK };
-
-function listInNamespaces(
-  reader: Reader,
-  { type, namespaces, isOfOrders }: PlannedList,
-  more: ListOptions = {},
-): Promise<Listing> {
-  const bounds = namespaces === 'all' ? {} : { namespaces: [...namespaces].sort() };
-  return listType(reader, type, { ...bounds, records: isOfOrders ? 'owners' : 'none', ...more });
+  observed = await lookUpMissingObjects(reader, observed, lookups);
+  for (const archive of input.drivers.flatMap(({ archives = [] }) => archives))
+    observed = await withSchedulesInFull(reader, observed, archive);
+  return { observed, quiet: needed.quiet };
 }
 
 /** Reads the named objects that partial listings lack. A failed lookup makes its namespace unreadable. */
@@ -175,43 +166,6 @@ async function listUnfinishedOrders(
   const reduce: ListOptions['reduce'] = (page) => page.filter((one) => !hasFieldValue(one, without));
   const listing = await listType(reader, type, { records: 'status', without, reduce });
   return listing.state === 'read' ? { ...listing, scope: { ...UNREAD, without } } : listing;
-}
-
-/** Reads the deferred namespaces whose sweep is due, and marks the rest of the type as partial. */
-async function withSwept(
-  reader: Reader,
-  observed: Observed,
-  list: Omit<PlannedList, 'namespaces'>,
-  sweeps: IsSweepDue,
-): Promise<Observed> {
-  const { type } = list;
-  const namespaces = new Set([...(deferredNamespaces(listingOf(observed, type)) ?? [])].filter(sweeps));
-  if (namespaces.size === 0) return withPartialRead(observed, type, {});
-  const swept = { ...list, namespaces };
-  const listing = await listInNamespaces(reader, swept);
-  if (listing.state !== 'unreadable')
-    return withPartialRead(withListResult(observed, swept, listing), type, {});
-  // A failed sweep must not stop the other namespaces.
-  const incomplete = new Map([...namespaces].map((one) => [one, listing.reason]));
-  const failed = withListResult(observed, swept, { state: 'read', objects: [], incomplete });
-  return withPartialRead(failed, type, {});
-}
-
-/** Reads a large list of long-lived objects, such as Backups, only when a cleanup sweep is due. */
-async function readArchiveForCleanup(
-  reader: Reader,
-  observed: Observed,
-  { type, sweptWith, needsWork }: Archive,
-  sweeps: IsSweepDue,
-): Promise<Observed> {
-  const pending: Listing = sweeps('')
-    ? await listType(reader, type, { records: 'status', reduce: (page) => page.filter(needsWork) })
-    : { state: 'read', objects: [] };
-  const neighbours = sweptWith.flatMap((one) => objectsOf(observed, one));
-  const deferred = new Set(neighbours.map(({ object }) => object.metadata.namespace ?? ''));
-  const listing = pending.state === 'read' ? { ...pending, scope: { ...UNREAD, deferred } } : pending;
-  const withPending = new Map(observed).set(typeId(type), listing);
-  return withSwept(reader, withPending, { type, isOfOrders: true }, sweeps);
 }
 
 interface RunRead {

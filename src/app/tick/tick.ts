@@ -40,7 +40,8 @@ import { isOfShard, isOrderOfShard } from '#core/reconcile/shard.ts';
 import { readForDrivers } from './read-for-drivers.ts';
 import type { HealthRequest } from './read-for-health.ts';
 import { observeForecastKinds, unreadForecastKinds } from './read-forecast-kinds.ts';
-import { type IsSweepDue, readRelevantRuns, readSchedulesAndReferents } from './staged-read.ts';
+import type { IsSweepDue } from './read-swept.ts';
+import { readRelevantRuns, readSchedulesAndReferents } from './staged-read.ts';
 
 /** A tick's decision and its input. */
 export interface Tick {

@@ -34,8 +34,10 @@ export function toChangeDocument(change: Change | OrderChange, mask: Mask): Chan
       const marks = 'marks' in change ? change.marks : undefined;
       return omitUndefined({ verb, ...common, precondition: change.precondition, marks });
     }
-    case 'annotate':
-      return { verb, ...common, precondition: change.precondition, annotations: change.annotations };
+    case 'annotate': {
+      const { precondition, annotations, labels } = change;
+      return omitUndefined({ verb, ...common, precondition, annotations, labels });
+    }
     case 'apply':
       return omitUndefined({
         verb,

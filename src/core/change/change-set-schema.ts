@@ -37,6 +37,7 @@ function change() {
       ...common,
       precondition,
       annotations: z.record(z.string(), z.nullable(z.string())),
+      labels: z.optional(z.record(z.string(), z.nullable(z.string()))),
     }),
     z.strictObject({
       verb: z.literal('apply'),

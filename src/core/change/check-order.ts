@@ -66,11 +66,12 @@ function checkEnd(change: OrderRelease | OrderDelete, { work, order, driver, fac
   return driver.mayEnd(object, order, verb) ? [] : [`a ${verb} that its driver does not allow`];
 }
 
-function checkAnnotate({ key, precondition, annotations }: AnnotateChange, { work, facts }: Case): string[] {
+function checkAnnotate(change: AnnotateChange, { work, facts }: Case): string[] {
+  const { key, precondition, annotations, labels } = change;
   if (key.namespace !== work.key.namespace) return ['an annotation in another namespace'];
   if (facts.find(key, precondition.uid) === undefined)
     return ['an annotation on an object that was not read'];
-  return Object.keys(annotations).every((name) => name.startsWith(ANNOTATION_PREFIX))
+  return Object.keys({ ...annotations, ...labels }).every((name) => name.startsWith(ANNOTATION_PREFIX))
     ? []
     : ['an annotation that is not ours'];
 }

@@ -223,13 +223,22 @@ export interface Lookup {
   readonly name: string;
 }
 
-/** A type that stores results, such as Backup. If its list is too large, only the hourly sweeps read it. */
+/**
+ * A type that stores results, such as Backup. If its list is too large, only the hourly sweeps read it whole, and
+ * other ticks read the active objects.
+ */
 export interface Archive {
   readonly type: ResourceType;
   /** It is swept in the namespaces that have objects of these types. */
   readonly sweptWith: readonly ResourceType[];
-  /** Selects the objects that the hourly cluster-wide scan keeps. */
+  /** The driver sets this label to `true` on the objects that every tick needs. */
+  readonly activeLabel: string;
+  /** Selects the other objects that the hourly cluster-wide scan keeps. */
   readonly needsWork: (object: KubeObject) => boolean;
+  /** The label with the name of an object's schedule. */
+  readonly scheduleLabel: string;
+  /** The schedules of which this tick needs all objects. */
+  readonly neededInFull: (observed: Observed) => readonly KubeObject[];
 }
 
 /** Executes orders using only the state in the API. Its functions are pure. */

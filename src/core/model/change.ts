@@ -67,6 +67,8 @@ export interface DeleteChange extends Write<'delete', DeleteReason> {
 export interface AnnotateChange extends Write<'annotate', 'LeftoverMark' | 'Recorded' | 'Retention'> {
   readonly precondition: Precondition;
   readonly annotations: Readonly<Record<string, string | null>>;
+  /** Labels to set or remove in the same write. Only an order's change has them. */
+  readonly labels?: Readonly<Record<string, string | null>>;
 }
 
 /** A server-side apply of a whole set of status fields. */

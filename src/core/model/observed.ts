@@ -43,6 +43,8 @@ export type Listing =
       readonly scope?: ListingScope;
       /** Objects that exist but are too damaged to decide. */
       readonly unreadable?: readonly UnreadableObject[];
+      /** The list may soon be too large for a tick to read it whole. */
+      readonly isNearLimit?: true;
     }
   | { readonly state: 'absent' }
   | {

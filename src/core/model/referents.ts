@@ -21,6 +21,8 @@ export interface Referents {
   readonly inNamespace: (type: ResourceType, namespace: string) => ReferentList;
   /** At least the unfinished orders of a namespace. A tick may have left out the finished ones. */
   readonly unfinished: (type: ResourceType, namespace: string) => ReferentList;
+  /** The objects of a namespace that were read. Others may exist. */
+  readonly known: (type: ResourceType, namespace: string) => readonly KubeObject[];
 }
 
 interface NamespaceIndex {
@@ -81,6 +83,10 @@ export function referentsOf(observed: Observed): Referents {
     find: (type, namespace, name) => withList(type, (listing) => findIn(listing, namespace, name)),
     inNamespace: (type, namespace) =>
       withList(type, (listing) => listIn(listing, namespace, incompleteReason(listing, namespace))),
+    known: (type, namespace) => {
+      const listing = observed.get(typeId(type));
+      return listing?.state === 'read' ? indexOf(listing, namespace).objects : [];
+    },
     unfinished: (type, namespace) => {
       if (observed.get(typeId(type))?.state === 'absent') return { state: 'read', objects: [] };
       return withList(type, (listing) => {

@@ -66,7 +66,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'build',
 ];
 
-export const KNOWN_LABELS: readonly string[] = ['managed-job', 'aggregate-to-applications'];
+export const KNOWN_LABELS: readonly string[] = ['managed-job', 'active', 'aggregate-to-applications'];
 
 /** On a Plan or BackupJob, `parameter.NAME` sets a parameter of its strategy. */
 export const PARAMETER_KEY = 'parameter.';

@@ -83,6 +83,7 @@ export function limitedToStarting(
   const { lookups } = driver;
   return {
     ...driver,
+    archives: [],
     ...(lookups && { lookups: (observed: Observed) => lookups(narrow(observed)) }),
     openIn: (observed) => driver.openIn(narrow(observed)),
     wants: (input) => driver.wants(narrowInput(input)),

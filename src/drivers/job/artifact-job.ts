@@ -134,8 +134,8 @@ export function createJobStep(
 }
 
 /**
- * Builds a Backup's delete, verify or check Job. The strategy's TTL is dropped, because only an hourly sweep may
- * see the result.
+ * Builds a Backup's delete, verify or check Job. The strategy's TTL is dropped, because it could delete the Job
+ * before a tick has seen the result.
  */
 export function buildArtifactJob(
   backup: KubeObject,

@@ -1,15 +1,15 @@
 import { laterObservation, type Observation } from '#backups/artifact-state.ts';
-import { isJobBackup, isMarkedDeleting, recoveredStatus } from '#backups/backup-status.ts';
+import { isJobBackup, recoveredStatus } from '#backups/backup-status.ts';
 import { backupsOfPlan } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { orphanWarning, sizeCollapses } from '#backups/retention.ts';
-import { verificationOf } from '#backups/verification.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
 import { isPartialListing } from '#core/model/partial-listing.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { hasUnfinishedTask, labelChanges, withActiveLabel } from './active-backups.ts';
 import {
   ALL_CLASSES,
   ALL_STRATEGIES,
@@ -45,13 +45,8 @@ interface BackupReads {
 }
 
 export function needsWork(backup: KubeObject): boolean {
-  return (
-    isJobBackup(backup) &&
-    (isTerminating(backup) ||
-      isMarkedDeleting(backup) ||
-      recoveredStatus(backup) !== undefined ||
-      verificationOf(backup).verifyingSince !== undefined)
-  );
+  if (!isJobBackup(backup)) return false;
+  return isTerminating(backup) || hasUnfinishedTask(backup) || recoveredStatus(backup) !== undefined;
 }
 
 export function backupReads(input: DriverInput): BackupReads {
@@ -120,26 +115,34 @@ function merged(
 export function planBackups(input: OrderInput): readonly OrderPlan[] {
   const decided: (readonly [KubeObject, BackupDecision])[] = [];
   const warnings = new Map<KubeObject, Finding>();
+  const labels = new Map<KubeObject, boolean>();
   let budget = input.settings.maxDeletes ?? Number.POSITIVE_INFINITY;
   for (const group of groupBackups(input)) {
     const deletions = decideDeletions(group, budget, input);
     budget -= countStarted(deletions);
-    decided.push(
+    const own = [
       ...deletions,
       ...restoreTestsOf(group, input).map((test) => [test.backup, decideRestoreTest(test, input)] as const),
       // These writes come last because they tolerate a changed resourceVersion, and a deletion must not.
       ...decideStorage(group, input),
-    );
+    ];
+    decided.push(...own);
+    const working = new Set(own.filter(([, { steps }]) => steps?.length).map(([backup]) => backup));
+    for (const [backup, isWanted] of labelChanges(group, working, input)) labels.set(backup, isWanted);
     for (const [backup, warning] of retentionWarnings(group, input)) warnings.set(backup, warning);
   }
   const decisions = Map.groupBy(decided, ([backup]) => backup);
   // If there are too many Backups to list, only those that need attention get a plan.
   const isLarge = isPartialListing(listingOf(input.observed, BACKUP));
+  const needsAttention = (backup: KubeObject): boolean =>
+    decisions.has(backup) || warnings.has(backup) || labels.has(backup) || needsWork(backup);
   return objectsOf(input.observed, BACKUP)
-    .filter(({ object }) => !isLarge || decisions.has(object) || warnings.has(object) || needsWork(object))
+    .filter(({ object }) => !isLarge || needsAttention(object))
     .map((source) => {
       const own = (decisions.get(source.object) ?? []).map(([, decision]) => decision);
-      const work = own.reduceRight(merged, planBackupRelease(source, input));
+      const planned = own.reduceRight(merged, planBackupRelease(source, input));
+      const isActive = labels.get(source.object);
+      const work = isActive === undefined ? planned : withActiveLabel(planned, isActive);
       const warning = warnings.get(source.object);
       return warning === undefined ? work : { ...work, findings: [...work.findings, warning] };
     });

@@ -4,7 +4,8 @@ import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
 import { BACKUP, PLAN } from '#backups/resources.ts';
 import { expiredBackups } from '#backups/retention.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
-import { objectsOf, typeId } from '#core/model/observed.ts';
+import { listingOf, objectsOf, typeId } from '#core/model/observed.ts';
+import { coversSchedule } from '#core/model/partial-listing.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isManaged } from './finalizers.ts';
@@ -13,7 +14,7 @@ import { isTerminating } from './job-state.ts';
 /** The Backups of one Plan that this tick may write to. */
 export interface BackupGroup {
   readonly backups: readonly KubeObject[];
-  /** Newest first. Empty unless all Backups of the namespace were read. */
+  /** Newest first. Empty unless all Backups of the Plan were read. */
   readonly ready: readonly ReadyBackup[];
   /** The Backups that retention does not keep, oldest first. */
   readonly expired: ReadonlySet<KubeObject>;
@@ -36,9 +37,10 @@ export function* groupBackups(input: DriverInput): Generator<BackupGroup> {
     if (name !== '' && found.state === 'unreadable') continue;
     const plan = found.state === 'found' ? found.object : undefined;
     const isPlanGone = name !== '' && found.state === 'missing' && input.observed.has(typeId(PLAN));
-    const ready = backupsIn(input.referents, namespace)
-      ? readyBackups(backups, input.referents, input.now)
-      : [];
+    const isComplete =
+      backupsIn(input.referents, namespace) !== undefined ||
+      coversSchedule(listingOf(input.observed, BACKUP), { namespace, name });
+    const ready = isComplete ? readyBackups(backups, input.referents, input.now) : [];
     const expired = new Set(plan ? expiredBackups(plan, input) : []);
     yield { backups, ready, expired, plan, isPlanGone, settings: planSettings(plan, input.settings) };
   }

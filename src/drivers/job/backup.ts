@@ -1,3 +1,4 @@
+import { ACTIVE_LABEL } from '#backups/annotations.ts';
 import { type BackupReport, newBackup } from '#backups/backup.ts';
 import type { BackupJobSpec } from '#backups/backup-class.ts';
 import { BACKUP } from '#backups/resources.ts';
@@ -21,6 +22,8 @@ interface NewBackupInput {
   readonly pinned: PinnedStrategy;
   readonly job: KubeObject;
   readonly report: BackupReport;
+  /** Whether the Backup gets the label by which ticks find it in a long list. */
+  readonly isActive: boolean;
 }
 
 function isOwnBackup(backup: KubeObject, { uid }: Order): boolean {
@@ -55,12 +58,14 @@ export function createBackupSteps({
   pinned,
   job,
   report,
+  isActive,
 }: NewBackupInput): readonly OrderStep[] {
   const { name, namespace, uid = '', now } = order;
   const completedAt = timeOf(readTime(job.status, 'completionTime'));
   const takenAt = completedAt ?? now;
   const annotations = { [OWNER_UID_ANNOTATION]: uid };
-  const backup = newBackup({ ...spec, ...pinned, ...report, name, namespace, takenAt, annotations });
+  const labels = isActive ? { [ACTIVE_LABEL]: 'true' } : {};
+  const backup = newBackup({ ...spec, ...pinned, ...report, name, namespace, takenAt, annotations, labels });
   const key = keyOf(backup);
   const fields = asObject(backup.status);
   const since = completedAt ?? startedAt(order) ?? now;

@@ -1,8 +1,10 @@
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
+import { ACTIVE_LABEL } from '#backups/annotations.ts';
 import { isJobBackup, isMarkedDeleting } from '#backups/backup-status.ts';
 import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
 import { planNameOf } from '#backups/plan-backups.ts';
+import { PLAN_LABEL } from '#backups/provenance.ts';
 import { applicationIn } from '#backups/reference.ts';
 import {
   BACKUP,
@@ -13,8 +15,8 @@ import {
   RESTORE_JOB,
 } from '#backups/resources.ts';
 import { restoreTargetOf } from '#backups/restore-job.ts';
-import type { Driver, DriverInput, Lookup, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
-import { type Observed, objectsOf } from '#core/model/observed.ts';
+import type { Driver, DriverInput, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
+import { objectsOf } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -26,13 +28,13 @@ import { planFinishedRestore, surplusRestores } from './cleanup/restore-history.
 import { checkExpiry } from './cleanup/self-check.ts';
 import { causeReads } from './job-cause.ts';
 import { isTerminating } from './job-state.ts';
+import { lookups, plansNeededInFull } from './lookups.ts';
 import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
 import { podsOf } from './pod-reports.ts';
 import { withRecordSteps } from './recovery/record.ts';
 import { rehearseBackup } from './rehearsal/rehearse.ts';
 import { DRIVER_ID } from './resources.ts';
 import { evaluateRestoreJob } from './restore-order.ts';
-import { hintedBackup } from './restore-test.ts';
 import { needsJobPods, planRunning } from './running.ts';
 import { applicationReference, type OrderEvaluation, planStart } from './start.ts';
 import { targetReads } from './target-reads.ts';
@@ -43,20 +45,6 @@ function evaluateOrders(input: DriverInput): readonly OrderEvaluation[] {
     ...objectsOf(observed, BACKUP_JOB).map((source) => evaluateBackupJob(source, input)),
     ...objectsOf(observed, RESTORE_JOB).map((source) => evaluateRestoreJob(source, input)),
   ];
-}
-
-/** Finished orders need no further reads, unless they are terminating and may have a finalizer. */
-function lookups(observed: Observed): readonly Lookup[] {
-  return [BACKUP_ORDER, RESTORE_ORDER].flatMap(({ type, jobSuffix }) =>
-    objectsOf(observed, type).flatMap(({ object }) => {
-      if (!isOpenOrder(object) && !isTerminating(object)) return [];
-      const { namespace = '', name } = object.metadata;
-      return [
-        { type: JOB, namespace, name: name + jobSuffix },
-        { type: BACKUP, namespace, name: type === RESTORE_JOB ? backupNameOf(object) : name },
-      ];
-    }),
-  );
 }
 
 /** Old Jobs are deleted where a new one starts, because the tick reads the Jobs of that namespace anyway. */
@@ -134,11 +122,17 @@ export const JOB_DRIVER: Driver = {
   spent: [{ type: BACKUP_JOB, field: { path: ['status', 'phase'], value: 'Succeeded' } }],
   types: [BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB],
   beside: [JOB],
-  archives: [{ type: BACKUP, sweptWith: [PLAN, RESTORE_JOB], needsWork }],
-  lookups: (observed) => [
-    ...lookups(observed),
-    ...objectsOf(observed, PLAN).flatMap(({ object }) => hintedBackup(object)),
+  archives: [
+    {
+      type: BACKUP,
+      sweptWith: [PLAN, RESTORE_JOB],
+      activeLabel: ACTIVE_LABEL,
+      needsWork,
+      scheduleLabel: PLAN_LABEL,
+      neededInFull: plansNeededInFull,
+    },
   ],
+  lookups,
   openIn: (observed) => lookups(observed).flatMap(({ type, namespace }) => (type === JOB ? [namespace] : [])),
   schedulesOf: plansOf,
   creates: [JOB, BACKUP],

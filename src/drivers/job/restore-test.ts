@@ -6,7 +6,6 @@ import {
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/annotations.ts';
 import { backupStatus } from '#backups/backup-status.ts';
-import { backupsOfPlan } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import {
   type StoredVerification,
@@ -28,6 +27,7 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { backupsForTests } from './active-backups.ts';
 import {
   artifactJobsOf,
   type BackupDecision,
@@ -63,14 +63,14 @@ interface RestoreTest {
 /** A Plan runs one scheduled test at a time, always of its newest Backup. */
 function dueBackup(
   { plan, settings: { verify, suspend } }: BackupGroup,
-  { referents, now }: DriverInput,
+  input: DriverInput,
 ): KubeObject | undefined {
   if (plan === undefined || verify === undefined || suspend === 'true') return undefined;
   // The group has only the Backups of this shard or follow-up.
-  const backups = backupsOfPlan(plan, referents, now) ?? [];
+  const backups = backupsForTests(plan, input);
   const dueAt = verificationDueAt(verify, backups);
   const isBusy = backups.some(({ verifyingSince }) => verifyingSince);
-  return dueAt === undefined || dueAt > now || isBusy ? undefined : backups[0]?.object;
+  return dueAt === undefined || dueAt > input.now || isBusy ? undefined : backups[0]?.object;
 }
 
 export function restoreTestsOf(group: BackupGroup, input: DriverInput): readonly RestoreTest[] {
@@ -84,7 +84,7 @@ export function restoreTestsOf(group: BackupGroup, input: DriverInput): readonly
   });
 }
 
-/** Looks up the Backup of a Plan's latest manual test, so that the test starts without waiting for the hourly sweep. */
+/** Looks up the Backup of a manual test that an earlier release requested, without making it active. */
 export function hintedBackup({ metadata: { annotations, namespace = '' } }: KubeObject): readonly Lookup[] {
   const name = annotations?.[VERIFY_HINT_ANNOTATION];
   return name ? [{ type: BACKUP, namespace, name }] : [];

@@ -9,6 +9,7 @@ import { objectsIfRead } from '#core/model/observed.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatIfSet } from '#core/time/instant.ts';
+import { usesActiveLabel } from './active-backups.ts';
 import { createBackupSteps, planTakenBackup, stateOfBackup } from './backup.ts';
 import { currentCause, failureCause } from './job-cause.ts';
 import { isTerminating, jobEnd, type PinnedStrategy } from './job-state.ts';
@@ -172,7 +173,7 @@ function completeBackup(running: RunningOrder, spec: BackupJobSpec, input: Order
       if (pinned.artifact && read.state !== 'read')
         return planUnreadable(order, `pods: ${read.reason}`, facts);
       const report = backupReportOf(pinned.artifact?.uri, knownPods(running, input), job);
-      const steps = createBackupSteps({ order, spec, pinned, job, report });
+      const steps = createBackupSteps({ order, spec, pinned, job, report, isActive: usesActiveLabel(input) });
       return succeeded(running, { steps, message, warnings: report.warnings, backup: name });
     }
   }

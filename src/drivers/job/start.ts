@@ -7,7 +7,7 @@ import {
   type Parameters,
   parameterSources,
 } from '#backups/parameters.ts';
-import { backupsIn, planNameOf, readyBackups } from '#backups/plan-backups.ts';
+import { knownBackupsOf, planNameOf, readyBackups } from '#backups/plan-backups.ts';
 import { type Application, referenceText, type TypedReference } from '#backups/reference.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import type {
@@ -183,11 +183,11 @@ function withParameters(start: StartableOrder, strategy: KubeObject, input: Driv
   return { ...start, parameters };
 }
 
-/** The newest Backup of a BackupJob's Plan, if this tick has read the Backups. */
+/** The newest Backup of a BackupJob's Plan. */
 function previousBackup({ object, namespace, now }: Order, referents: Referents): KubeObject | undefined {
   const name = planNameOf(object);
-  const backups = name === undefined ? undefined : backupsIn(referents, namespace)?.byPlan.get(name);
-  return readyBackups(backups ?? [], referents, now)[0]?.object;
+  const backups = name === undefined ? [] : knownBackupsOf(referents, namespace, name);
+  return readyBackups(backups, referents, now)[0]?.object;
 }
 
 export function applicationReference({ order, application }: ResolvedOrder): LiveReference {

@@ -73,7 +73,7 @@ function checksOfStorage(
     const request = isBeingChecked(owner) && owner.storageCheck;
     if (!request) return [];
     const covered = all.slice(index).filter(({ takenAt }) => takenAt >= request.from);
-    return [[request, covered.slice(0, MAX_BACKUPS)] as const];
+    return [[request, covered] as const];
   });
   if (open.length > 0) return open;
   const checks = checksOn(all);
@@ -83,6 +83,10 @@ function checksOfStorage(
       { requestedAt: now, from: backups.at(-1)?.takenAt ?? now, to: backups[0]?.takenAt ?? now },
       backups,
     ]);
+}
+
+export function checkJobName(owner: KubeObject, { requestedAt }: StorageCheck): string {
+  return artifactJobName(owner, `-${fnv1a32(`${owner.metadata.uid} ${requestedAt}`)}-check`);
 }
 
 /** The checks of a Plan's kept Backups, whether or not their strategy can run one. */
@@ -96,8 +100,7 @@ export function pendingStorageChecks(
     .flatMap((all) => checksOfStorage(all, input.now))
     .flatMap(([request, backups]) =>
       backups.slice(0, 1).map((owner) => {
-        const suffix = `-${fnv1a32(`${owner.object.metadata.uid} ${request.requestedAt}`)}-check`;
-        const jobName = artifactJobName(owner.object, suffix);
+        const jobName = checkJobName(owner.object, request);
         return { owner, backups, request, namespace: owner.key.namespace, jobName };
       }),
     );
@@ -158,7 +161,8 @@ function failed(
 }
 
 function start(check: OpenCheck, input: OrderInput): CheckProgress {
-  const { owner, backups, request, jobName: name } = check;
+  const { owner, request, jobName: name } = check;
+  const backups = check.backups.slice(0, MAX_BACKUPS);
   if (strategyOrClassReadError(input.live) !== undefined) return { decisions: [] };
   const variables = { Check: { Artifacts: artifactLines(backups) } };
   const annotations = { [CHECKED_BACKUPS_ANNOTATION]: backups.map(({ key }) => key.name).join(',') };

@@ -33,7 +33,7 @@ import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { passphraseWarning, storageProblem } from './storage-problems.ts';
 
-/** How long a deletion may take. With many Backups, only the hourly sweeps start and finish deletions. */
+/** How long a deletion may take. With many Backups, only the hourly sweeps start deletions. */
 const DELETION_SECONDS = 2 * 3600;
 /** After this time, a failed restore is only a warning. */
 const RESTORE_ALARM_SECONDS = 86_400;
@@ -134,7 +134,7 @@ function blockedRetention(
   };
 }
 
-/** How late a restore test may be, in seconds. With many Backups, only the hourly sweeps start and record tests. */
+/** How late a restore test may be, in seconds. With many Backups, a test of an imported one waits for a sweep. */
 const TOLERANCE = 2 * 3600;
 
 /** Returns the test of the newest tested Backup, or a later failed test of an older Backup. */

@@ -59,7 +59,9 @@ function changeText(change: Change | OrderChange): ChangeText {
       return { label: '- delete', tone: 'bad', lines: [`${objectText(change.key)}: ${why}`] };
     }
     case 'annotate': {
-      const names = Object.keys(change.annotations).map(escapeText).join(', ');
+      const names = Object.keys({ ...change.annotations, ...change.labels })
+        .map(escapeText)
+        .join(', ');
       const what =
         change.reason === 'LeftoverMark'
           ? `${names} is removed because the run was not deleted`

@@ -210,8 +210,8 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     create: (type, object) => createObject(session, type, object),
     applyStatus: (type, key, precondition, fields, annotations, force) =>
       applyStatus(session, { type, key, precondition, fields, annotations, force }),
-    annotate: (type, key, precondition, annotations) =>
-      annotateObject(session, { type, key, precondition }, annotations),
+    annotate: (type, key, precondition, annotations, labels) =>
+      annotateObject(session, { type, key, precondition }, annotations, labels),
     removeFinalizers: (type, key, precondition, finalizers) =>
       removeFinalizers(session, { type, key, precondition }, finalizers),
     setSpecField: (type, key, precondition, path, value) =>

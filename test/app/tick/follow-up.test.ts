@@ -34,7 +34,7 @@ async function createsOfTick(site: BackupCluster): Promise<string[]> {
   return creates(site, before);
 }
 
-describe.each(['whole', 'needed'])('with %s reads', (reads) => {
+describe.each(['whole', 'needed', 'large'])('with %s reads', (reads) => {
   function siteOf(): BackupCluster {
     const site = dueSite();
     site.reading = reads === 'whole' ? 'whole' : 'needed';

@@ -34,9 +34,12 @@ test('with a large history, restores finish without a sweep, and sweeps apply re
   expect([site.dates(), site.orphans(), site.all('BackupJob').length]).toEqual([['01-04', '01-05'], [], 1]);
 });
 
-test('the cluster-wide scan finishes a deletion whose Plan is gone', async () => {
-  const site = await largeSite({ retention: 'latest=1' }).days(2);
-  await sweep(site, 'shop');
+test('the cluster-wide scan finishes a deletion whose Plan is gone and whose Backup has no label', async () => {
+  const site = await new BackupCluster().days(2);
+  site.annotate(site.first('Plan'), { retention: 'latest=1' });
+  await site.tick();
+  site.store = largeStore(site.store);
+  site.reading = 'needed';
   site.store.remove(keyOf(site.first('Plan')));
   expect(site.dates()).toHaveLength(2);
   await sweep(site, '');

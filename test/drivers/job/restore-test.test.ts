@@ -98,7 +98,7 @@ test('a restore test runs again if its Job is deleted before the result is read'
   expect(results(site)).toBe('F');
 });
 
-test('in a large cluster, a manual restore test starts at once and scheduled ones within two hours', async () => {
+test('in a large cluster, a test that verify of 0.4.0 has requested starts at once, and a sweep finds unlabelled Backups', async () => {
   const site = await new BackupCluster().days(2);
   site.store = largeStore(site.store);
   site.reading = 'needed';

@@ -15,6 +15,8 @@ import { type PagingState, type PendingPage, requestPage } from './page-prefetch
 import { deduplicateInPlace } from './share-values.ts';
 
 const PAGE = 500;
+/** The first page of a list that may be abandoned. Without a selector, it already tells the length of the list. */
+const PROBE_PAGE = 100;
 /** The number of times to restart an expired list. */
 const MAX_RESTARTS = 3;
 
@@ -106,8 +108,12 @@ interface Page {
 
 function pathOf(request: PagedListRequest): (token: string | undefined) => string {
   const { type, namespace } = request;
-  const query = { limit: PAGE, fieldSelector: selectorOf(request), labelSelector: labelSelectorOf(request) };
-  return (token) => resourcePath(type, { namespace }, { ...query, continue: token });
+  const selectors = { fieldSelector: selectorOf(request), labelSelector: labelSelectorOf(request) };
+  const isProbe = request.allowance !== undefined && !selectors.fieldSelector && !selectors.labelSelector;
+  return (token) => {
+    const limit = isProbe && token === undefined ? PROBE_PAGE : PAGE;
+    return resourcePath(type, { namespace }, { limit, ...selectors, continue: token });
+  };
 }
 
 /** Charges a page to the allowance. Without a selector, the server also reports how many objects remain. */
@@ -193,7 +199,7 @@ async function readPages(reading: PagingState, request: PagedListRequest): Promi
     if (tokens.has(next)) return { state: 'unreadable', reason: 'the server repeated a continue token' };
     tokens.add(next);
     if (request.isCancelled?.()) return { state: 'unreadable', reason: 'the list was cancelled' };
-    request.onLargeList?.();
+    if (objects.length > PROBE_PAGE || request.allowance === undefined) request.onLargeList?.();
     const ahead = sent.ahead();
     sent = ahead?.token === next ? ahead : requestPage(reading, next);
   }

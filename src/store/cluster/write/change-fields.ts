@@ -14,43 +14,49 @@ import {
 } from './patch-object.ts';
 import { failedWrite, patchFailure } from './write-result.ts';
 
-type Annotations = Readonly<Record<string, string | null>>;
+/** Annotations or labels to set. Null removes one. */
+type Marks = Readonly<Record<string, string | null>>;
+type MarkField = 'annotations' | 'labels';
 
-function pointer(name: string): string {
-  return pointerOf(['metadata', 'annotations', name]);
-}
-
-function hasAnnotations(live: KubeObject, annotations: Annotations): boolean {
-  const now = live.metadata.annotations ?? {};
-  return Object.entries(annotations).every(([name, value]) =>
+function hasMarks(live: KubeObject, field: MarkField, marks: Marks): boolean {
+  const now = live.metadata[field] ?? {};
+  return Object.entries(marks).every(([name, value]) =>
     value === null ? !Object.hasOwn(now, name) : Object.hasOwn(now, name) && now[name] === value,
   );
 }
 
-/** Builds the patch operations for the annotations. */
-export function annotating(live: KubeObject, annotations: Annotations): readonly PatchOperation[] {
-  const now = live.metadata.annotations ?? {};
-  const all = Object.entries(annotations);
+/** Builds the patch operations for annotations, or for labels. */
+export function annotating(
+  live: KubeObject,
+  marks: Marks,
+  field: MarkField = 'annotations',
+): readonly PatchOperation[] {
+  const pointer = (name: string): string => pointerOf(['metadata', field, name]);
+  const now = live.metadata[field] ?? {};
+  const all = Object.entries(marks);
   const removed = all.filter(([name, value]) => value === null && Object.hasOwn(now, name));
   const added = all.filter((entry): entry is [string, string] => entry[1] !== null);
-  const lacksMap = live.metadata.annotations === undefined && added.length > 0;
+  const lacksMap = live.metadata[field] === undefined && added.length > 0;
   return [
-    ...(lacksMap ? [{ op: 'add' as const, path: '/metadata/annotations', value: {} }] : []),
+    ...(lacksMap ? [{ op: 'add' as const, path: `/metadata/${field}`, value: {} }] : []),
     ...removed.map(([name]) => ({ op: 'remove' as const, path: pointer(name) })),
     ...added.map(([name, value]) => ({ op: 'add' as const, path: pointer(name), value })),
   ];
 }
 
-/** Patches annotations, unless they already match. The patch depends on whether the object has any. */
+/** Patches annotations and labels, unless they already match. The patch depends on whether the object has any. */
 export async function annotateObject(
   session: Session,
   target: WriteTarget,
-  annotations: Annotations,
+  annotations: Marks,
+  labels: Marks = {},
 ): Promise<WriteResult> {
+  const isDone = (live: KubeObject): boolean =>
+    hasMarks(live, 'annotations', annotations) && hasMarks(live, 'labels', labels);
   const read = await readWriteTarget(session, target);
-  if (!read.ok || hasAnnotations(read.object, annotations)) return read;
-  const isDone = (live: KubeObject): boolean => hasAnnotations(live, annotations);
-  return patchObject(session, target, annotating(read.object, annotations), isDone);
+  if (!read.ok || isDone(read.object)) return read;
+  const operations = [...annotating(read.object, annotations), ...annotating(read.object, labels, 'labels')];
+  return patchObject(session, target, operations, isDone);
 }
 
 /**

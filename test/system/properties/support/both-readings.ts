@@ -74,8 +74,14 @@ async function checkLargeReading(
       slot,
       changes: changes.filter((one) => !mayWait(one)),
     })),
-    works: works.filter(
-      ({ key, state }) => key.kind !== 'Backup' && state !== 'finished' && state !== 'deleting',
+    // Only a large history gives a new Backup the label by which ticks find it.
+    works: JSON.parse(
+      JSON.stringify(
+        works.filter(
+          ({ key, state }) => key.kind !== 'Backup' && state !== 'finished' && state !== 'deleting',
+        ),
+        (name, value) => (name === 'minutehand.dev/active' ? undefined : value),
+      ),
     ),
   });
   assert.deepEqual(urgent(large.changeSet), urgent(whole));

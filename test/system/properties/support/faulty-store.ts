@@ -93,9 +93,9 @@ export function faultyStore(inner: Store, intercept: Intercept): FaultyStore {
       write({ verb: 'apply', type, key, fields, uid: precondition.uid }, () =>
         inner.applyStatus(type, key, precondition, fields, annotations),
       ),
-    annotate: (type, key, precondition, annotations) =>
+    annotate: (type, key, precondition, annotations, labels) =>
       write({ verb: 'annotate', type, key, annotations, uid: precondition.uid }, () =>
-        inner.annotate(type, key, precondition, annotations),
+        inner.annotate(type, key, precondition, annotations, labels),
       ),
     delete: (type, key, precondition, propagation) =>
       write({ verb: 'delete', type, key, uid: precondition.uid }, () =>
