@@ -76,13 +76,14 @@ function backupOf({
   return { ...backup, metadata: { ...backup.metadata, creationTimestamp } };
 }
 
+const PLAN_SPEC = {
+  applicationRef: { kind: 'Redis', name: 'sessions' },
+  backupClassName: 'daily',
+  schedule: { type: 'cron', cron: '0 */4 * * *' },
+};
+
 /** At size 1: 100 four-hourly Plans with 90 days of history. */
-export function planWorld(size: number, namespaces = 10): HistoryWorld {
-  const spec = {
-    applicationRef: { kind: 'Redis', name: 'sessions' },
-    backupClassName: 'daily',
-    schedule: { type: 'cron', cron: '0 */4 * * *' },
-  };
+export function planWorld(size: number, namespaces = 10, spec = PLAN_SPEC): HistoryWorld {
   const status = { lastScheduleTime: time(SLOT - 4 * HOUR) };
   const schedules = Array.from({ length: 100 }, (_, index) =>
     scheduleOf(PLAN, index, namespaces, { spec, status }),

@@ -22,7 +22,7 @@ export interface HistoryOptions {
 }
 
 /** The number of requests of each sort, and the time from the first one to the last response. */
-function profile(entries: readonly AuditEntry[]): string {
+export function profile(entries: readonly AuditEntry[]): string {
   const groups = Map.groupBy(
     entries,
     ({ verb, objectRef, requestURI }) =>

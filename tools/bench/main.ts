@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
 import { actionSection } from './action.section.ts';
+import { backupsSection } from './backups.section.ts';
 import { cleanupSection } from './cleanup.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
 import { diffSection } from './diff.section.ts';
@@ -21,10 +22,10 @@ import { startUpSection } from './start-up.section.ts';
 import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 
 /*
- * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [SECTION...]
+ * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
- * to the history sections.
+ * to the history sections. All three apply to backups, which also measures the idle tick of the build in --baseline.
  */
 
 const { values, positionals } = parseArgs({
@@ -33,6 +34,7 @@ const { values, positionals } = parseArgs({
     size: { type: 'string', default: '1' },
     rounds: { type: 'string', default: '3' },
     namespaces: { type: 'string' },
+    baseline: { type: 'string' },
   },
   allowPositionals: true,
 });
@@ -49,6 +51,7 @@ const SECTIONS: readonly Section[] = [
   snapshotsSection,
   cronJobsSection(Math.ceil(500 * size)),
   ...historySections({ size, rounds, namespaces }),
+  backupsSection({ size, rounds, namespaces, baseline: values.baseline }),
   cleanupSection({ size, rounds, namespaces }),
   jobsSection,
   startUpSection,

@@ -1,0 +1,202 @@
+/** Compares the ticks of 100 Plans that the Job driver runs, with and without a large history. */
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { JOB } from '#api/resources.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { isSweepDue } from '#core/read-plan/sweep.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import type { ApiServer } from '#test/cluster/support/api-server.ts';
+import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
+import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
+import { startTick, type Ticker } from '#test/cluster/support/tick-process.ts';
+import { createNamespace, listAll } from '#test/cluster/world/api.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
+import { requestsSentTo } from '#test/cluster/world/sent.ts';
+import { seed, unseed } from './etcd-seed.ts';
+import { type HistoryOptions, profile } from './history.section.ts';
+import { type HistoryWorld, planWorld, SLOT } from './history-worlds.ts';
+import { accountOf } from './scale.section.ts';
+import { BUNDLE, type Measurement, median, type Section } from './section.ts';
+import { withServer } from './with-server.ts';
+
+const STRATEGIES = join(POLICIES, '../examples/strategies');
+const PLAN_SPEC = {
+  applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name: 'orders' },
+  backupClassName: 'postgres-s3',
+  schedule: { type: 'cron', cron: '0 */4 * * *' },
+};
+
+/** One tick: its time, memory and API requests. */
+interface Sample {
+  readonly milliseconds: number;
+  readonly cpu: number;
+  readonly peak: number;
+  readonly requests: string;
+}
+
+interface Site {
+  readonly server: ApiServer;
+  readonly world: HistoryWorld;
+  readonly namespaces: readonly string[];
+  /** Runs a tick, and throws unless it creates this many Jobs. */
+  readonly tick: (now: Instant, jobs: number, bundle?: string) => Promise<Sample>;
+}
+
+function application(namespace: string): readonly JsonObject[] {
+  const labels = { app: 'orders' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'main', image: 'postgres:17' }] } };
+  const spec = { serviceName: 'orders', selector: { matchLabels: labels }, template };
+  const metadata = { name: 'orders', namespace };
+  const service = { clusterIP: 'None', selector: labels, ports: [{ port: 5432 }] };
+  return [
+    { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata, spec },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: service },
+  ];
+}
+
+async function openSite(server: ApiServer, world: HistoryWorld): Promise<Site> {
+  const namespaces = [...new Set(world.schedules.map(({ metadata }) => metadata.namespace ?? ''))];
+  await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
+  for (const namespace of namespaces) await createNamespace(server, namespace);
+  const items = namespaces.flatMap(application);
+  await mustKubectl(server, ['apply', '-f', '-'], { apiVersion: 'v1', kind: 'List', items });
+  // The examples have the class, the strategy and a role, and also two Plans in this namespace.
+  await createNamespace(server, 'shop');
+  await mustKubectl(server, ['apply', '-f', STRATEGIES]);
+  await mustKubectl(server, ['delete', 'plans', '--all', '-n', 'shop']);
+  const config = join(server.folder, 'config.yaml');
+  await writeFile(config, 'jobDriver: manage\n');
+  const kubeconfig = await accountOf(server, 'minutehand-job-driver');
+  const binding = [
+    '--clusterrole=minutehand-applications-statefulsets',
+    '--serviceaccount=ticks:minutehand-reconcile',
+  ];
+  await mustKubectl(server, ['create', 'clusterrolebinding', 'applications', ...binding]);
+  const sent = requestsSentTo(server);
+  async function tick(now: Instant, jobs: number, bundle = BUNDLE): Promise<Sample> {
+    const ticker: Ticker = { bundle, kubeconfig, config };
+    await sent.next();
+    const { code, milliseconds, usage, stderr } = await startTick(ticker, now).ended;
+    const entries = await sent.next();
+    const created = entries.filter(
+      ({ verb, objectRef }) => verb === 'create' && objectRef?.resource === 'jobs',
+    );
+    if (code !== 0 || usage === undefined || created.length !== jobs)
+      throw new Error(
+        `the tick created ${created.length} Jobs and exited with ${code}: ${stderr.slice(0, 2000)}`,
+      );
+    return { milliseconds, ...usage, requests: profile(entries) };
+  }
+  return { server, world, namespaces, tick };
+}
+
+async function allJobs({ server, namespaces }: Site): Promise<readonly KubeObject[]> {
+  const lists = await Promise.all(namespaces.map((namespace) => listAll(server, JOB, namespace)));
+  return lists.flat() as unknown as KubeObject[];
+}
+
+function withTests(plan: KubeObject): KubeObject {
+  return { ...plan, metadata: { ...plan.metadata, annotations: { 'minutehand.dev/verify': 'each' } } };
+}
+
+function completed(job: KubeObject): KubeObject {
+  const { resourceVersion: _version, ...metadata } = job.metadata;
+  const completionTime = formatInstant(instant(SLOT + 20));
+  const conditions = [{ type: 'Complete', status: 'True' }];
+  return {
+    ...job,
+    apiVersion: 'batch/v1',
+    kind: JOB.kind,
+    metadata,
+    status: { succeeded: 1, completionTime, conditions },
+  };
+}
+
+/** The last minute before the slot in which nothing is swept. */
+function quietTime({ namespaces }: Site): Instant {
+  let now = instant(SLOT - 60);
+  while (['', ...namespaces].some((namespace) => isSweepDue(namespace, now))) now = instant(now - 60);
+  return now;
+}
+
+/** Runs the ticks of one slot, and then removes what they have created. Returns the sample of each scenario. */
+async function runRound(site: Site, baseline: string | undefined): Promise<ReadonlyMap<string, Sample>> {
+  const { server, world, tick } = site;
+  const { schedules, runOf } = world;
+  const samples = new Map<string, Sample>();
+  await seed(server, PLAN, schedules.map(withTests));
+  samples.set('idle', await tick(quietTime(site), 0));
+  if (baseline !== undefined) samples.set('idle, --baseline', await tick(quietTime(site), 0, baseline));
+  samples.set('100 Plans are due', await tick(instant(SLOT + 10), schedules.length));
+  // All Jobs together exceed the size of one etcd transaction.
+  for (const job of await allJobs(site)) await seed(server, JOB, [completed(job)]);
+  samples.set('100 Backups are recorded and tested', await tick(instant(SLOT + 30), schedules.length));
+  const runs = schedules.map((plan) => runOf(plan, SLOT));
+  await unseed(server, JOB, await allJobs(site));
+  await unseed(server, BACKUP_JOB, runs);
+  await unseed(server, BACKUP, runs);
+  return samples;
+}
+
+function measurementOf(scenario: string, subject: string, samples: readonly Sample[]): Measurement {
+  const peak = Math.max(...samples.map((one) => one.peak));
+  const cpu = median(samples.map((one) => one.cpu));
+  const note = `peak ${peak.toFixed(0)} MiB, CPU ${cpu.toFixed(0)} ms`;
+  return { scenario, subject, runs: samples.map((one) => one.milliseconds), items: 1, note };
+}
+
+async function measure(
+  site: Site,
+  subject: string,
+  { rounds, baseline }: BackupsOptions,
+  say: (line: string) => void,
+): Promise<readonly Measurement[]> {
+  const all: (readonly [scenario: string, sample: Sample])[] = [];
+  for (let round = 0; round < rounds; round++) {
+    for (const [scenario, sample] of await runRound(site, baseline)) {
+      say(`${scenario}, ${subject}: ${sample.milliseconds.toFixed(0)} ms; ${sample.requests}`);
+      all.push([scenario, sample]);
+    }
+  }
+  const scenarios = Map.groupBy(all, ([scenario]) => scenario);
+  return [...scenarios].map(([scenario, group]) => {
+    const samples = group.map(([, sample]) => sample);
+    return measurementOf(scenario, subject, samples);
+  });
+}
+
+interface BackupsOptions extends HistoryOptions {
+  /** Another build, whose idle tick is measured too. */
+  readonly baseline: string | undefined;
+}
+
+async function compare(
+  server: ApiServer,
+  options: BackupsOptions,
+  say: (line: string) => void,
+): Promise<readonly Measurement[]> {
+  const world = planWorld(options.size, options.namespaces, PLAN_SPEC);
+  const site = await openSite(server, world);
+  await runRound(site, options.baseline);
+  const without = await measure(site, 'without history', options, say);
+  let count = 0;
+  for (const [type, objects] of world.history()) {
+    await seed(server, type, objects);
+    count = objects.length;
+  }
+  return [...without, ...(await measure(site, `with ${count} Backups and BackupJobs`, options, say))];
+}
+
+export function backupsSection(options: BackupsOptions): Section {
+  return {
+    name: 'backups',
+    run: async (say) => {
+      const reason = missingReason(readAssets());
+      if (reason === undefined) return withServer((server) => compare(server, options, say));
+      say(`skipped because ${reason}: run npm run cluster:setup`);
+      return [];
+    },
+  };
+}
