@@ -199,7 +199,7 @@ async function readPages(reading: PagingState, request: PagedListRequest): Promi
     if (tokens.has(next)) return { state: 'unreadable', reason: 'the server repeated a continue token' };
     tokens.add(next);
     if (request.isCancelled?.()) return { state: 'unreadable', reason: 'the list was cancelled' };
-    if (objects.length > PROBE_PAGE || request.allowance === undefined) request.onLargeList?.();
+    request.onLargeList?.();
     const ahead = sent.ahead();
     sent = ahead?.token === next ? ahead : requestPage(reading, next);
   }
