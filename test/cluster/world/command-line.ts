@@ -45,9 +45,9 @@ function watched(store: OpenedStore, before: BeforeWrite): OpenedStore {
       await before({ verb: 'apply', key });
       return store.applyStatus(type, key, precondition, fields, annotations, force);
     },
-    annotate: async (type, key, precondition, annotations) => {
+    annotate: async (type, key, precondition, annotations, labels) => {
       await before({ verb: 'annotate', key });
-      return store.annotate(type, key, precondition, annotations);
+      return store.annotate(type, key, precondition, annotations, labels);
     },
     removeFinalizers: async (type, key, precondition, finalizers) => {
       await before({ verb: 'release', key });
