@@ -9,9 +9,12 @@ survey() { # DIRECTORY
   rm -rf "$1"
   mkdir "$1"
   for _ in $(seq 20); do
-    remote INFO >sample 2>/dev/null || break
-    mv sample "$1/server-$(field run_id sample)"
-  done
+    remote INFO 2>/dev/null || break
+    echo END
+  done | awk -v prefix="$1/server-" '
+    /^run_id:/ { id = substr($0, 8); sub(/\r/, "", id) }
+    $0 != "END" { text = text $0 "\n"; next }
+    { file = prefix id; printf "%s", text >file; close(file); text = id = "" }'
 }
 # Whether only the recorded server answers.
 is_alone() {
