@@ -58,7 +58,9 @@ test('a class without imagePattern keeps its image', () => {
   expect(withServerImage(parameters, 'postgres', server('postgres:16'))).toEqual(parameters);
 });
 
-const FOLLOWING = LAYOUTS.filter(({ truth }) => !['mariadb', 'mysql'].includes(truth.engine));
+const FOLLOWING = LAYOUTS.filter(
+  ({ truth }) => !['mariadb', 'mysql'].includes(truth.engine) && !truth.hidesVersion,
+);
 
 test.each(FOLLOWING)('the layout $name gets the image of its version', ({ truth, find }) => {
   const operated = truth.alsoApplications.filter(({ apiGroup }) => apiGroup !== 'apps');

@@ -17,6 +17,8 @@ export interface Truth {
   readonly alsoApplications: readonly Reference[];
   readonly engine: 'postgres' | 'mariadb' | 'mysql' | 'redis' | 'valkey';
   readonly version: string;
+  /** No object states the version. */
+  readonly hidesVersion?: boolean;
   /** The names that always lead to the primary. */
   readonly hosts: readonly string[];
   /** If any pod can become the primary, the ordinal of the one that the tests promote. */

@@ -155,7 +155,17 @@ export const DOUBTS: Mistakes = [
   ],
   ['redis-8-minor', "the server's version 8.0", { image: 'redis:8.0', className: 'redis-8' }],
   ['valkey-as-redis', 'use the class valkey', { image: 'valkey/valkey:8.1', className: 'redis-8' }],
-  ['old-redis', 'need version 6.2 or later', { image: 'redis:6.0', className: 'redis' }],
+  [
+    'unknown-version',
+    'so backups use docker.io/library/postgres:18',
+    { image: 'goharbor/harbor-db:v2.15.1', className: 'postgres' },
+  ],
+  [
+    'latest-version',
+    "does not state the server's version",
+    { image: 'postgres:latest', className: 'postgres' },
+  ],
+  ['old-redis', 'only version 6.2 or later', { image: 'redis:6.0', className: 'redis' }],
   ['capacity-words', 'restores will fail', { parameters: { capacity: '20 gigs' } }],
 ];
 

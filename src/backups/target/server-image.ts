@@ -27,8 +27,11 @@ export function parseImage(image: string): ImageName {
   return { repository, name, tag: hasTag ? withTag.slice(colon + 1) : '' };
 }
 
+/** Spilo's and Red Hat's images, such as `postgresql-15-c9s`. */
+const VERSION_IN_NAME = /^(?:spilo|postgresql)-(\d\d)(?:-|$)/;
 const SERVER_NAMES = [
-  /^(postgres|postgresql(-repmgr)?|postgis|pgvector|pgvecto-rs|timescaledb(-ha)?|spilo-\d+)$/,
+  /^(postgres|postgresql(-repmgr)?|postgis|pgvector|pgvecto-rs|timescaledb(-ha)?)$/,
+  VERSION_IN_NAME,
   /^(redis|valkey|valkey-bundle)$/,
   /^(mariadb(-galera)?|mysql)$/,
 ];
@@ -47,8 +50,9 @@ export function serverImage(image: string): ServerImage | undefined {
   if (!SERVER_NAMES.some((one) => one.test(name))) return undefined;
   const engine = engineIn(name);
   const server = { image, engine, isValkey: name.startsWith('valkey') };
+  const inName = VERSION_IN_NAME.exec(name)?.[1];
+  if (inName) return { ...server, version: inName };
   // The tags of these images start with their own version.
-  if (name.startsWith('spilo')) return { ...server, version: name.replace('spilo-', '') };
   if (/^(pgvecto|timescaledb)/.test(name)) return { ...server, version: /\bpg(\d\d)\b/.exec(tag)?.[1] };
   return { ...server, version: versionIn(tag, engine) };
 }

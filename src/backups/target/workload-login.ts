@@ -4,6 +4,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
 import type { Protocol } from './engine.ts';
 import { containersIn, serverContainer } from './server.ts';
+import { serverImage } from './server-image.ts';
 import {
   isDeclared,
   nameOf,
@@ -122,6 +123,28 @@ function optionLogin(server: PodContainer): WorkloadLogin | undefined {
   return password.length > 0 ? { user: [], password, isDeclared: true } : undefined;
 }
 
+const PASSWORD_VARIABLE = /(^|_)(AUTH|PASS|PASSWORD)$/;
+const PASSWORD_FILES = ['default-password', 'redis-password', 'valkey-password', 'password', 'auth'];
+
+/**
+ * A chart that writes the password into Redis's configuration gives it to the pod under a name of its own. Trying such
+ * a value is harmless, because it goes only to the server that has it, and a server without a password says so.
+ */
+function configuredLogin({ container, pod }: PodContainer): WorkloadLogin | undefined {
+  if (serverImage(textAt(container, 'image') ?? '')?.engine !== 'redis') return undefined;
+  const variables = [container, ...itemsAt(pod, 'initContainers')].flatMap((one) => {
+    const names = itemsAt(one, 'env').map(nameOf);
+    const likely = names.filter((name) => PASSWORD_VARIABLE.test(name) && !name.includes('SENTINEL'));
+    return likely.flatMap((name) => sourcesOf(name, { container: one, pod }));
+  });
+  const secrets = itemsAt(pod, 'volumes').flatMap((one) => textAt(one, 'secret', 'secretName') ?? []);
+  const files = secrets.flatMap((name) =>
+    PASSWORD_FILES.map((key): Source => ({ kind: 'Secret', name, key })),
+  );
+  const password = [...variables.filter(({ kind }) => kind === 'Secret'), ...files];
+  return password.length > 0 ? { user: [], password, isDeclared: false } : undefined;
+}
+
 function openLogin(protocol: Protocol, server: PodContainer): WorkloadLogin | undefined {
   const switches = Object.entries(WITHOUT_PASSWORD[protocol] ?? {});
   if (!switches.some(([variable, on]) => on.test(textOf(variable, server) ?? ''))) return undefined;
@@ -147,7 +170,10 @@ export function workloadLogins(
     ...loginsFrom(variables, containers, server),
     openLogin(protocol, server),
   ];
-  return logins.filter((one) => one !== undefined);
+  const known = logins.filter((one) => one !== undefined);
+  const isUnstated = protocol === 'redis' && !known.some((one) => one.isDeclared);
+  const configured = isUnstated ? configuredLogin(server) : undefined;
+  return configured ? [...known, configured] : known;
 }
 
 /** The Secrets that the server's container imports as a whole. */

@@ -13,7 +13,7 @@ import { parametersFor } from '#drivers/job/target-reads.ts';
 const path = ['spec', 'backupClassName'];
 
 /** The oldest servers whose own programs the scripts work with. */
-const OLDEST: Partial<Record<Engine, number>> = { postgres: 12, redis: 6.2 };
+const OLDEST: Partial<Record<Engine, number>> = { postgres: 13, redis: 6.2 };
 
 /** The chart's class that follows the version of this server. */
 function classFor({ engine, isValkey }: ServerImage): string | undefined {
@@ -57,7 +57,19 @@ function ageProblem({ server, runs }: Pair, engine: Engine): StartProblem | unde
   // A tag such as 6 is the newest of its major version.
   const version = server.version?.includes('.') ? Number(server.version) : Number(server.version) + 0.9;
   if (oldest === undefined || !(version < oldest)) return undefined;
-  return { effect: 'doubt', path, what: `${runs}, and backups need version ${oldest} or later` };
+  return { effect: 'doubt', path, what: `${runs}, and the class supports only version ${oldest} or later` };
+}
+
+/** A class that follows the server has only its default for an image that states no version. */
+function unknownVersionProblems(
+  { parameters }: StartableOrder,
+  application: KubeObject,
+): readonly StartProblem[] {
+  if (!followsServer(parameters)) return [];
+  const what = `${application.kind} ${application.metadata.name} does not state the server's version, so backups use ${parameters['image']}`;
+  return [
+    { effect: 'doubt', path, what, fix: 'if the server has another one, use the class of that version' },
+  ];
 }
 
 export function imageProblems(
@@ -67,7 +79,7 @@ export function imageProblems(
 ): readonly StartProblem[] {
   const servers = serversOf(application);
   const server = servers.find((one) => one?.engine === engine) ?? servers[0];
-  if (server === undefined) return [];
+  if (server === undefined) return unknownVersionProblems(start, application);
   const className = `BackupClass ${textAt(start.order.object.spec, 'backupClassName')}`;
   const runs = `${application.kind} ${application.metadata.name} runs ${server.image}`;
   if (server.engine !== engine) {
@@ -83,5 +95,6 @@ export function imageProblems(
   const pair = { image, server, className, runs };
   const tooOld = followsServer(start.parameters) ? ageProblem(pair, engine) : undefined;
   const problem = productProblem(pair) ?? versionProblem(pair) ?? tooOld;
-  return problem ? [problem] : [];
+  if (problem) return [problem];
+  return server.version === undefined ? unknownVersionProblems(start, application) : [];
 }
