@@ -62,8 +62,10 @@ export function isForOrder({ verb, key, object, live }: Write): boolean {
   return key.kind === 'Job' && (owner?.kind === 'BackupJob' || owner?.kind === 'RestoreJob');
 }
 
-function orderWith({ before }: OrderRecord, uid: string | undefined): KubeObject | undefined {
-  return before.find((one) => isOrder(one) && one.metadata.uid === uid);
+/** The order as the tick read it. A BackupJob that the tick has created is first seen by the write that starts it. */
+function orderWith({ before, writes }: OrderRecord, uid: string | undefined): KubeObject | undefined {
+  const read = before.find((one) => isOrder(one) && one.metadata.uid === uid);
+  return read ?? writes.find(({ live }) => live?.kind === 'BackupJob' && live.metadata.uid === uid)?.live;
 }
 
 export function sceneOf({ before, authors, now }: OrderRecord, order: KubeObject): OrderState {
