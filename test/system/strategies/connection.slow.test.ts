@@ -256,6 +256,11 @@ describeWith(['helm'], "the login of a backup's pod", async () => {
     );
   });
 
+  test('takes the CA from the Secret <application>-backup, if that exists', async () => {
+    const secrets = { login: { pw: 'a', 'ca.crt': 'wrong' }, 'db-backup': { PGHOST: 'h', 'ca.crt': 'right' } };
+    expect(await found('postgres', '$(cat "$(ca_file)")', OWNER, secrets)).toBe('right');
+  });
+
   test("takes the CA from the login's Secret", async () => {
     const secrets = { login: { pw: 'a', 'ca.crt': 'right' }, db: { 'ca.crt': 'wrong' } };
     expect(await found('postgres', '$(cat "$(ca_file)")', OWNER, secrets)).toBe('right');
