@@ -8,6 +8,7 @@ import { applicationOf, looseReference } from '#backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
+import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { textMember } from '#core/object/canonical.ts';
@@ -16,13 +17,21 @@ import { memberAt } from '#core/object/value-at.ts';
 
 const LATEST = 5;
 
-/** Fills in the strategy's URI template, up to the first part that depends on the run. */
-function destinationOf({ spec }: KubeObject, parameters: Parameters, namespace: string): string | null {
-  const [start = ''] = (textMember(memberAt(spec, 'artifact'), 'uri') ?? '')
-    .replace(/{{\s*\.?\w+\.Namespace\s*}}/g, namespace)
-    .replace(/{{\s*\.?Parameters\.([\w-]+)\s*}}/g, (all, name) => parameters[name] ?? all)
-    .split('{');
-  return /:\/\/./.test(start) ? maskText(start, newMask()) : null;
+/** Renders the strategy's URI template, up to the first part that depends on the run. */
+function destinationOf(
+  { spec }: KubeObject,
+  parameters: Parameters,
+  namespace: string,
+  templates: RenderTemplate,
+): string | null {
+  const inNamespace = { Namespace: namespace };
+  const render = templates({ Parameters: parameters, BackupJob: inNamespace, Release: inNamespace });
+  const parts = (textMember(memberAt(spec, 'artifact'), 'uri') ?? '').split(/(?={{)/);
+  for (let count = parts.length; count > 0; count--) {
+    const start = render(parts.slice(0, count).join(''));
+    if (start.ok) return /:\/\/./.test(start.text) ? maskText(start.text, newMask()) : null;
+  }
+  return null;
 }
 
 function whyRetentionIsPaused(plan: KubeObject, settings: Settings, hasDriver: boolean): string | null {
@@ -41,6 +50,7 @@ export function explainPlan(
   referents: Referents,
   settings: Settings,
   hasDriver: boolean,
+  templates: RenderTemplate | undefined,
 ): PlanExplanation<RestorePoint> {
   const { name, namespace = '' } = plan.metadata;
   const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
@@ -61,8 +71,8 @@ export function explainPlan(
     className,
     strategy: strategyRef ? { kind: strategyRef.kind, name: strategyRef.name, isJobDriver } : null,
     destination:
-      strategy?.state === 'found'
-        ? destinationOf(strategy.object, { ...own, ...parameters }, namespace)
+      strategy?.state === 'found' && templates
+        ? destinationOf(strategy.object, { ...own, ...parameters }, namespace, templates)
         : null,
     encryptionSecret: { ...own, ...parameters }['encryptionSecret'] || null,
     retention: retention === 'keep-all' ? null : retention,

@@ -18,6 +18,7 @@ import { historyState, withStoredHistory } from '#app/history/command-history.ts
 import { listTypes, objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Call, Loaded, Session } from '#app/load/session.ts';
+import { loadTemplatesFor } from '#app/next-run/read-next-runs.ts';
 import { didYouMean, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/tick.ts';
 import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
@@ -165,7 +166,7 @@ function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): re
 
 /** Also lists the classes and Backups of a Plan, which a tick without the Job driver does not read. */
 async function readPlan(
-  { store, tick, hasConfig, installation }: Evaluation,
+  { store, tick, hasConfig, installation, ports }: Evaluation,
   { kind, schedule }: Entry,
 ): Promise<PlanExplanation<RestorePoint> | undefined> {
   if (kind.resource !== PLAN) return undefined;
@@ -174,7 +175,8 @@ async function readPlan(
   const hasDriver =
     tick.settings.writers['job-driver'] === 'manage' || !(hasConfig || installation.state === 'found');
   const referents = referentsOf(new Map([...tick.observed, ...listed]));
-  return explainPlan(schedule.object, referents, tick.settings, hasDriver);
+  const templates = await loadTemplatesFor([{ kind, schedule }], ports.drivers);
+  return explainPlan(schedule.object, referents, tick.settings, hasDriver, templates?.render);
 }
 
 async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {

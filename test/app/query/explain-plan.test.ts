@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { shippedStrategy } from '#tools/gen/strategies.ts';
 
 const apiVersion = 'backups.cozystack.io/v1alpha1';
 const applicationRef = { apiGroup: 'apps', kind: 'StatefulSet', name: 'pg' };
@@ -96,4 +97,16 @@ test('a class with encryptionSecret is shown as encrypted, and one without it is
   encrypting.spec.strategies[0].parameters.encryptionSecret = 'key';
   expect(await explain([plan({}), encrypting, strategy])).toContain('encrypted with the Secret key');
   expect(await explain([plan({}), backupClass, strategy])).not.toContain('encrypted');
+});
+
+test.each([
+  ['vault/prod', 's3://vault/prod/blog/'],
+  ['azureblob:vault', 'azureblob://vault/blog/'],
+  ['sftp:/srv/vault', 'sftp:///srv/vault/blog/'],
+])('the shipped strategy with the bucket %s has the destination %s', async (bucket, destination) => {
+  const withBucket = structuredClone(backupClass);
+  withBucket.spec.strategies[0].parameters.bucket = bucket;
+  const shipped = { ...strategy, spec: shippedStrategy('postgres-s3') };
+  const { backup } = JSON.parse(await explain([plan({}), withBucket, shipped], '{}', '-o', 'json'));
+  expect(backup.destination).toBe(destination);
 });
