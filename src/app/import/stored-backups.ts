@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { IMPORTED_ANNOTATION } from '#backups/annotations.ts';
+import { ACTIVE_LABEL, IMPORTED_ANNOTATION } from '#backups/annotations.ts';
 import { newBackup } from '#backups/backup.ts';
 import { Contents, shortcomingsOf } from '#backups/contents.ts';
 import { formatOf } from '#backups/formats.ts';
@@ -108,6 +108,8 @@ function storedBackup(
     contents,
     warnings: shortcomingsOf(contents).join(' '),
     annotations: { [IMPORTED_ANNOTATION]: formatInstant(now) },
+    // The next tick must write its status, however many Backups the cluster has.
+    labels: { [ACTIVE_LABEL]: 'true' },
   });
   const stem = file.slice(0, -destination.extension.length);
   const remark = !sidecar && { message: 'it has no record; the Plan and time come from its name' };
