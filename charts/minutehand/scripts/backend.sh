@@ -43,7 +43,8 @@ use_backend() { # TYPE
   fi
   write_setting_files
   # Without this file, rclone accepts any server.
-  if [ "$1" = sftp ] && [ -z "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-}" ]; then
-    fail "The host key of $URI cannot be verified. Add RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT to Secret backup-sftp."
+  if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
+    fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
+RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
   fi
 }

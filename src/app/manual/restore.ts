@@ -159,7 +159,7 @@ async function warnOfUnknownCapacity(
   if (parameters['capacity'] || !isShipped || engine === 'sqlite') return;
   const listing = await store.listLabelled({ type: CLAIM, namespace, labels: {} });
   if (capacityOf(application, objectsIn(listing)).data !== undefined) return;
-  const what = `the capacity of ${application.kind} ${application.metadata.name} is unknown, so the restore may fill its volume`;
+  const what = `the capacity of ${application.kind} ${application.metadata.name} is unknown, so the restore may fill its volume unless its login can measure the free space`;
   notices.unshift(notice(`${what}; to have the room checked, pass --parameter capacity=SIZE`, 'warning'));
 }
 

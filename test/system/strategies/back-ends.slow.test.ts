@@ -159,6 +159,8 @@ describeWith(BACK_END_PROGRAMS, 'back ends other than S3', async () => {
     const backup = backupIn('sftp:backups');
     delete backup.secrets['backup-sftp'].RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT;
     expect(await backup.upload()).toMatchObject(failure(/host key .* cannot be verified/));
+    backup.secrets['backup-sftp'].RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT = '';
+    expect(await backup.upload()).toMatchObject(failure(/cannot be verified. Put the output of ssh-keyscan/));
     await expect(read(':sftp:backups/', backup.secrets['backup-sftp'])).rejects.toThrow(/host key/);
   });
 

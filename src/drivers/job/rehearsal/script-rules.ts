@@ -134,7 +134,12 @@ export function scriptNeeds(
   if (secrets.length > 0 && (secret || needsPassword))
     needs.push({ kind: 'Secret', names: secrets, fix: secretFix(application) });
   const { address } = connection;
-  if (service) needs.push({ kind: 'Service', names: [service], fix: NAME_THE_SERVICE });
+  if (service)
+    needs.push({
+      kind: 'Service',
+      names: [service],
+      fix: `correct the annotation ${ANNOTATION}service, or remove it to use the Service that selects the server`,
+    });
   else if (hasServer && !address.candidates) {
     const hosts = [address.service, address.firstPod].filter((one) => one !== undefined);
     const names = hosts.map((host) => host.replace(/^.*\./, ''));
