@@ -54,7 +54,7 @@ rules:
     resources: [jobbackupstrategies]
     verbs: [list]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims, services]
+    resources: [persistentvolumeclaims]
     verbs: [list]
   - apiGroups: [batch]
     resources: [cronjobs]

@@ -53,7 +53,7 @@ rules:
     resources: [jobbackupstrategies]
     verbs: [list]
   - apiGroups: [""]
-    resources: [persistentvolumeclaims, services]
+    resources: [persistentvolumeclaims]
     verbs: [list]
   - apiGroups: [batch]
     resources: [cronjobs]

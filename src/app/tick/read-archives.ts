@@ -30,6 +30,16 @@ async function listMatching(
   return filterListing(await listType(reader, type, { ...narrowing, records: 'status', reduce }), matches);
 }
 
+/** @param isScanDue the hourly scan also finds the objects that need work but lack the label */
+async function listActive(reader: Reader, archive: Archive, isScanDue: boolean): Promise<Listing> {
+  const label = archive.active?.label;
+  const isActive = ({ metadata }: KubeObject): boolean =>
+    label !== undefined && metadata.labels?.[label] === 'true';
+  if (isScanDue) return listMatching(reader, archive, (one) => isActive(one) || archive.needsWork(one));
+  if (label === undefined) return { state: 'read', objects: [] };
+  return listMatching(reader, archive, isActive, { anyOf: { label, values: ['true'] } });
+}
+
 /** Reads the active objects of an archive that is too large to list, and the namespaces whose sweep is due. */
 export async function readLargeArchive(
   reader: Reader,
@@ -37,11 +47,8 @@ export async function readLargeArchive(
   archive: Archive,
   sweeps: IsSweepDue,
 ): Promise<Observed> {
-  const { type, sweptWith, needsWork, activeLabel } = archive;
-  const isActive = ({ metadata }: KubeObject): boolean => metadata.labels?.[activeLabel] === 'true';
-  const active = sweeps('')
-    ? await listMatching(reader, archive, (one) => isActive(one) || needsWork(one))
-    : await listMatching(reader, archive, isActive, { anyOf: { label: activeLabel, values: ['true'] } });
+  const { type, sweptWith } = archive;
+  const active = await listActive(reader, archive, sweeps(''));
   const neighbours = sweptWith.flatMap((one) => objectsOf(observed, one));
   const deferred = new Set(neighbours.map(({ object }) => object.metadata.namespace ?? ''));
   const listing = active.state === 'read' ? { ...active, scope: { ...UNREAD, deferred } } : active;
@@ -54,10 +61,11 @@ export async function withSchedulesInFull(
   before: Observed,
   archive: Archive,
 ): Promise<Observed> {
-  const { type, scheduleLabel: label } = archive;
-  if (!isPartialListing(listingOf(before, type))) return before;
+  const { type, active } = archive;
+  if (active === undefined || !isPartialListing(listingOf(before, type))) return before;
+  const label = active.scheduleLabel;
   const { find, inNamespace } = referentsOf(before);
-  const needed = archive.neededInFull(before);
+  const needed = active.neededInFull(before);
   let observed = before;
   for (const [namespace, schedules] of Map.groupBy(needed, ({ metadata }) => metadata.namespace ?? '')) {
     if (inNamespace(type, namespace).state === 'read') continue;

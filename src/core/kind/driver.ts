@@ -231,10 +231,16 @@ export interface Archive {
   readonly type: ResourceType;
   /** It is swept in the namespaces that have objects of these types. */
   readonly sweptWith: readonly ResourceType[];
-  /** The driver sets this label to `true` on the objects that every tick needs. */
-  readonly activeLabel: string;
-  /** Selects the other objects that the hourly cluster-wide scan keeps. */
+  /** Selects the objects that the hourly cluster-wide scan keeps. */
   readonly needsWork: (object: KubeObject) => boolean;
+  /** Without it, ticks between the sweeps read none of the objects. */
+  readonly active?: ActiveObjects;
+}
+
+/** How a tick finds the objects of an archive that cannot wait for a sweep. */
+export interface ActiveObjects {
+  /** The driver sets this label to `true` on the objects that every tick needs. */
+  readonly label: string;
   /** The label with the name of an object's schedule. */
   readonly scheduleLabel: string;
   /** The schedules of which this tick needs all objects. */

@@ -126,10 +126,8 @@ export const JOB_DRIVER: Driver = {
     {
       type: BACKUP,
       sweptWith: [PLAN, RESTORE_JOB],
-      activeLabel: ACTIVE_LABEL,
       needsWork,
-      scheduleLabel: PLAN_LABEL,
-      neededInFull: plansNeededInFull,
+      active: { label: ACTIVE_LABEL, scheduleLabel: PLAN_LABEL, neededInFull: plansNeededInFull },
     },
   ],
   lookups,

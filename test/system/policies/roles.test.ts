@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { JOB, POD } from '#api/resources.ts';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
-import { SERVICE } from '#backups/target/address.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
@@ -39,7 +38,7 @@ function right(verb: string, { group, plural }: ResourceType, subresource = ''):
   return `${verb} ${group}/${plural}${subresource}`;
 }
 
-const LISTS = [...typesOf(KINDS, DRIVERS), EVENT, SERVICE].map((type) => right('list', type));
+const LISTS = [...typesOf(KINDS, DRIVERS), EVENT].map((type) => right('list', type));
 
 /** The permissions, other than lists, that a tick needs to manage a kind. */
 function requestsOf({ resource, run, workload, rules }: ScheduleKind): readonly string[] {

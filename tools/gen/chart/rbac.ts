@@ -12,7 +12,6 @@ const USERS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^kopiur\S+ snapshots (delete|patch)/, ['snapshotSchedule', 'retention']],
   [/^kopiur\./, ['snapshotSchedule']],
   [/ persistentvolumeclaims /, ['snapshotSchedule', 'jobDriver']],
-  [/ services /, ['jobDriver']],
   [/^backups\..* (get|list)$/, ['backupPlan', 'jobDriver']],
   [/^backups\./, ['backupPlan']],
   [/^jobdriver\./, ['jobDriver']],
