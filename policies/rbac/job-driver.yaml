@@ -31,3 +31,7 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]
+  # Their selectors show which one leads to an application's server.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [list]

@@ -199,6 +199,15 @@ rules:
   - apiGroups:
       - ""
     resources:
+      - services
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - jobDriver=manage
+  - apiGroups:
+      - ""
+    resources:
       - pods
     verbs:
       - create
@@ -924,16 +933,6 @@ rules:
       - snapshotSchedule=manage
       - snapshotSchedule=handover
       - snapshotSchedule=observe
-      - jobDriver=manage
-      - jobDriver=observe
-  - apiGroups:
-      - ""
-    resources:
-      - services
-    verbs:
-      - list
-    scope: Namespaced
-    when:
       - jobDriver=manage
       - jobDriver=observe
   - apiGroups:

@@ -45,7 +45,8 @@ describe.skipIf(!HELM)("a pull request to Minutehand's release (needs helm)", ()
   });
 
   test("removing a Plan's class exits with 3, and suggests no class of another version", async () => {
-    const base = readTree('../../../examples/gitops/flux');
+    const example = readTree('../../../examples/gitops/flux');
+    const base = edited(example, 'backups/plan.yaml', 'ClassName: postgres', 'ClassName: postgres-17');
     const disabled = 'backups/production, classes: { postgres-17: { enabled: false } }';
     const { code, text } = await diff(
       base,

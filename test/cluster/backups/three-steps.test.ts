@@ -148,7 +148,7 @@ function define() {
     resources: { requests: { cpu: 200m } }
     workVolume: { emptyDir: { sizeLimit: 2Gi } }
   classes:
-    postgres-17: { pods: { activeDeadlineSeconds: 600, caBundle: { configMap: trust } } }`);
+    postgres: { pods: { activeDeadlineSeconds: 600, caBundle: { configMap: trust } } }`);
     await kubectl('create -f -', {
       apiVersion: 'backups.cozystack.io/v1alpha1',
       kind: 'BackupJob',

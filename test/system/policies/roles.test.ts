@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { JOB, POD } from '#api/resources.ts';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
+import { SERVICE } from '#backups/target/address.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
@@ -100,7 +101,14 @@ describe('the RBAC roles', () => {
       'snapshot.storage.k8s.io': ['volumesnapshots'],
     }).flatMap(([group, plurals]) => plurals.map((plural) => `list ${group}/${plural}`));
     expect(sorted(rightsOf('read'))).toEqual(
-      sorted([...LISTS, ...forecasts, ...runs, right('list', POD), 'list coordination.k8s.io/leases']),
+      sorted([
+        ...LISTS,
+        ...forecasts,
+        ...runs,
+        right('list', POD),
+        right('list', SERVICE),
+        'list coordination.k8s.io/leases',
+      ]),
     );
   });
 
@@ -128,6 +136,7 @@ describe('the RBAC roles', () => {
       ]),
       ...JOB_DRIVER.creates.map((type) => right('create', type)),
       right('list', POD),
+      right('list', SERVICE),
     ].filter((one) => !new Set(rightsOf('reconcile')).has(one));
     // minutehand-reconcile already grants this.
     expect(sorted([...rightsOf('job-driver'), 'get backups.cozystack.io/backupjobs'])).toEqual(
