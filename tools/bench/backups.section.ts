@@ -127,6 +127,8 @@ async function runRound(site: Site, baseline: string | undefined): Promise<Reado
   const { schedules, runOf } = world;
   const samples = new Map<string, Sample>();
   await seed(server, PLAN, schedules.map(withTests));
+  // The API server is still busy with the new Plans during the first tick.
+  await tick(quietTime(site), 0);
   samples.set('idle', await tick(quietTime(site), 0));
   if (baseline !== undefined) samples.set('idle, --baseline', await tick(quietTime(site), 0, baseline));
   samples.set('100 Plans are due', await tick(instant(SLOT + 10), schedules.length));
