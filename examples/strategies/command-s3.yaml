@@ -389,25 +389,19 @@ spec:
   scripts:
     artifact.sh: |
       #!/bin/sh
-      # The record and the encryption of an artifact.
 
-      # Prints a top-level string of the record. These follow the nested Backup.
       recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
       is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-      # Prints the encryption header and the first block, which is authenticated by itself.
       first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-      # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
       use_passphrase() { # VARIABLE
         passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-        # rclone would use the first line only.
         [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
         RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
         export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
         unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
       }
 
-      # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
       find_passphrase() { # FILE
         for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
           if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
@@ -419,17 +413,11 @@ spec:
       }
     backend.sh: |
       #!/bin/sh
-      # Prepares one of rclone's back ends. It reads the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE.
-      # It leaves the files that these variables contain in ./settings. The caller defines fail.
-      # shellcheck disable=SC3043
 
-      # This precedes the defaults below, which would count as settings.
       configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
 
-      # The credentials need no access to the bucket or container itself, and no shell on the server.
       export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
 
-      # Whether this names a back end with its own server. The others would read the pod's files or another back end.
       is_remote_backend() { # TYPE
         case $1 in
           '' | *[!a-z0-9]*) return 1 ;;
@@ -444,7 +432,6 @@ spec:
         esac
       }
 
-      # rclone reads some settings only from files. The variable NAME_FILE_CONTENT gives the file for the setting NAME_FILE.
       write_setting_files() {
         local setting
         for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
@@ -462,7 +449,6 @@ spec:
           fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
         fi
         write_setting_files
-        # Without this file, rclone accepts any server.
         if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
           fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
       RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
@@ -470,11 +456,8 @@ spec:
       }
     capacity.sh: |
       #!/bin/sh
-      # The size of the server's volumes. A stated size wins over free space that is measured, and that over a declared size.
       export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
 
-      # Sets stated_capacity, which is the user's, and the application's declared_capacity and declared_log_capacity.
-      # Each is in bytes, or empty.
       read_capacity() {
         set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
         stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
@@ -488,7 +471,6 @@ spec:
       }
     check.sh: |
       #!/bin/sh
-      # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -499,9 +481,6 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     command.sh: |
       #!/bin/sh
-      # Runs the step $1 (dump, restore or test): the shipped script $2 for FORMAT, or else the BackupClass's COMMAND.
-      # A dump prints the data. The other steps get it on standard input, and as the file DUMP.
-      # A restore that exits with 99 has changed nothing. With 98, its own message says what it has changed.
       set -eu
       . "${0%/*}/connection.sh"
       . "${0%/*}/contents.sh"
@@ -521,7 +500,6 @@ spec:
       [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
       [ -z "${DATABASE:-}" ] || { [ -n "$script" ] && [ "$engine" = mysql ]; } || printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
         fail 'The restore command of this Backup cannot select a database. Remove the parameter database to restore everything.'
-      # Without pipefail, "dump | gzip" would succeed after the dump has failed.
       shell=$(command -v bash || echo sh) options='-eo pipefail'
       if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
         options=-e
@@ -540,12 +518,10 @@ spec:
         export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
       fi
 
-      # Each command has its own directory, so its files cannot be taken for the dump.
       export DUMP="$PWD/dump" TERMINATION_LOG="$log"
       if [ -n "$script" ]; then set -- "$script"; else set -- -c "$COMMAND"; fi
       mkdir -p scratch
       run() {
-        # shellcheck disable=SC2086
         (cd scratch && HOME=$PWD exec "$shell" $options "$@") 2>errors
       }
       status=0 began=$(date +%s)
@@ -558,7 +534,6 @@ spec:
       fi
       cat errors >&2
       if [ "$status" != 0 ]; then
-        # A killed restore keeps its message and its exit code, so that the Job tries again.
         case $step$status in restore137 | restore143) exit "$status" ;; esac
         cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 550 | sed 's/[. ]*$//')
         [ "$step$status" != restore99 ] || { outcome=$UNCHANGED && fail "${cause:-The restore command has rejected the Backup}."; }
@@ -579,27 +554,13 @@ spec:
       sed -nE '/^(warning|note): /p' errors | cut -c -500 | head -n 7 >>"$log"
     connection.sh: |
       #!/bin/sh
-      # Finds the server and its login. Minutehand has already chosen from the workload's objects, and this file adds what
-      # only a pod can see: which keys the Secrets have, and which server is the primary.
-      #
-      # Reads:
-      #   PLAN_*                  the Plan's parameters
-      #   SECRET, WORKLOAD_SECRET two optional Secrets, mounted at SECRET_DIRECTORY and WORKLOAD_DIRECTORY
-      #   LOGINS                  one line for each possible login: its Secret, the sources of its user and of its password
-      #   SERVICE, SERVICE_PORT   the default address, unless CANDIDATES lists Services between which the user must choose
-      #   PODS, POD_PORT          the servers behind that address, if there are several
-      # Leaves DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME. SECRET and SECRET_DIRECTORY are then those of the login.
-      # shellcheck shell=dash
 
       ANNOTATION=minutehand.dev/parameter
 
-      # Whether the Secret <application>-backup exists. It then has the whole connection.
       has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
       secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
-      # Prints the first value of a list with commas, and fails if there is none. Each source is a key of the Secret,
-      # @VARIABLE or =TEXT. Only a text can be empty.
       first_value() ( # SOURCES
         IFS=,
         for source in $1; do
@@ -613,7 +574,6 @@ spec:
         exit 1
       )
 
-      # Prints the path of the CA that the server's certificate must chain to, if the login's Secret has one.
       ca_file() {
         local directory="${SECRET_DIRECTORY:-}"
         if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
@@ -634,7 +594,6 @@ spec:
       }
 
       check_parameters() {
-        # A Plan can name only a Service of its own namespace.
         case ${PLAN_SERVICE:-} in
           *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;;
         esac
@@ -645,7 +604,6 @@ spec:
         fi
       }
 
-      # A Secret that is not mounted gives its values through variables.
       use_secret() { # NAME
         SECRET=$1
         case $1 in
@@ -655,7 +613,6 @@ spec:
         esac
       }
 
-      # Takes the first login whose user and password exist, and whose user is the Plan's if that names one.
       choose_login() {
         local secret users passwords user password
         while read -r secret users passwords; do
@@ -690,13 +647,11 @@ spec:
         if [ -n "${CANDIDATES:-}" ]; then
           fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
         fi
-        # FIRST_POD is set if Minutehand has seen no Service of the server.
         if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
         DB_HOST=$SERVICE.$NAMESPACE.svc
         : "${DB_PORT:=${SERVICE_PORT:-}}"
       }
 
-      # Sets the DB_ variables, unless the restore Secret has.
       find_login() {
         local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
         check_parameters
@@ -708,8 +663,6 @@ spec:
         [ -n "$DB_HOST" ] || use_default_address
       }
 
-      # If DB_HOST is the Service of several servers, replaces it with the first pod that the command calls a primary.
-      # Otherwise, and without such a pod, it fails and changes nothing.
       find_primary_pod() { # COMMAND, which gets a host and a port
         local pod
         [ -n "${PODS:-}" ] || return 1
@@ -723,9 +676,7 @@ spec:
         return 1
       }
     contents.awk: |
-      # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
       function quoted(text,    out, i, c) {
-        # Cut at a space, so that no character is split.
         if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
         for (i = 1; i <= length(text); i++) {
           c = substr(text, i, 1)
@@ -740,7 +691,6 @@ spec:
       { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
       END {
         kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
-        # The kinds take turns, so that a long list cannot hide another.
         for (i = 1; i <= NR; i++)
           for (k = 1; k < kinds; k++) {
             kind = names[k]
@@ -754,15 +704,11 @@ spec:
       }
     contents.sh: |
       #!/bin/sh
-      # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
       export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-      # KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
       record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
     delete.sh: |
       #!/bin/sh
-      # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
-      # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -771,7 +717,6 @@ spec:
       own=$URI
       locate "$own"
       keep="To remove only the record, delete the Backup with kubectl."
-      # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
       case $URI in
         "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
         *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
@@ -779,13 +724,11 @@ spec:
       ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
 
       list
-      # Two clusters can have written the same key if it has no uid.
       if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
         storage read cat "$object.sha256" >sha256
         [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
       fi
 
-      # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
       if exists ""; then outcome=" Nothing was deleted."; fi
       unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
       require_intact() {
@@ -810,20 +753,17 @@ spec:
       done
     download.sh: |
       #!/bin/sh
-      # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
       set -eu
       outcome=" The target was not changed."
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
 
-      # Without a recorded URI, the artifact has the name of the Backup.
       locate "${URI:-$STEM.$EXTENSION}"
       list
       exists "" || fail "The artifact $URI does not exist. Use another Backup."
       : >record
       if exists .json; then storage read cat "$object.json" >record; fi
 
-      # A Backup has no checksum if its pod was deleted before a tick saw it.
       expected=${CHECKSUM:-$(recorded checksum)}
       if [ -z "$expected" ]; then
         exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
@@ -855,20 +795,15 @@ spec:
       else
         mv stored/* .
       fi
-      # The next container shares this directory, and must not get the storage's keys.
       rm -rf settings stored listing record sha256 rclone.log
     inspect.sh: |
       #!/bin/sh
-      # Compares artifacts with what their Backups record, and downloads as little as possible.
-      # shellcheck disable=SC2154
 
-      # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
       read_failed() {
         [ -n "$states" ] || explain read
         return 1
       }
 
-      # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
       was_rewritten() { # SUFFIX
         written=$(listed "$1" 1)
         [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
@@ -881,7 +816,6 @@ spec:
         if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
       }
 
-      # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
       inspect() { # SIZE CHECKSUM DEPTH
         state=M
         exists "" || return 0
@@ -899,7 +833,6 @@ spec:
         state=P
         mkdir -p stored
         if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-          # A damaged first block does not decrypt either.
           if ! find_passphrase head; then
             state=U
             if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
@@ -907,7 +840,6 @@ spec:
         fi
       }
 
-      # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
       inspect_all() { # COMMAND
         states='' inspected=''
         printf '%s\n' "$ARTIFACTS" >artifacts
@@ -922,12 +854,7 @@ spec:
         done 3<artifacts
       }
     mysql-archive.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2016
-      # Reads DUMP. A dump of release 0.3.0 has no facts, so all that a restore depends on comes from the SQL itself.
-
-      # Runs the awk rules $1 on the header and the selected databases. The variable code is true inside a stored program.
-      # The database mysql is read only with SYSTEM. Otherwise, the file has-system says that it was selected.
-      # The time that mawk takes to read a line grows with the square of its length, so it gets pieces.
+      
       read_dump() {
         gzip -d <"$DUMP" | sed G | fold -b -w 262144 | awk -v OFS='\t' -v engine="${engine:-}" '
           { line = $0; while ((getline piece) > 0 && piece != "") line = line piece; $0 = line }
@@ -942,7 +869,6 @@ spec:
           '"$1"
       }
 
-      # Writes the file named contents, which `listed` reads, and sets names.
       scan_dump() {
         read_dump '
           function list(kind, text) { if (!seen[kind, text]++) print kind, text }
@@ -968,17 +894,14 @@ spec:
         mapfile -t names < <(listed database)
         [ ${#names[@]} != 0 ] || [ -f has-system ] || [ -z "${DATABASE:-}" ] || fail "The Backup has no database $DATABASE"
       }
-      # A class's own dump command may hold only some tables, or lack the headings. Replacing its databases would lose the rest.
       has_whole_databases() { listed replaces | grep . >/dev/null || [ -n "$(listed account)" ]; }
       load_as_written() { SYSTEM=1 read_dump '{ print }' | client 2>error; }
       listed() { # KIND [DATABASE]
         KEY=$1$'\t'${2:+$2$'\t'} awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' contents
       }
 
-      # Prints the SQL to load, which keeps each database. Objects of the account STANDS_FOR go to the user.
       statements() {
         read_dump '
-          # mariadb-dump writes the values of generated columns, which MySQL rejects.
           function print_defaults(   parts, count, i, bare, inside, column) {
             count = split(substr($0, 2, length($0) - 3), parts, ",")
             for (i = 1; i <= count; i++) {
@@ -1001,14 +924,10 @@ spec:
           { print }'
       }
     mysql-common.sh: |
-      # shellcheck shell=bash disable=SC2034,SC2016
-      # What the steps for MariaDB and MySQL share. FORMAT names the image's programs, and engine the server.
       export LC_ALL=C MYSQL_PWD=${DB_PASSWORD:-}
 
-      # A restore's own objects start with OWN. A database has the view JOURNAL while it is half restored.
       OWN=minutehand_restore JOURNAL=minutehand_restore
       IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
-      # The settings that decide whether a dump loads.
       SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
       SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
 
@@ -1026,22 +945,16 @@ spec:
         exit 1
       }
       . "${0%/*}/mysql-session.sh"
-      # A server that was upgraded to MySQL 8.4 can have foreign keys that it would reject as new ones.
       ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
       SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
         lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */ $ANY_KEY;"
-      # Runs the SQL $1, or standard input, in the database $db if that is set.
       sql() { { echo "$SESSION" && use_database && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw; }
-      # The option --database would fail before the check of the server, on a replica that lacks the database.
       use_database() { [ -z "${db:-}" ] || echo "USE $(identifier "$db");"; }
       identifier() { printf '`%s`' "${1//\`/\`\`}"; }
       literal() { printf "convert(from_base64('%s') USING utf8mb4)" "$(printf %s "$1" | base64 -w0)"; }
-      # Prints an SQL expression that quotes the name in the column $1.
       quoted() { printf "concat('\`', replace(%s, '\`', '\`\`'), '\`')" "$1"; }
-      # Prints the server's error, from the file named error.
       cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' | cut -c -220; }
 
-      # Chooses the server of this run.
       connect() {
         if find_primary_pod is_primary_at; then set_host "$DB_HOST"; fi
         if ! choose_server 2>error && ! { grep -q '^ERROR 2026' error && try_other_names; }; then
@@ -1052,7 +965,6 @@ spec:
         read_account
       }
 
-      # Sets engine, and account as a dump spells it. Writes the user's privileges to the file named grants.
       read_account() {
         local answer
         answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
@@ -1061,18 +973,14 @@ spec:
         [[ $answer != *MariaDB*$'\t'* ]] || engine=mariadb
         [ "$FORMAT $engine" != 'mysql mariadb' ] || fail 'The server is MariaDB. Use the class mariadb for it.'
         [ $engine = mariadb ] || SESSION+=' /*!80003 SET information_schema_stats_expiry = 0 */;'
-        # What follows TO can hold a password's hash.
         sql 'SHOW GRANTS' | sed -nE 's/^GRANT ([A-Z_, ]+) ON ((\*|`([^`]|``)+`)\.\*) TO .*/\1\t\2/p' >grants
       }
 
-      # Whether the user has the privilege $1 on all of the database $2, or else on the whole server.
       may() {
         local list level
         while IFS=$'\t' read -r list level; do
           [[ ,${list//, /,}, == *,"$1",* || $list == 'ALL PRIVILEGES' ]] || continue
           [ "$level" != '*.*' ] || return 0
-          # A grant names databases by a LIKE pattern.
-          # shellcheck disable=SC2053
           [[ $# == 1 || "$(identifier "$2").*" != $(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level") ]] || return 0
         done <grants
         return 1
@@ -1082,14 +990,11 @@ spec:
       put_back_command() { printf "%s -Nre 'SELECT script FROM %s' %q | %s -c --binary-mode %q" "$engine" $JOURNAL "$1" "$engine" "$1"; }
       replica_status() { client --column-names --vertical <<<"SHOW $([ "$engine" = mysql ] && echo REPLICA || echo ALL SLAVES) STATUS"; }
     mysql-dump.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2016
-      # Prints a gzipped dump. Its first lines are comments that describe the server to the test and the restore.
       . "${0%/*}/contents.sh"
       . "${0%/*}/mysql-common.sh"
 
       fact() { sed "s/^/-- minutehand $1 /" >>facts; }
 
-      # Tells a restore which kinds of object the dump of $db may lack.
       lacks() { for kind; do printf '%s\t%s\n' "$db" "$kind"; done | fact lacks; }
 
       select_databases() {
@@ -1134,13 +1039,11 @@ spec:
           fail "A restore of $db is running or was interrupted. Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
       }
 
-      # The server hides what a user has no privilege for, and the dump program does not notice.
       check_privileges() {
         local kinds='' grant=''
         may SELECT "$db" || kinds+=', tables' grant+=', SELECT'
         may TRIGGER "$db" || kinds+=', triggers' grant+=', TRIGGER'
         may EVENT "$db" || kinds+=', events' grant+=', EVENT' flags+=(--skip-events)
-        # shellcheck disable=SC2086
         lacks ${kinds//,/}
         [ -z "$kinds" ] || record uncertain "Any ${kinds#, } of $db may be left out. Grant ${grant#, } on it to the user $DB_USER."
         grant=$([ "$engine" = mysql ] && echo 'SHOW_ROUTINE on *.*' || echo 'SELECT on mysql.proc')
@@ -1208,23 +1111,17 @@ spec:
         [[ " ${flags[*]} " != *' --skip-routines '* ]] || lacks routines
         [[ " ${flags[*]} " != *' --skip-events '* ]] || lacks events
       done
-      # Definers that are missing already must not block a restore. Only an administrator can tell.
       for kind in views triggers routines events; do
         echo "SELECT DISTINCT definer FROM information_schema.$kind WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
       done | db='' sql 2>error | fact orphan || true
       echo "$total" >../data-bytes
       echo 'note: Users and grants are not included.' >&2
 
-      # --hex-blob would double a value, and take it over the server's max_allowed_packet. Locks would keep a table from its sequence.
       run_dump "$dumper" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
         --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
       cat dump.gz
       for db in "${readable[@]}"; do check_whole; done
     mysql-journal.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2016
-      # Sets the contents of the database $db aside, and writes the script that puts them back.
-      # Tables and views are renamed. Constraints and stored programs have names that the dump needs, so they are dropped.
-      # The script is kept in a view: that appears complete or not at all, and records who wrote it.
       DRAFT=${OWN}_draft PROBE=${OWN}_probe
       TABLES='FROM information_schema.tables WHERE table_schema = database()'
       IS_ASIDE="table_name LIKE '$OWN\_old\_%'"
@@ -1237,13 +1134,11 @@ spec:
         UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p"
 
       lacks() { grep -qx "$1" < <(listed lacks "$db"); } # routines|events|triggers|tables
-      # Whether the present objects of this kind stay as they are, because the dump could not read any.
       keeps() { # KIND
         local words='FUNCTION|PROCEDURE|PACKAGE'
         case $1 in events) words=EVENT ;; routines) ;; *) return 1 ;; esac
         lacks "$1" && ! grep -qE " DROP ($words) " < <(listed drop "$db")
       }
-      # Selects the stored programs that the restore replaces.
       programs() {
         local replaced="kind = 'TRIGGER' OR name = '\`$PROBE\`'"
         keeps events || replaced+=" OR kind = 'EVENT'"
@@ -1251,17 +1146,14 @@ spec:
         echo "$PROGRAMS WHERE $replaced ORDER BY kind, place"
       }
 
-      # Prints SQL that runs the statement which the query $1 returns, if any.
       dynamic() { printf "SET @s = coalesce((%s), 'DO 0'); PREPARE s FROM @s; EXECUTE s;\n" "$1"; }
       drop_tables() { # CONDITION
         dynamic "SELECT concat('DROP VIEW ', group_concat($NAME)) $TABLES AND table_type = 'VIEW' AND $1"
         dynamic "SELECT concat('DROP TABLE ', group_concat($NAME)) $TABLES AND table_type <> 'VIEW' AND $1"
       }
-      # MariaDB knows packages only in this mode.
       in_mode() { sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"; }
       drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $(programs)" | in_mode; }
 
-      # Each save function prints SQL that creates objects again, and on descriptor 3, SQL that tries this under the name PROBE.
       save_constraints() {
         local line table name keep version='!'
         [ "$engine" = mysql ] || version='M!100502'
@@ -1269,7 +1161,6 @@ spec:
           if [[ $line == *$'\tCREATE TABLE '* ]]; then
             table=${line%%$'\t'*} keep=''
           elif [[ $line =~ ^\ \ KEY\ (\`([^\`]|\`\`)+\`) ]]; then
-            # A new foreign key replaces the index that the server made for the old one, unless that was ever renamed.
             keep+="/*$version RENAME INDEX ${BASH_REMATCH[1]} TO ${BASH_REMATCH[1]}, */ "
           elif [[ ${line%,} =~ ^\ \ CONSTRAINT\ \`(([^\`]|\`\`)+)\`\ (.*) ]]; then
             name=${BASH_REMATCH[1]//\`\`/\`}
@@ -1288,7 +1179,6 @@ spec:
           sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode
         } | client | tr '\t' '\037' |
           while read -r kind && IFS=$'\037' read -ra field; do
-            # The fields: name, mode, an event's time zone, text, character set, collation, and the database's collation.
             context="sql_mode = '${field[1]}'"
             [ "$kind" != EVENT ] || context+=", time_zone = '${field[2]}'" field=("${field[@]:0:2}" "${field[@]:3}")
             context+=", character_set_client = ${field[3]}, collation_connection = ${field[4]}"
@@ -1317,7 +1207,6 @@ spec:
       }
       program() { printf "SET %s;\nDELIMITER ;;;;\n%s\n;;;;\nDELIMITER ;\nSET NAMES utf8mb4, sql_mode = '';\n" "$1" "$2"; }
 
-      # The server revokes these with the routine. Only an administrator can read them.
       routine_grants() {
         sql "SELECT concat('GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'), ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
             ' TO ', quote(user), if(host = '', '', concat('@', quote(host))), ';')
@@ -1325,7 +1214,6 @@ spec:
             = hex(concat(db, '.', lower(p.routine_name), p.routine_type)) WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
       }
 
-      # The script works from every state that a restore, or the script itself, can leave.
       put_back_script() {
         local count back
         count=$(sql "SELECT count(*) $TABLES AND NOT $IS_OWN")
@@ -1344,7 +1232,6 @@ spec:
         echo "DROP VIEW $JOURNAL;"
       }
 
-      # Creates DRAFT, and appends to the file named renames what makes it the journal and sets the tables aside.
       draft_journal() {
         local in
         put_back_script >script 3>rehearsal
@@ -1366,18 +1253,14 @@ spec:
 
       put_back() { sql "SELECT script FROM $JOURNAL" >script && sql <script; }
 
-      # Drops the restore's own objects, unless the journal needs them.
       clean_up() {
         local safe="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
         drop_programs | sed "/\`$PROBE\`/!d" | sql || return 1
         sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return 0
-        # Foreign keys in other databases have followed the old tables. They follow the new ones back from the same names.
         sql "SELECT concat('RENAME TABLE ', $NAME, ' TO ', $ASIDE, ', ', $ASIDE, ' TO ', $NAME, ';') $TABLES AND table_type <> 'VIEW'
           AND hex($ASIDE) IN (SELECT hex(table_name) $TABLES AND $safe)" >script && sql "$(drop_tables "$safe") $(<script)"
       }
     mysql-load.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2016
-      # The restore, which the test runs too. One RENAME sets all old tables aside and opens the journals, and another closes them.
       . "${0%/*}/mysql-common.sh"
       . "${0%/*}/mysql-archive.sh"
       . "${0%/*}/mysql-journal.sh"
@@ -1391,7 +1274,6 @@ spec:
       how_to_recover() {
         echo "The old data is kept on the server. Run the restore again, or put it back${names[1]:+ in each database} with: $(put_back_command "${names[0]}")"
       }
-      # Prints the fix for the server's error, or else $1.
       advice() {
         case $(cause) in
           'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
@@ -1404,7 +1286,6 @@ spec:
       }
       must() { sql "$2" 2>error || fail "$1: $(cause). $(advice)"; } # PROBLEM SQL
 
-      # A second restore would take this one for killed. The server ends the session a minute after the pod is lost.
       lock() {
         local db locks=1 answer
         for db in "${names[@]}"; do locks+=" AND get_lock(sha2($(literal "$OWN $db"), 224), 70)"; done
@@ -1418,7 +1299,6 @@ spec:
         [ "$answer" = 1 ] || fail 'Another restore of these databases is running. Wait for it.'
       }
 
-      # Creates the database if it is missing, and undoes what a killed restore has left.
       claim() {
         local privilege name=$db
         for privilege in SELECT INSERT CREATE DROP ALTER 'CREATE VIEW' TRIGGER; do
@@ -1429,7 +1309,6 @@ spec:
           created+=("$db")
         elif is_half_restored; then
           phase=recovering
-          # Another user's script must not run with the privileges of this one.
           [ "$(sql "SELECT hex(definer) = hex(current_user()) FROM information_schema.views WHERE table_schema = database() AND table_name = '$JOURNAL'")" = 1 ] ||
             fail "Another user's restore of $db was interrupted, and only that user should resume it."
           put_back
@@ -1440,7 +1319,6 @@ spec:
         clean_up
       }
 
-      # InnoDB can drop a table that it cannot open, but not rename it. Its file may still hold rows, so the user decides.
       check_damage() {
         local damaged
         sql "SELECT concat($(quoted table_schema), '.', $NAME) $TABLES AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
@@ -1459,7 +1337,6 @@ spec:
         [ -z "$missing" ] || fail "The server lacks accounts that the Backup's objects run as. Run CREATE USER for ${missing#, }, and grant the privileges that they had."
       }
 
-      # Objects that the backup could not read must not be lost to its restore.
       check_left_out() {
         local kind
         for kind in tables triggers routines events; do
@@ -1485,7 +1362,6 @@ spec:
         done
       }
 
-      # A session keeps the limit that it started with, so the server's is raised only while the load connects.
       check_packet() {
         local limit need=$((($(listed longest) + 1024 >> 20) + 1 << 20))
         limit=$(sql 'SELECT @@global.max_allowed_packet') raise='' lower=''
@@ -1501,14 +1377,12 @@ spec:
         } | client
       }
 
-      # Runs at every exit. 99 means that the data is as it was, and 98 that the message has the outcome.
       settle() {
         local status=$? db
         set +e
         if [ $phase = loading ]; then
           phase=checking
           for db in "${names[@]}"; do
-            # This waits for a RENAME that is still under way.
             { sql "DROP VIEW IF EXISTS $DRAFT; DO (SELECT 1 FROM $JOURNAL)" && put_back; } 2>error ||
               grep -q "^ERROR 1146.*\.$JOURNAL'" error || { phase=recovering && cat error; }
           done
@@ -1526,7 +1400,6 @@ spec:
         exit 99
       }
 
-      # The server's own tables cannot be set aside. They are in a Backup only if its Plan names the database mysql.
       restore_system() {
         [ -f has-system ] || return 0
         if_killed 'The database mysql may be partly restored. Run the restore again before the server restarts.'
@@ -1545,7 +1418,6 @@ spec:
 
       close_journal() { echo "$(identifier "$db").$JOURNAL TO $(identifier "$db").$DRAFT"; }
 
-      # Runs the command $@ as one more check. The caller has run scan_dump and connect, and runs settle at its exit.
       restore() {
         has_whole_databases || { restore_as_written && return; }
         [ ${#names[@]} != 0 ] || { phase=finished && return; }
@@ -1562,13 +1434,10 @@ spec:
 
         phase=loading
         must 'The present tables cannot be set aside' "RENAME TABLE $(paste -sd, renames)"
-        # A table cannot be altered while the sequence in its default is missing.
-        # Galera rejects a sequence with a cache.
         sed 's/;$/ NOCACHE;/' sequences | sql
         each free_names
         sed s/CREATE/DROP/ sequences | sql
         load 2>error || fail "The dump does not load: $(cause). $(advice)"
-        # The Backup may lack some of the routines.
         client --force <routine-grants 2>error || true
 
         phase=recovering
@@ -1577,22 +1446,17 @@ spec:
         if_killed "The Backup is loaded. Drop the old tables and views ${OWN}_*, or run the restore again."
       }
     mysql-primary.sh: |
-      # shellcheck shell=bash disable=SC2154
-      # Chooses the server of a restore, which must not be a replica. Writes nothing to any server.
-      # An administrator can write to a replica, which then differs from its primary and stops replicating.
-
+      
       is_replica() {
         if replica_status >replica 2>error; then
           [ -s replica ]
           return
         fi
-        # Every user can read these. Without a RESET, a source that was set since the server's start is still set.
         sql 'SHOW GLOBAL STATUS' >replica || fail 'The state of replication cannot be read'
         grep -qE $'^Slaves?_running\t(ON|[1-9])' replica && return
         grep -qE $'^Com_change_(master|replication_source)\t[1-9]' replica && grep -qx $'Com_reset\t0' replica
       }
 
-      # Connects to the primary, also if the address leads to its replicas too.
       connect_to_primary() {
         local problem use_primary="Name the primary's Service with --parameter service."
         connect
@@ -1602,7 +1466,6 @@ spec:
           elif is_replica; then
             problem="The server is a replica. $use_primary If it is the primary now, run STOP REPLICA; RESET REPLICA ALL."
           else
-            # A switchover can make this server a replica later.
             is_other="($is_other) OR concat(@@read_only) NOT IN ('0', 'OFF')"
             read_account
             return
@@ -1612,7 +1475,6 @@ spec:
         fail "$problem"
       }
     mysql-restore.sh: |
-      # shellcheck shell=bash
       . "${0%/*}/mysql-load.sh"
       . "${0%/*}/mysql-room.sh"
       . "${0%/*}/mysql-primary.sh"
@@ -1623,12 +1485,9 @@ spec:
       restore check_room
       restore_system
     mysql-room.sh: |
-      # shellcheck shell=bash disable=SC2154
-      # The old tables stay until the new ones are loaded, so a restore needs room for all of the Backup.
-
+      
       sum() { awk -F '\t' -v column="$1" '{ total += $column } END { printf "%.0f\n", total }'; }
 
-      # Prints the size of binary logs that the user cannot list: that of the data $1, or what was written while they are kept.
       guess_logs() {
         [ -z "${stated_capacity:-}" ] || { echo "$1" && return; }
         sql "SHOW GLOBAL STATUS; SHOW GLOBAL VARIABLES LIKE 'binlog_expire_logs_seconds'" | awk -v data="$1" '{ of[$1] = $2 } END {
@@ -1637,7 +1496,6 @@ spec:
           printf "%.0f\n", (bytes > data ? bytes : data) }'
       }
 
-      # Prints the bytes that the server's files take, as far as the user can see them.
       used_bytes() {
         local data files logs fixed spaces=innodb_sys_tablespaces redo=innodb_log_file_size
         [ "$engine" = mariadb ] || spaces=innodb_tablespaces redo=innodb_redo_log_capacity
@@ -1645,13 +1503,11 @@ spec:
         if files=$(sql "SELECT file_size FROM information_schema.$spaces" 2>error | sum 1); then
           data=$(sql "SELECT data_length + index_length $tables AND engine <> 'InnoDB'" | sum 1)
         else
-          # The statistics can be far behind. The system's own tablespaces count with their initial size.
           sql "SELECT concat('ANALYZE LOCAL TABLE ', $(quoted table_schema), '.', $NAME, ';') $tables AND engine = 'InnoDB'" | client --force >error 2>&1 || true
           data=$(sql "SELECT data_length + index_length + data_free + 98304 $tables" | sum 1) files=$((64 << 20))
         fi
         logs=$(sql 'SHOW BINARY LOGS' 2>error | sum 2) || logs=$((logged * $(guess_logs "$data")))
         fixed=$(sql "SHOW GLOBAL VARIABLES LIKE '$redo'" | sum 2)
-        # The rest is the temporary tablespace and the doublewrite buffer.
         echo $((data + files + logs + fixed + (32 << 20)))
       }
 
@@ -1663,18 +1519,13 @@ spec:
         text=$(listed text)
         recorded=$(listed size | awk -F '\t' 'ENVIRON["DATABASE"] == "" || ENVIRON["DATABASE"] == $2' | sum 1)
         need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
-        # Pages are not filled, and files grow in steps.
         need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
         [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB. The server uses about $(((capacity - free) >> 20)) of $((capacity >> 20)) MiB, so $((((need - free) >> 20) + 1)) MiB of room are missing. \
       Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
       }
     mysql-session.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2119,SC2120
-      # Opens the connections of the client and the dump program, all to one server. Reads FORMAT, server and options.
-      # choose_server sets is_other, an SQL condition that is true on every other server.
       . "${0%/*}/one-server.sh"
 
-      # A clone of the data directory runs on another host or port.
       SERVER_IDENTITY="sha2(concat_ws(' ', hex(@@hostname), @@port, @@server_id, hex(@@datadir)), 256)"
       is_other=false on_connect=''
 
@@ -1683,13 +1534,11 @@ spec:
           --connect-timeout=30 --skip-reconnect --binary-mode --comments --skip-column-names "$@"
       }
 
-      # A user who may not see the state of replication relies on read_only. A restore checks further.
       is_primary_at() ( # HOST PORT
         DB_PORT=$2 set_host "$1"
         [[ $(any_client <<<'SELECT @@read_only') =~ ^(0|OFF)$ && -z $(any_client <<<'SHOW REPLICA STATUS') ]]
       )
 
-      # Records the server that answers next. The nodes of a Galera cluster count as one server.
       choose_server() {
         local answer identity cluster status=performance_schema.global_status
         answer=$(any_client <<<"SELECT $SERVER_IDENTITY, version(); SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'") ||
@@ -1703,27 +1552,20 @@ spec:
         [[ $answer != *MariaDB* ]] || status=information_schema.global_status
         is_other="NOT EXISTS (SELECT 1 FROM $status
           WHERE variable_name = 'wsrep_cluster_state_uuid' AND variable_value = '$cluster')"
-        # A node then waits for what earlier connections have written on the others.
         on_connect=', wsrep_sync_wait = 15'
       }
 
-      # Prints an expression that is 1 on the recorded server, and raises error 1242 on every other.
       server_check() { echo "(SELECT 1 UNION SELECT 2 FROM DUAL WHERE $is_other)" | tr '\n' ' '; }
 
-      # An error in the input would have a line number.
       client_missed() { [[ $2 =~ (^|$'\n')'ERROR 1242 (21000): ' ]]; } # STATUS ERRORS
       client() { until_reached client_missed any_client --init-command="SET @checked = $(server_check)$on_connect" "$@"; }
 
       dump_missed() { [[ $2 == *'(1242)'* ]]; } # STATUS ERRORS
       dump_to_file() { { cat facts && "$@"; } | gzip >dump.gz; } # COMMAND...
-      # Writes ./facts and the dump to ./dump.gz.
-      # mariadb-dump cannot run a statement when it connects, so the query of each table has the check.
       run_dump() { # PROGRAM OPTION...
         until_reached dump_missed dump_to_file "$1" "${server[@]}" "${options[@]}" --where="$(server_check)" "${@:2}"
       }
     mysql-test.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034,SC2016
-      # Restores the dump into a server in this pod, which has the recorded settings and privileges.
       . "${0%/*}/mysql-load.sh"
 
       log_in() {
@@ -1735,7 +1577,6 @@ spec:
         local name value log=(--skip-log-bin)
         local settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD" --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
         while read -r name value; do
-          # The rules of the binary log apply, but nothing is written to it.
           [ "$name $value" != 'log_bin ON' ] || log=(--log-bin=binlog --server-id=1 --binlog-do-db="$OWN")
           [[ $name == log_bin || ! $name =~ ^($SETTINGS)$ ]] || settings+=("--loose-$name=$value")
         done < <(listed setting)
@@ -1755,7 +1596,6 @@ spec:
         done
       }
 
-      # Prints SQL for what the real server has outside the dump. This version may reject a privilege, so each has a statement.
       surroundings() {
         listed definer | sed -E '/@/s/.*/CREATE USER &;\nGRANT ALL ON *.* TO &;/; t; s/.*/CREATE ROLE &;\nGRANT ALL ON *.* TO &;/'
         listed zone | sed "s/.*/INSERT INTO mysql.time_zone () VALUES (); INSERT INTO mysql.time_zone_name VALUES (&, last_insert_id());\
@@ -1770,9 +1610,7 @@ spec:
       log_in root
       start_server
       surroundings | client --force 2>error || true
-      # A user that only reads is not the one that restores.
       if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]:-}"; then
-        # The real account may be unable to log in from this host.
         STANDS_FOR=$(listed account)
         export STANDS_FOR
         log_in "$OWN"
@@ -1789,28 +1627,22 @@ spec:
       answer=$(client <<<"$CHECK" 2>error) || fail "The check failed: $(cause)"
       [ "$answer" = 1 ] || fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${names[0]}.TABLE"
     mysql-tls.sh: |
-      # shellcheck shell=bash
-      # Sets the array "server" to the options that reach the server, with TLS if it offers that.
-      # With DB_CA_FILE, TLS and a certificate from that CA are required. Reads FORMAT and the DB_* variables.
-
+      
       set_host() { # HOST
         server=(--protocol=tcp --host="$1" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
         case $FORMAT:${DB_CA_FILE:+verified} in
           mariadb:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-verify-server-cert) ;;
-          # Unless the client is told not to verify, it warns of a login without a password, because that is in MYSQL_PWD.
           mariadb:) server+=(--ssl --skip-ssl-verify-server-cert) ;;
           mysql:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-mode=VERIFY_CA) ;;
         esac
       }
 
-      # MariaDB's client cannot verify a certificate without its host name. This tries the Service's other names.
       try_other_names() {
         local name
         [[ $FORMAT == mariadb && -n ${DB_CA_FILE:-} && $DB_HOST == *.*.svc ]] || return 1
         for name in "$DB_HOST.cluster.local" "${DB_HOST%.svc}" "${DB_HOST%.*.svc}"; do
           set_host "$name"
           if choose_server 2>other-error; then return 0; fi
-          # The certificate has this name, so the login's error is the one to report.
           if grep -q '^ERROR 1045' other-error; then cp other-error error; fi
         done
         return 1
@@ -1824,16 +1656,9 @@ spec:
 
       set_host "${DB_HOST:-}"
     one-server.sh: |
-      # shellcheck shell=dash
-      # Keeps a run on one server, although a Service sends each connection to any of its pods.
-      # An engine records the identity of the first server, and starts each later connection with a check of it.
-      # This file repeats a connection whose check has failed. It reads no variables and leaves no files.
-
-      # The exit status after the last attempt.
+      
       NOT_REACHED=75
 
-      # Runs COMMAND until it reaches the recorded server. Its check must fail before it reads its input or writes anything.
-      # The function MISSED gets the command's exit status and error output, and says whether the check has failed.
       until_reached() { # MISSED COMMAND...
         local missed="$1" attempts=100 status errors
         shift
@@ -1852,8 +1677,6 @@ spec:
       }
     sqlite-common.sh: |
       #!/bin/sh
-      # Shared by the SQLite steps, which command.sh runs.
-      # shellcheck shell=dash
       DAMAGE='malformed|not a database|unsupported file format'
 
       fail() {
@@ -1864,11 +1687,9 @@ spec:
       header() { od -An -tu1 -j"$1" -N"$2" "$3" | xargs; } # OFFSET COUNT FILE
       uses_wal() { [ "$(header 18 1 "$1")" = 2 ]; }
 
-      # Read-only, SQLite also skips CHECK constraints, which can call the application's functions.
       query() { sqlite3 -bail -readonly 'file:copy?immutable=1' "$1" </dev/null; }
       tables() { query "SELECT replace(name, '\"', '\"\"') FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"; }
 
-      # Fails if the query shows damage, and returns 1 if it cannot run here.
       passes() { # SUBJECT SQL
         if query "$2" >reply 2>&1; then
           [ "$(cat reply)" != ok ] || return 0
@@ -1877,13 +1698,11 @@ spec:
         fi
         fail "$1 is damaged, encrypted or too new for SQLite $(sqlite3 -version | cut -d ' ' -f 1): $(cause)."
       }
-      # Checks ./copy. Lists in ./skipped the tables that need a collation, function or module of the application.
       check() { # SUBJECT PRAGMA
         local whole=true table
         passes "$1" "PRAGMA $2(1)" || whole=false
         tables >names 2>reply || fail "$1 cannot be read: $(cause)."
         while IFS= read -r table; do
-          # The pragma passes a virtual table whose module is missing.
           if passes "$1" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" WHERE 0)" && { $whole || passes "$1" "PRAGMA $2(\"$table\")"; }; then continue; fi
           printf '%s (%s)\n' "$table" "$(cause)"
           passes "$1" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" NOT INDEXED)" || true
@@ -1893,7 +1712,6 @@ spec:
         echo "The integrity check skipped $(wc -l <skipped) of $(wc -l <names) tables, which need the application's own SQLite: $(head -n 5 skipped | sed '$!s/$/, /' | tr -d '\n'). Their data is included."
       }
 
-      # Sets "file" and "directory". SQLite keeps its logs beside the target of a link.
       find_file() {
         [ ! -d "${DATA_PATH:-.}" ] || fail 'The parameters dataClaim and path name no file. Set them to the claim, and the database file in it.'
         file=$DATA_PATH
@@ -1903,7 +1721,6 @@ spec:
       denied() { # VERB PATH
         echo "User $(id -u) cannot $1 $2 ($(stat -c 'owner %u, mode %a' "$2")). Set runAsUser to the owner, in the application's securityContext or the class's pods.securityContext."
       }
-      # Prints why this user cannot restore the file. It tries, because BusyBox's "test -w" believes that root has capabilities.
       obstacle() {
         local path="$directory"
         [ ! -e "$file" ] || (true >>"$file") 2>/dev/null || { denied write "$file" && return; }
@@ -1912,8 +1729,6 @@ spec:
       }
     sqlite-dump.sh: |
       #!/bin/sh
-      # Prints a copy of the database at DATA_PATH, and writes its permissions to ../roles.
-      # shellcheck shell=dash
       . "${0%/*}/contents.sh"
       . "${0%/*}/sqlite-common.sh"
 
@@ -1922,11 +1737,9 @@ spec:
       (true <"$file") 2>/dev/null || fail "$(denied read "$file")"
       reason=$(obstacle)
 
-      # To open a closed database, a mere reader would have to create a log, which the application then could not write.
       copy_closed() { uses_wal "$file" && [ ! -e "$file-wal" ] && cat "$file" >copy && [ ! -e "$file-wal" ] && cmp -s "$file" copy; }
       if [ -z "$reason" ] || ! copy_closed 2>/dev/null; then
         rm -f copy
-        # The read transaction keeps writers from restarting the copy.
         sqlite3 -bail "$file" '.timeout 60000' BEGIN 'SELECT count(*) FROM sqlite_master' '.backup copy' >/dev/null 2>reply ||
           fail "Cannot copy $PLAN_PATH: $(cause). ${reason:-It must be an intact, unencrypted database that the application does not keep locked.}"
       fi
@@ -1941,8 +1754,6 @@ spec:
       cat copy
     sqlite-restore.sh: |
       #!/bin/sh
-      # Restores DUMP to DATA_PATH: in one transaction if SQLite can open that file, and otherwise as a new file.
-      # shellcheck shell=dash
       . "${0%/*}/sqlite-common.sh"
       failure=99
 
@@ -1954,7 +1765,6 @@ spec:
       }
 
       need_room() { # BYTES
-        # The margin is for the header of each page in a log.
         local needed=$(($1 * 21 / 20 + 262144)) free
         if [ -n "${stated_capacity:-}" ]; then
           free=$((stated_capacity - $({ du -sk "$DATA_DIRECTORY" 2>/dev/null || true; } | cut -f 1) * 1024))
@@ -1973,7 +1783,6 @@ spec:
           need_room "$size"
         elif [ "$(header 16 2 "$file")" != "$(header 16 2 copy)" ]; then
           need_room $((old + growth))
-          # The page size cannot change in WAL mode.
           if uses_wal "$file"; then
             target 'PRAGMA journal_mode = delete' || rejected
             trap "target 'PRAGMA journal_mode = wal' || true" EXIT
@@ -1984,7 +1793,6 @@ spec:
           need_room "$size"
         fi
         if target '.restore copy'; then
-          # While the application has the file open, the log would stay as large as the database.
           target '.timeout 2000' 'PRAGMA wal_checkpoint(TRUNCATE)' || true
         else
           grep -qE "$DAMAGE" reply || rejected
@@ -2000,16 +1808,13 @@ spec:
         [ ! -e "$file" ] || { stat -c '%a %u %g' "$file" >current && read -r mode owner group <current; }
         need_room "$size"
         trap 'rm -f "$new"' EXIT
-        # shellcheck disable=SC2174
         {
           mkdir -p -m "$directory_mode" "$directory" && (umask 077 && cat copy >"$new") && sync "$new"
         } 2>reply || rejected
-        # Some file systems have fixed owners and modes.
         chgrp "$group" "$new" 2>/dev/null || true
         chmod "$mode" "$new" 2>/dev/null || true
 
         if_killed "Any previous files are at $PLAN_PATH or $PLAN_PATH$aside."
-        # SQLite would apply an old log to the new file.
         for suffix in '' -wal -shm -journal; do
           [ -e "$file$suffix" ] || continue
           mv "$file$suffix" "$file$aside$suffix" 2>reply || fail "Cannot move $PLAN_PATH$suffix aside: $(cause). $moved"
@@ -2033,7 +1838,6 @@ spec:
       [ -z "$reason" ] || fail "$reason"
       rm -f "$new"
 
-      # SQLite deletes the log of an empty file, and on closing would merge a log into a damaged file.
       if [ ! -e "$file" ] || { [ ! -s "$file" ] && [ -s "$file-wal" ]; }; then
         create
       elif target ".dbconfig no_ckpt_on_close $([ -e "$file-wal" ] && echo on || echo off)" 'BEGIN IMMEDIATE; SELECT count(*) FROM sqlite_master; ROLLBACK'; then
@@ -2041,14 +1845,11 @@ spec:
       elif grep -qE "$DAMAGE" reply; then
         create
       else
-        # A full claim has no room for the -shm.
         need_room "$size"
         rejected
       fi
     sqlite-test.sh: |
       #!/bin/sh
-      # Checks the database DUMP, and runs the query CHECK on it.
-      # shellcheck shell=dash
       . "${0%/*}/sqlite-common.sh"
 
       ln -sf "$DUMP" copy
@@ -2057,13 +1858,9 @@ spec:
       [ -z "${CHECK:-}" ] || [ "$(printf '%s\n' "$CHECK" | sqlite3 -safe -bail "$DUMP")" = 1 ] || fail 'The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM TABLE.'
     storage.sh: |
       #!/bin/sh
-      # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-      # shellcheck disable=SC3043
       . "${0%/*}/backend.sh"
       export RCLONE_CONFIG=/dev/null
-      # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
       export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-      # An exit code of rclone.
       DIRECTORY_NOT_FOUND=3
 
       fail() {
@@ -2071,12 +1868,10 @@ spec:
         exit 1
       }
 
-      # Sets URI, its back end, and the rclone paths of that artifact.
       locate() { # URI
         URI=$1
         backend=${URI%%://*}
         object=
-        # shellcheck disable=SC2254
         case $URI in
           */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
           pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
@@ -2085,7 +1880,6 @@ spec:
         esac
         [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
         on_volume || use_backend "$backend"
-        # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
         case $object in
           *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
         esac
@@ -2094,7 +1888,6 @@ spec:
       }
       on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
-      # Prints the cause of the error in rclone.log. Azure's errors have several lines.
       rclone_error() {
         if grep -q '^ERROR CODE: ' rclone.log; then
           sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
@@ -2139,7 +1932,6 @@ spec:
         rclone "$@" 2>rclone.log || explain "$action"
       }
 
-      # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
       list() {
         local status=0 parent="${directory%/}"
         : >listing
@@ -2148,21 +1940,16 @@ spec:
           >listing 2>rclone.log || status=$?
         [ "$status" != 0 ] || return 0
         [ "$status" = "$DIRECTORY_NOT_FOUND" ] || explain list
-        # A file server has no directory for the namespace before its first backup. The one above must exist, so that a
-        # wrong path or an unmounted disk is neither filled with backups nor reported as their loss.
         case $parent in
           */*) storage list lsf --dirs-only "${parent%/*}/" >/dev/null ;;
           *) explain list ;;
         esac
       }
-      # Prints the modification time (1) or size (2) of the file with this suffix.
       listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
       exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      # rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
       checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
-      # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -2171,21 +1958,17 @@ spec:
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
       facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
       report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      # Compares the dump with its checksum, and the small files with their originals.
       read_back() { # SUFFIX [FILE]
         rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
           fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
       }
       put() { # FILE SUFFIX
-        # In the background, because a trap waits for a foreground command.
-        # Some servers deny a request for a missing key to credentials that are limited to a prefix.
         rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
         wait $! || explain write
         ! on_volume || sync "$object$2" "$directory"
         read_back "$2" "$1"
       }
 
-      # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
       check_passphrase() (
         stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
         previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
@@ -2206,7 +1989,6 @@ spec:
       if exists .json; then
         storage read cat "$object.json" >record
         [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-        # An earlier pod of this Job has finished the upload.
         sum=$(recorded checksum)
         size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
         read_back ""
@@ -2214,7 +1996,6 @@ spec:
         exit
       fi
 
-      # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
       encrypted=false secret=
       if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
         use_passphrase ENCRYPTION_PASSPHRASE ||
@@ -2233,15 +2014,12 @@ spec:
       printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
         "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
-      # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
       discard() {
         rclone lsf --files-only "$directory" >listing || return 0
         grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
       }
-      # A file server keeps the partial file of a pod that was killed.
       if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
       trap discard EXIT
-      # An evicted pod must stop at once, because its replacement writes the same key.
       trap 'trap - EXIT; kill $! || true; exit 143' TERM
       put stored/dump ""
       [ -z "$roles" ] || put stored/roles .roles

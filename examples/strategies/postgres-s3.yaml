@@ -306,25 +306,19 @@ spec:
   scripts:
     artifact.sh: |
       #!/bin/sh
-      # The record and the encryption of an artifact.
 
-      # Prints a top-level string of the record. These follow the nested Backup.
       recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
       is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-      # Prints the encryption header and the first block, which is authenticated by itself.
       first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-      # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
       use_passphrase() { # VARIABLE
         passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-        # rclone would use the first line only.
         [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
         RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
         export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
         unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
       }
 
-      # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
       find_passphrase() { # FILE
         for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
           if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
@@ -336,17 +330,11 @@ spec:
       }
     backend.sh: |
       #!/bin/sh
-      # Prepares one of rclone's back ends. It reads the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE.
-      # It leaves the files that these variables contain in ./settings. The caller defines fail.
-      # shellcheck disable=SC3043
 
-      # This precedes the defaults below, which would count as settings.
       configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
 
-      # The credentials need no access to the bucket or container itself, and no shell on the server.
       export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
 
-      # Whether this names a back end with its own server. The others would read the pod's files or another back end.
       is_remote_backend() { # TYPE
         case $1 in
           '' | *[!a-z0-9]*) return 1 ;;
@@ -361,7 +349,6 @@ spec:
         esac
       }
 
-      # rclone reads some settings only from files. The variable NAME_FILE_CONTENT gives the file for the setting NAME_FILE.
       write_setting_files() {
         local setting
         for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
@@ -379,7 +366,6 @@ spec:
           fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
         fi
         write_setting_files
-        # Without this file, rclone accepts any server.
         if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
           fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
       RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
@@ -387,11 +373,8 @@ spec:
       }
     capacity.sh: |
       #!/bin/sh
-      # The size of the server's volumes. A stated size wins over free space that is measured, and that over a declared size.
       export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
 
-      # Sets stated_capacity, which is the user's, and the application's declared_capacity and declared_log_capacity.
-      # Each is in bytes, or empty.
       read_capacity() {
         set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
         stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
@@ -405,7 +388,6 @@ spec:
       }
     check.sh: |
       #!/bin/sh
-      # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -416,27 +398,13 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     connection.sh: |
       #!/bin/sh
-      # Finds the server and its login. Minutehand has already chosen from the workload's objects, and this file adds what
-      # only a pod can see: which keys the Secrets have, and which server is the primary.
-      #
-      # Reads:
-      #   PLAN_*                  the Plan's parameters
-      #   SECRET, WORKLOAD_SECRET two optional Secrets, mounted at SECRET_DIRECTORY and WORKLOAD_DIRECTORY
-      #   LOGINS                  one line for each possible login: its Secret, the sources of its user and of its password
-      #   SERVICE, SERVICE_PORT   the default address, unless CANDIDATES lists Services between which the user must choose
-      #   PODS, POD_PORT          the servers behind that address, if there are several
-      # Leaves DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME. SECRET and SECRET_DIRECTORY are then those of the login.
-      # shellcheck shell=dash
 
       ANNOTATION=minutehand.dev/parameter
 
-      # Whether the Secret <application>-backup exists. It then has the whole connection.
       has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
       secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
-      # Prints the first value of a list with commas, and fails if there is none. Each source is a key of the Secret,
-      # @VARIABLE or =TEXT. Only a text can be empty.
       first_value() ( # SOURCES
         IFS=,
         for source in $1; do
@@ -450,7 +418,6 @@ spec:
         exit 1
       )
 
-      # Prints the path of the CA that the server's certificate must chain to, if the login's Secret has one.
       ca_file() {
         local directory="${SECRET_DIRECTORY:-}"
         if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
@@ -471,7 +438,6 @@ spec:
       }
 
       check_parameters() {
-        # A Plan can name only a Service of its own namespace.
         case ${PLAN_SERVICE:-} in
           *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;;
         esac
@@ -482,7 +448,6 @@ spec:
         fi
       }
 
-      # A Secret that is not mounted gives its values through variables.
       use_secret() { # NAME
         SECRET=$1
         case $1 in
@@ -492,7 +457,6 @@ spec:
         esac
       }
 
-      # Takes the first login whose user and password exist, and whose user is the Plan's if that names one.
       choose_login() {
         local secret users passwords user password
         while read -r secret users passwords; do
@@ -527,13 +491,11 @@ spec:
         if [ -n "${CANDIDATES:-}" ]; then
           fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
         fi
-        # FIRST_POD is set if Minutehand has seen no Service of the server.
         if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
         DB_HOST=$SERVICE.$NAMESPACE.svc
         : "${DB_PORT:=${SERVICE_PORT:-}}"
       }
 
-      # Sets the DB_ variables, unless the restore Secret has.
       find_login() {
         local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
         check_parameters
@@ -545,8 +507,6 @@ spec:
         [ -n "$DB_HOST" ] || use_default_address
       }
 
-      # If DB_HOST is the Service of several servers, replaces it with the first pod that the command calls a primary.
-      # Otherwise, and without such a pod, it fails and changes nothing.
       find_primary_pod() { # COMMAND, which gets a host and a port
         local pod
         [ -n "${PODS:-}" ] || return 1
@@ -560,9 +520,7 @@ spec:
         return 1
       }
     contents.awk: |
-      # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
       function quoted(text,    out, i, c) {
-        # Cut at a space, so that no character is split.
         if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
         for (i = 1; i <= length(text); i++) {
           c = substr(text, i, 1)
@@ -577,7 +535,6 @@ spec:
       { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
       END {
         kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
-        # The kinds take turns, so that a long list cannot hide another.
         for (i = 1; i <= NR; i++)
           for (k = 1; k < kinds; k++) {
             kind = names[k]
@@ -591,15 +548,11 @@ spec:
       }
     contents.sh: |
       #!/bin/sh
-      # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
       export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-      # KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
       record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
     delete.sh: |
       #!/bin/sh
-      # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
-      # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -608,7 +561,6 @@ spec:
       own=$URI
       locate "$own"
       keep="To remove only the record, delete the Backup with kubectl."
-      # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
       case $URI in
         "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
         *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
@@ -616,13 +568,11 @@ spec:
       ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
 
       list
-      # Two clusters can have written the same key if it has no uid.
       if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
         storage read cat "$object.sha256" >sha256
         [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
       fi
 
-      # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
       if exists ""; then outcome=" Nothing was deleted."; fi
       unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
       require_intact() {
@@ -647,20 +597,17 @@ spec:
       done
     download.sh: |
       #!/bin/sh
-      # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
       set -eu
       outcome=" The target was not changed."
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
 
-      # Without a recorded URI, the artifact has the name of the Backup.
       locate "${URI:-$STEM.$EXTENSION}"
       list
       exists "" || fail "The artifact $URI does not exist. Use another Backup."
       : >record
       if exists .json; then storage read cat "$object.json" >record; fi
 
-      # A Backup has no checksum if its pod was deleted before a tick saw it.
       expected=${CHECKSUM:-$(recorded checksum)}
       if [ -z "$expected" ]; then
         exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
@@ -692,20 +639,15 @@ spec:
       else
         mv stored/* .
       fi
-      # The next container shares this directory, and must not get the storage's keys.
       rm -rf settings stored listing record sha256 rclone.log
     inspect.sh: |
       #!/bin/sh
-      # Compares artifacts with what their Backups record, and downloads as little as possible.
-      # shellcheck disable=SC2154
 
-      # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
       read_failed() {
         [ -n "$states" ] || explain read
         return 1
       }
 
-      # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
       was_rewritten() { # SUFFIX
         written=$(listed "$1" 1)
         [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
@@ -718,7 +660,6 @@ spec:
         if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
       }
 
-      # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
       inspect() { # SIZE CHECKSUM DEPTH
         state=M
         exists "" || return 0
@@ -736,7 +677,6 @@ spec:
         state=P
         mkdir -p stored
         if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-          # A damaged first block does not decrypt either.
           if ! find_passphrase head; then
             state=U
             if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
@@ -744,7 +684,6 @@ spec:
         fi
       }
 
-      # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
       inspect_all() { # COMMAND
         states='' inspected=''
         printf '%s\n' "$ARTIFACTS" >artifacts
@@ -759,16 +698,9 @@ spec:
         done 3<artifacts
       }
     one-server.sh: |
-      # shellcheck shell=dash
-      # Keeps a run on one server, although a Service sends each connection to any of its pods.
-      # An engine records the identity of the first server, and starts each later connection with a check of it.
-      # This file repeats a connection whose check has failed. It reads no variables and leaves no files.
-
-      # The exit status after the last attempt.
+      
       NOT_REACHED=75
 
-      # Runs COMMAND until it reaches the recorded server. Its check must fail before it reads its input or writes anything.
-      # The function MISSED gets the command's exit status and error output, and says whether the check has failed.
       until_reached() { # MISSED COMMAND...
         local missed="$1" attempts=100 status errors
         shift
@@ -786,19 +718,14 @@ spec:
         return $NOT_REACHED
       }
     postgres-archive.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
-      # These functions turn an archive into SQL. A list is a file in the format of `pg_restore --list`.
       NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
       options=(--no-subscriptions)
 
-      # The type of rows is renamed, because TABLE DATA also starts the entry of a table in the schema DATA.
       list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
       entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
       without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
       except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
 
-      # script ARCHIVE LIST [OPTION...]. The header would lift the lock timeout, and servers before 17 reject transaction_timeout.
-      # The rows pass through cat, which is much cheaper than sed.
       script() {
         pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | {
           while IFS= read -r line; do
@@ -813,8 +740,6 @@ spec:
         }
       }
 
-      # definitions ARCHIVE LIST [OPTION...] prints one statement or comment per line. Line breaks become \001n, and quoted
-      # spaces \001s, so a pattern cannot match the user's text. Functions and rules can hold statements, and end at a comment.
       definitions() {
         script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
           function finish() { if (open) print ""; open = 0 }
@@ -845,7 +770,6 @@ spec:
       UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
       unmask() { awk "$UNMASK"' { print unmask($0) }'; }
 
-      # Turns definitions into input for psql. They are passed as strings, so psql neither splits them nor expands anything.
       DB=$'\001d'
       execute() {
         awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
@@ -855,11 +779,9 @@ spec:
           END { if (n) print "\\gexec" }'
       }
 
-      # render ARCHIVE LIST [in-transaction] prints the input for psql. Only data, which psql copies, is printed as it is.
       render() {
         local parts part
         parts=$(mktemp -d "$tmp/parts.XXXXXX")
-        # pg_restore puts grants after all data.
         awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
           $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
           END { for (i = 1; i <= NR; i++) {
@@ -876,31 +798,26 @@ spec:
         done
       }
 
-      # An attached index of a partition, and its constraint, cannot be dropped alone. They go with the parent's.
       drops() {
         awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
           !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
         definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
       }
 
-      # Prints CREATE DATABASE on the first line, then the owner, comment, settings and grants, with $DB as the name.
       properties() {
         pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
         definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
           s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
       }
 
-      # Prints the unlogged tables whose rows the dump lacks, as every dump from a standby does.
       unlogged() { # FILE with the oids of tables to skip
         list dump | cat "$1" - | awk 'NF == 1 { filled[$1] } $4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
           END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
         definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
       }
 
-      # Schemas and their grants come first: only a superuser can give an object to a role that lacks CREATE on its schema.
       FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
       foundation() {
-        # A dump has the schema public as a difference from its initial state.
         cat <<'SQL'
       SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
       SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
@@ -917,7 +834,6 @@ spec:
       SQL
         grants_on_extension_schemas <"$1" >"$tmp/late-grants"
         render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1" | except "$tmp/late-grants")
-        # A dump does not name the owner or version of an extension. If the owner cannot create it, the dump's own command follows.
         cat <<'SQL'
       DO $do$ DECLARE e jsonb; BEGIN
         FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
@@ -929,12 +845,10 @@ spec:
         render dump <(entries EXTENSION <"$1")
         [ ! -s "$tmp/late-grants" ] || render dump "$tmp/late-grants"
       }
-      # A schema that an extension creates, such as cron, has grants but no entry of its own.
       grants_on_extension_schemas() {
         awk '$4 == "SCHEMA" { own[$6] } $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in own)'
       }
 
-      # Default privileges would add grants to the restored objects. Sets :redo to the commands that bring them back.
       reset_default_privileges() {
         cat <<'SQL'
       SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
@@ -952,7 +866,6 @@ spec:
       SQL
       }
 
-      # Replaces the properties of the current database, which are in the file $1, with those of the dump.
       set_properties() {
         cat <<'SQL'
       COMMENT ON DATABASE :"db" IS NULL;
@@ -961,7 +874,6 @@ spec:
         format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
         FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
       SQL
-        # A setting that is already equal is left alone, because only a superuser may be able to change it.
         {
           definitions dump /dev/null
           except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
@@ -969,7 +881,6 @@ spec:
         } | execute
       }
     postgres-common.sh: |
-      # shellcheck shell=bash disable=SC2034
       set -euo pipefail
       shopt -s inherit_errexit
       export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
@@ -996,15 +907,12 @@ spec:
         : >"$tmp/errors"
       }
 
-      # Joins lines, as many as fit into a message.
       enumerate() {
         awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
           END { if (NR) print text (more ? " and " more " more" : "") }'
       }
-      # A Backup keeps its image, so only a backup can rely on the BackupClass.
       use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
 
-      # Prints the first error of a PostgreSQL program, and its usual fix.
       cause() {
         local error fix='See the log of the pod'
         error=$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
@@ -1029,7 +937,6 @@ spec:
           *'version mismatch'*)
             error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
             fix=$(use_image "$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
-          # The header has the versions of the server and of pg_dump as text.
           *'unsupported version'*) fix=$(use_image "$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
           *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
           *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
@@ -1051,12 +958,10 @@ spec:
         echo "$(head -c $((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
       }
 
-      # on_exit [COMMAND] runs the command. It reports a failure both before and after, because the command can hang.
       on_exit() {
         local status=$?
         set +e
         if [ "$status" != 0 ]; then
-          # pg_restore, which loads a new database, reports an ended session as a lost connection.
           if [ -s "$tmp/stopped" ] && { [ -n "${scratch:-}" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
             cp "$tmp/stopped" "$tmp/failure"
           elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
@@ -1073,13 +978,9 @@ spec:
       }
       succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
 
-      # Prints a major version from the header of a dump: `from` for the server, `by` for pg_dump.
       dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
     postgres-databases.sh: |
       #!/usr/bin/env bash
-      # Runs the script $1 for each database. If a Secret names the only database, ./dump is its dump. Otherwise, ./dump is a
-      # tar file with a directory for each database, which has the files name, dump and roles.
-      # shellcheck source-path=SCRIPTDIR
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/connection.sh"
       . "${0%/*}/contents.sh"
@@ -1088,12 +989,10 @@ spec:
       script=$1 step=${1##*-}
       step=${step%.sh}
 
-      # Variables from the restore Secret win.
       [ "${PGUSER:-}:${PGPASSWORD:-}" = "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ] || advice='Check the Secret <application>-restore.'
       if ! has_own_secret; then
         find_login
         export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
-        # CloudNativePG's superuser Secret has the database "*".
         [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
       fi
       use_ca
@@ -1102,11 +1001,9 @@ spec:
       fi
       export LOGIN_ADVICE=${advice:-$(login_advice)}
 
-      # The programs would read such a name as a connection string, which can name another server.
       is_plain() { [[ -n $1 && $1 != *=* && $1 != *://* && $1 != *$'\n'* ]]; }
       require_plain() { is_plain "$1" || fail "The database \"$1\" cannot be selected by name. Rename it, or give it its own Plan and Secret."; }
 
-      # Runs the script in a database's directory. Returns 1 if it fails.
       run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
         local status=0 line
         : >"$tmp/message"
@@ -1117,21 +1014,17 @@ spec:
         done <"$tmp/message"
         return $status
       }
-      # Fails with a message that is already short enough.
       pass_on() {
         trap - EXIT
         echo "$*" | tee "$log" >&3
         exit 1
       }
-      # The termination message has room for only some lines, so the notes of single databases come last.
       finish() {
         touch "$tmp/warning" "$tmp/note"
         cat "$tmp/warning" "$tmp/note" >>"$tmp/warnings"
         succeed
       }
 
-      # Lists the server's databases in $tmp/found. A name follows N if the Plan names it, X if the Plan leaves it out, C if it
-      # is that of the connection, D if access is denied, and otherwise F.
       find_databases() { # DATABASE
         sql "$1" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
       SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
@@ -1145,7 +1038,6 @@ spec:
       SQL
       }
 
-      # Every server has the database postgres, so it counts only if it has tables.
       counts() { # NAME
         local tables
         [ "$1" = postgres ] || return 0
@@ -1155,7 +1047,6 @@ spec:
       }
       exclude() { [ "$1" = postgres ] || record excluded "database $1"; }
 
-      # A Backup without a table is more often of the wrong database or server than of a new application.
       expect_tables() { # DUMP...
         local file
         [[ ${DATABASES:-*} = *'*'* ]] || return 0
@@ -1165,7 +1056,6 @@ spec:
         record uncertain "The Backup has no table. Check the server and the Secret. If that is intended, name the databases in $ANNOTATION.databases."
       }
 
-      # Dumps the Secret's database. Only in <application>-backup is that the user's choice for the backup.
       dump_one() {
         local name others=()
         find_databases "$PGDATABASE"
@@ -1179,7 +1069,6 @@ spec:
         expect_tables dump
       }
 
-      # Prints the selected databases, each followed by a zero byte.
       select_databases() {
         local home name
         for home in ${PGDATABASE:+"$PGDATABASE"} postgres template1 ''; do
@@ -1217,13 +1106,11 @@ spec:
         expect_tables "${directories[@]/%//dump}"
         tar -cf dump "${directories[@]}"
         rm -r "${directories[@]}"
-        # A restore test loads one database at a time.
         [ ! -f "$tmp/sizes" ] || sort -n "$tmp/sizes" | tail -n1 >data-bytes
         note "The Backup has the databases $(printf '%s\n' "${names[@]}" | enumerate). To restore one alone, pass --parameter database=NAME."
         finish
       }
 
-      # Sets directories and names to those of the requested databases.
       read_index() {
         local directory name
         directories=() names=()
@@ -1259,7 +1146,6 @@ spec:
         pass_on "$first Failed: $(printf '%s\n' "${failed[@]}" | enumerate). Restored: $(printf '%s\n' "${restored[@]:-none}" | enumerate)."
       }
 
-      # A check is one query for every database, or lines of the form "DATABASE: QUERY".
       verify_all() {
         local index name line seconds=0 common=${CHECK:-}
         local -A checks=()
@@ -1311,9 +1197,6 @@ spec:
       exec bash "$script" 2>&3
     postgres-dump.sh: |
       #!/usr/bin/env bash
-      # Writes ./dump, and ./roles: a JSON object with what a restore needs and pg_dump leaves out.
-      # RESTORE_USER names the role that restores, if it is not PGUSER.
-      # shellcheck source-path=SCRIPTDIR
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/postgres-archive.sh"
       . "${0%/*}/postgres-space.sh"
@@ -1322,8 +1205,6 @@ spec:
       trap on_exit EXIT
       use_image() { echo "Set the BackupClass parameter image to postgres:$1, or use the chart's class postgres-$1"; }
 
-      # Waits until a standby has replayed what it has received. The age of the last transaction alone proves nothing, because
-      # the primary may be idle. Every role can see the pid of the receiver, which changes while it fails to connect.
       inspect_standby() {
         local target='' patience problem last age checked lag wait=${STANDBY_WAIT_SECONDS:-60}
         [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
@@ -1363,7 +1244,6 @@ spec:
         fi
       }
 
-      # Prints the size after a restore. A sample of each large table tells its live rows from bloat.
       measure() {
         sql "$PGDATABASE" <<'SQL'
       DO $do$ DECLARE t record; share float8; live float8; widths float8[]; raw float8; bytes float8; part record; sort float8 = 0; sizes jsonb = '{}'; BEGIN
@@ -1422,7 +1302,6 @@ spec:
           record missing "A standby has no rows of unlogged tables, so a restore of $database empties: $tables. Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows."
       fi
 
-      # Without a size, a restore estimates it from the dump.
       size=$(measure) || size=null
       if [ "$size" != null ]; then
         grep -oE ': [0-9]+' <<<"$size" | awk '{ sum += $2 } END { printf "%.0f\n", sum }' >data-bytes
@@ -1495,15 +1374,11 @@ spec:
         FROM pg_extension WHERE extname IN ('timescaledb', 'citus');
       SQL
         warn "Roles and privileges could not be checked: $(cause)"
-      # Without this file, a restore would not know what is left out.
       [[ -s roles || $excluded = null ]] || exit 1
       [ -s roles ] || rm -f roles
       succeed
     postgres-exclusions.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
-      # Leaves out the tables in EXCLUDE_TABLES and the rows of those in EXCLUDE_ROWS, which are lists of pg_dump patterns.
-
-      # Sets exclusions to the options of pg_dump, and lists the tables that exist before the dump.
+      
       prepare_exclusions() {
         local pattern suffix=''
         exclusions=() rowless=()
@@ -1520,11 +1395,9 @@ spec:
       SQL
       }
 
-      # Sets excluded to the JSON of what the dump really lacks, and reports that.
       report_exclusions() {
         local item
         excluded=null
-        # A standby's dump lacks the rows of every unlogged table, so it does not show which of them the user has chosen.
         if [[ $standby != null && ${#rowless[@]} != 0 ]] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${rowless[@]}"; then
           list "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
         fi >"$tmp/chosen"
@@ -1558,12 +1431,7 @@ spec:
         while IFS= read -r item; do record excluded "$item in $database"; done <"$tmp/items"
       }
     postgres-extensions.sh: |
-      # shellcheck shell=bash disable=SC2154
-      # Lets a restore test pass although its image lacks an extension, such as one that an operator adds for monitoring.
-      # Reads ./dump, and takes entries off the list $tmp/all. A real restore always loads everything.
-
-      # Prints the entries that need one of the extensions in the file $1, including those extensions.
-      # A member of an extension has no entry, so its grants and rows depend on an unknown one.
+      
       dependents() { # FILE
         pg_restore -lv dump | awk '
           FILENAME == ARGV[1] { absent[$0]; next }
@@ -1589,7 +1457,6 @@ spec:
         entries EXTENSION <"$tmp/all" | cut -d' ' -f6 | except "$tmp/available" >"$tmp/absent"
         [ -s "$tmp/absent" ] || return 0
         dependents "$tmp/absent" | sed -E 's/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /' >"$tmp/dependents"
-        # If a table or a part of one needs the extension, the test must fail.
         entries 'TABLE|MATERIALIZED VIEW|DEFAULT|INDEX|(CHECK |FK )?CONSTRAINT|TRIGGER' <"$tmp/dependents" |
           without 'DEFAULT ACL' >"$tmp/data-dependents"
         [ ! -s "$tmp/data-dependents" ] || return 0
@@ -1599,11 +1466,8 @@ spec:
         warn "The test skipped the extensions $names, which its image lacks, and what needs them. No table does."
       }
     postgres-kept.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
-      # Protects the target's tables and rows that the Backup left out. A merge keeps such tables, whose oids are in kept_tables.
       kept_tables=''
 
-      # Stops a restore that would remove any of them, unless DISCARD_EXCLUDED allows that.
       check_exclusions() {
         local found keep="To keep the tables, $USE_MERGE"
         grep -q '"excluded": {' "$tmp/record" || return 0
@@ -1633,7 +1497,6 @@ spec:
         [ -z "$kept_tables" ] || keep_dependencies
       }
 
-      # Takes what the kept tables need, such as their sequences and types, off the list of objects to replace.
       keep_dependencies() {
         sql "$home" -v kept="$kept_tables" -v encoding="$encoding" >"$tmp/needed" <<'SQL'
       \encoding :encoding
@@ -1653,7 +1516,6 @@ spec:
         UNION ALL SELECT tableoid, oid, 'SCHEMA', 0, nspname FROM pg_namespace
       ) o(class, id, type, schema, name) USING (class, id) LEFT JOIN pg_namespace s ON s.oid = schema
       SQL
-        # An entry ends with its owner.
         awk -v to="$tmp/spared" 'FILENAME == ARGV[1] { needed[$0]; next }
           { id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id); sub(/^SEQUENCE SET /, "SEQUENCE ", id); sub(/ [^ ]*$/, "", id)
             if (id in needed) print id >to; else print }' "$tmp/needed" "$tmp/all" >"$tmp/list"
@@ -1662,7 +1524,6 @@ spec:
           warn "The tables that were left out need these objects, which were kept as they are: $(sort -u "$tmp/spared" | sed 's/ /./2;s/ -\./ /' | enumerate)."
       }
 
-      # These print the SQL that drops the foreign keys from kept tables to others, and that adds them again.
       detach_kept() {
         [ -z "$kept_tables" ] || cat <<SQL
       SELECT coalesce(string_agg(format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname), ''), '') AS detach,
@@ -1679,14 +1540,12 @@ spec:
       SQL
       }
     postgres-load.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
       USE_OWNER='Put the owner or a superuser into the restore Secret'
       USE_MERGE='pass --parameter restoreMode=merge'
       scratch='' home=''
 
       digest() { sha256sum | cut -c-8; }
 
-      # Names another database of the same server. PGDATABASE can be a URI or a connection string.
       sibling() {
         case $PGDATABASE in
           postgres*://*\?*) echo "$PGDATABASE&dbname=$1" ;;
@@ -1696,7 +1555,6 @@ spec:
         esac
       }
 
-      # Sets target (its name), exists, admin (another database, if one accepts us) and home (one of the two).
       connect() {
         local name
         exists=true admin='' home=$PGDATABASE
@@ -1718,7 +1576,6 @@ spec:
         super=$(sql "$home" <<<'SELECT rolsuper FROM pg_roles WHERE rolname = current_user')
       }
 
-      # The lock belongs to an idle session, so it ends with the pod.
       lock() {
         coproc LOCK { sql "$home"; }
         echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
@@ -1727,7 +1584,6 @@ spec:
         [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
       }
 
-      # Runs SQL from the dump in a database.
       load() {
         cat <(
           cat <<'SQL'
@@ -1740,7 +1596,6 @@ spec:
         ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$(dumped by)" -v tmp="$tmp"
       }
 
-      # Selects the entries of a list that PGUSER can (1) or cannot (0) replace. An entry ends with its owner, if it has one.
       mine() {
         awk -v want="$1" 'NR == FNR { ends[substr($0, 2)] = substr($0, 1, 1); next }
           { mine = / $/; for (i = length; i > 0; i--) if (substr($0, i) in ends) mine = ends[substr($0, i)] } mine + 0 == want' "$tmp/endings" -
@@ -1763,7 +1618,6 @@ spec:
       }
       foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
 
-      # DROP DATABASE waits for every process of the server, even for an archiver that hangs.
       drop_database() {
         sql "$admin" -v db="$1" <<'SQL'
       SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
@@ -1777,14 +1631,12 @@ spec:
       }
       databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
 
-      # Creates the new database, and tries the steps that need special privileges. Returns 1 if the server rejects one.
       prepare_swap() {
         name_scratch
         sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
           { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$(sibling "$scratch")"
       }
 
-      # Prints the number of connections for the rows of a large dump. It leaves some to the application.
       count_jobs() {
         sql "$home" -v most="${RESTORE_JOBS:-4}" -v bytes="$(wc -c <dump)" <<'SQL'
       SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
@@ -1794,8 +1646,6 @@ spec:
       SQL
       }
 
-      # pg_restore cannot check its server, but only the recorded one and its read-only standbys have the new database.
-      # It would fail on a standby, and on a server that is older than itself.
       can_load_directly() { # DATABASE
         local own server
         [ ! -e "$tmp/balanced" ] || return
@@ -1804,8 +1654,6 @@ spec:
         [ "$own" -le $((server / 10000)) ]
       }
 
-      # Loads the new database. If it can, pg_restore copies the rows itself, several tables at a time.
-      # Indexes are built one by one, because the space was checked for that.
       fill() { # DATABASE
         local jobs
         without "$FOUNDATION" <"$tmp/all" >"$tmp/after"
@@ -1835,15 +1683,12 @@ spec:
         stop_watching
         sql "$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
 
-        # The pods of one Job have the same name, except for the last five characters.
         attempt=$({ echo "${HOSTNAME%?????}" && head -c 65536 dump; } | digest)
         prefix=${target//[^a-z0-9]/_}
         prefix=undo_${prefix:0:20}_$key
         undo=${prefix}_$(sql "$admin" <<<"SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')")_$attempt
         oids=$(sql "$admin" -v db="$target" <<<"SELECT array_agg(oid) FROM pg_database WHERE datname = '$scratch' OR ($exists AND datname = :'db')")
 
-        # RENAME holds new clients back and waits five seconds for the others, which a second session disconnects.
-        # Unlike ALLOW_CONNECTIONS false, this leaves nothing behind if the pod is killed.
         outcome=$UNKNOWN
         sql "$admin" -v db="$target" -v undo="$undo" -v new="$scratch" -v exists="$exists" <<'SQL' &
       BEGIN;
@@ -1870,7 +1715,6 @@ spec:
           warn "Database $target did not exist and was created."
           return
         fi
-        # After a retry, the first copy of this restore has the data that it replaced.
         local first='' kept=()
         for name in $(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
           if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
@@ -1885,7 +1729,6 @@ spec:
         for name in "${kept[@]}"; do leave_replicas "$name"; done
       }
 
-      # Dumps the target's schema, and the rows that PGUSER cannot replace.
       dump_target() {
         local skip
         sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
@@ -1896,7 +1739,6 @@ spec:
         run_pg_dump "$home" -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}"
       }
 
-      # contents ARCHIVE LIST TYPES. Only the names of the entries of these types count.
       contents() {
         entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
         definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
@@ -1904,12 +1746,10 @@ spec:
       }
       same_contents() { [ "$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
 
-      # Objects of other roles, such as an administrator's extension, can stay if they already equal the backup's.
       foreign_is_equal() {
         list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
           FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
         same_contents '' && return
-        # Each major version prints queries and describes extensions in its own way.
         [ "$(dumped from)" != "$(dumped from "$tmp/target")" ] &&
           same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
         warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
@@ -1918,7 +1758,6 @@ spec:
         cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
       }
 
-      # Without the privileges to assign the owners, a merge gives the objects to PGUSER, unless that locks an owner out.
       adopt() {
         local owners
         owners=$(sql "$home" -v owners="$(sort -u "$tmp/owners")" <<'SQL'
@@ -1933,7 +1772,6 @@ spec:
         except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
       }
 
-      # DROP TABLE silently takes these objects of other roles with it.
       ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
         SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
         UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
@@ -1981,7 +1819,6 @@ spec:
         sql "$home" <<<'ANALYZE' 2>/dev/null || true
       }
 
-      # Lists the roles that can log in and read a table. The owner of an empty database counts as one.
       readers() {
         sql "$PGDATABASE" <<'SQL'
       SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
@@ -1997,7 +1834,6 @@ spec:
         if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
       }
 
-      # Prints a member of the record, given its path.
       recorded() {
         sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
       \set record `cat :'tmp'/record`
@@ -2047,7 +1883,6 @@ spec:
         elif prepare_swap; then
           swap
         else
-          # A passing error, such as a full disk or a lost connection, must not cost the undo copy.
           $exists && grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors" || exit 1
           reason=$(cause)
           drop_database "$scratch" 2>/dev/null || true
@@ -2063,8 +1898,6 @@ spec:
         fi
       }
     postgres-replicas.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
-      # Every role can see these columns. A slot stands for a replica that is disconnected at the moment.
       replicas() {
         sql "$admin" <<'SQL' | enumerate
       SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
@@ -2074,7 +1907,6 @@ spec:
       SQL
       }
 
-      # A replica ends the sessions of a database only when that is dropped. So this replaces the database $1 with a copy.
       renew() {
         local size original=minutehand_new_${key}_0
         size=$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
@@ -2083,7 +1915,6 @@ spec:
           run_pg_dump "$(sibling "$1")" -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" &&
           properties "$tmp/undo" >"$tmp/undo.properties" || return
         name_scratch
-        # FILE_COPY, the only strategy before version 15, writes no log.
         sed "s/ TEMPLATE = template0/ TEMPLATE = $1$([ "$(dumped from "$tmp/undo")" -lt 15 ] || echo ' STRATEGY = FILE_COPY')/;q" "$tmp/undo.properties" |
           execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
           { definitions "$tmp/undo" /dev/null && sed 1d "$tmp/undo.properties"; } | execute | load "$(sibling "$scratch")" &&
@@ -2104,8 +1935,6 @@ spec:
       }
     postgres-restore.sh: |
       #!/usr/bin/env bash
-      # Restores ./dump into PGDATABASE, completely or not at all. See docs/backups/postgresql.md.
-      # shellcheck source-path=SCRIPTDIR
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/postgres-archive.sh"
       . "${0%/*}/postgres-roles.sh"
@@ -2123,10 +1952,8 @@ spec:
         fi
         [ -z "$commands" ] || echo " To remove what may be left, run: ${commands# }"
       }
-      # If the pod is killed, the new roles may be in use already.
       progress() { echo "The restore was interrupted. $UNKNOWN$(outcome='' leftovers)" >"$log"; }
 
-      # Removes what the restore has created. A server that has crashed gets a moment to recover.
       clean_up() {
         stop_watching
         [ -n "$(leftovers)" ] || return 0
@@ -2146,10 +1973,7 @@ spec:
       outcome='The database was restored.'
       succeed
     postgres-roles.sh: |
-      # shellcheck shell=bash disable=SC2154
-      # Creates the roles that the server lacks, and writes their names to $tmp/created. Existing roles stay as they are.
       create_roles() {
-        # Roles are also read from the dump itself, because older Backups have no ./roles.
         definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
           sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
         entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
@@ -2215,10 +2039,8 @@ spec:
           warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $(<"$tmp/created")."
       }
     postgres-room.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
       needs='' watcher=''
 
-      # room SIZE LOGGED sets fits (t, f, or empty if unknown), needs, shortage, and the pause in which the rest cannot fill up.
       room() {
         local answer
         answer=$({
@@ -2266,7 +2088,6 @@ spec:
         IFS='|' read -r fits pause shortage needs <<<"$answer"
       }
 
-      # Older Backups have no recorded size. A row has a header and an entry in each index, and long values are compressed.
       guess_size() {
         local rows bytes most tables indexes
         script dump <(entries 'ROWS|BLOBS' <"$tmp/all") | wc -lc >"$tmp/counts"
@@ -2277,7 +2098,6 @@ spec:
         echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
       }
 
-      # The estimate can be too low, for example if the archiver falls behind. This ends the load while a reserve is left.
       watch_space() {
         local reserve
         reserve=$(sql "$home" -v size="$1" <<'SQL'
@@ -2314,14 +2134,9 @@ spec:
         fi
       }
     postgres-session.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
-      # Opens the connections of psql and pg_dump, all to one server. Reads tmp and lock_timeout.
-      # The first connection writes "IDENTITY|IS_STANDBY" to SERVER_FILE, which the scripts of all databases share.
-      # The file $tmp/balanced says that a connection has reached another server.
       . "${0%/*}/one-server.sh"
       export SERVER_FILE=${SERVER_FILE:-$tmp/server}
 
-      # A physical clone has the same system identifier, but starts in another microsecond.
       IDENTITY="to_char(pg_postmaster_start_time() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS')"
 
       run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; }
@@ -2330,11 +2145,9 @@ spec:
         [ "$(PGHOST=$1 PGPORT=$2 PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
       }
 
-      # Records the primary if the address leads to it, and otherwise a standby.
       choose_server() { # DATABASE
         local answer
         for _ in {1..30}; do
-          # Pgpool sends a query with several statements to the primary.
           answer=$(run_psql "$1" -c "SET search_path = pg_catalog; SELECT $IDENTITY, pg_is_in_recovery()") || return
           [[ $answer = *'|t' ]] || break
         done
@@ -2344,13 +2157,11 @@ spec:
       psql_missed() { # STATUS ERRORS
         case $1:$2 in
           1:*minutehand_other_server*) touch "$tmp/balanced" ;;
-          # A standby that is behind lacks the restore's new database.
           '2:psql: error: '*'database "minutehand_new_'*'does not exist'*) touch "$tmp/balanced" ;;
           *) return 1 ;;
         esac
       }
 
-      # Runs standard input, without the limits that are meant for the application.
       sql() { # DATABASE [OPTION...]
         local recorded
         [ -s "$SERVER_FILE" ] || choose_server "$1" || return
@@ -2365,26 +2176,21 @@ spec:
 
       pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
 
-      # pg_dump cannot run a check, but it can import a snapshot, which only the server that exports it knows.
       dump_snapshot() ( # DATABASE OPTION...
         local snapshot
         rm -f "$tmp/snapshot"
         mkfifo "$tmp/snapshot"
-        # The session lasts until this subshell ends and closes the descriptor.
         exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
           sql "$1" >"$tmp/snapshot")
         read -r snapshot <"$tmp/snapshot" || exit
         until_reached pg_dump_missed pg_dump -w --snapshot="$snapshot" -d "$@"
       )
 
-      # Runs pg_dump on the recorded server. Sets is_confirmed to false if a proxy or a connection limit has prevented the
-      # check. It fails in that case if the address is known to lead to several servers.
       run_pg_dump() { # DATABASE OPTION...
         local status=0
         is_confirmed=true
         dump_snapshot "$@" 2>"$tmp/dump-errors" || status=$?
         if [ $status = "$NOT_REACHED" ] || grep -q 'too many connections' "$tmp/dump-errors"; then
-          # This confirms that the recorded server still answers.
           sql "$1" </dev/null || return
           if [ ! -e "$tmp/balanced" ]; then
             is_confirmed=false
@@ -2396,10 +2202,7 @@ spec:
         return $status
       }
     postgres-space.sh: |
-      # shellcheck shell=bash disable=SC2154,SC2034
-      # A size is a JSON object with the bytes in each tablespace, and the bytes of the largest index's temporary files.
-
-      # Prints the SQL that sets :need and :needs (as text) for :size. With :logged false, only files are copied.
+      
       needs() {
         cat <<'SQL'
       SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
@@ -2442,22 +2245,15 @@ spec:
       SQL
       }
     postgres-tls.sh: |
-      # shellcheck shell=bash
-      # Makes libpq verify the server's certificate if there is a CA. Without one, libpq uses TLS if the server offers it.
-      # Reads DB_CA_FILE or the login's Secret, and sets PGSSLMODE and PGSSLROOTCERT unless a Secret has chosen them.
-
+      
       use_ca() {
         local ca=${DB_CA_FILE-$(ca_file)}
         [[ -n $ca && -z ${PGSSLROOTCERT:-} ]] || return 0
-        # Certificates often lack the name NAME.NAMESPACE.svc, so the host name is checked only on request.
         export PGSSLMODE=${PGSSLMODE:-verify-ca}
-        # With a CA, libpq would verify in the weaker modes too.
         if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
       }
     postgres-verify.sh: |
       #!/usr/bin/env bash
-      # Restores ./dump into a throwaway server, and runs the query in CHECK.
-      # shellcheck source-path=SCRIPTDIR
       . "${0%/*}/postgres-common.sh"
       . "${0%/*}/postgres-archive.sh"
       . "${0%/*}/postgres-roles.sh"
@@ -2465,16 +2261,13 @@ spec:
       . "${0%/*}/postgres-load.sh"
       . "${0%/*}/postgres-extensions.sh"
 
-      # Nothing outlives the pod, and its server has no other users.
       progress() { :; }
       check_space() { :; }
       stop_watching() { :; }
       leave_replicas() { :; }
 
       unset "${!PG@}"
-      # Each database is tested on its own server.
       SERVER_FILE=$tmp/server
-      # The path of a socket is limited to about 100 bytes.
       PGHOST=$tmp
       [ ${#tmp} -lt 80 ] || PGHOST=$(mktemp -d)
       export PGHOST PGDATA=$tmp/data PGUSER=minutehand_verify
@@ -2492,7 +2285,6 @@ spec:
         fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server, or use the chart's class postgres-$server, and take a new backup."
       [ "$server" -le "$image" ] || fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(use_image "$server")."
 
-      # initdb needs a name for its user. The pod's /etc/passwd has one for 999, and nss_wrapper can add one for any other.
       as_named=()
       if ! id -un >/dev/null 2>&1; then
         for wrapper in {/usr,}/lib{/*,}/libnss_wrapper.so ''; do [ ! -s "$wrapper" ] || break; done
@@ -2502,7 +2294,6 @@ spec:
       fi
       env "${as_named[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
 
-      # A Debian image has few compiled locales, but the sources of all. LOCPATH hides the compiled ones. Alpine needs none.
       mapfile -t locales < <(definitions dump "$tmp/all" --create | grep -aE '^CREATE (DATABASE|COLLATION) ' | grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u)
       for locale in "${locales[@]}"; do
         ! command -v localedef >/dev/null || [ -z "$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ] || export LOCPATH=$tmp
@@ -2512,7 +2303,6 @@ spec:
         localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
       done
 
-      # The lock table is about as large as the real server's, so a restore that would overflow it there fails here.
       locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
       cat >>"$PGDATA/postgresql.conf" <<CONF
       listen_addresses = ''
@@ -2533,7 +2323,6 @@ spec:
         rm -f "$tmp/server.log"
         pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
       }
-      # The server's libraries are optional, because a hosted service or an operator adds some that no dump needs.
       libraries=$({
         echo "${PRELOAD_LIBRARIES:-$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record")}"
         sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron) $/\1/p' "$tmp/all"
@@ -2557,16 +2346,13 @@ spec:
       outcome=$skipped
 
       skip_absent_extensions
-      # The warnings of the restores below are about this pod's server.
       cp "$tmp/warnings" "$tmp/test-warnings"
       home=postgres
       user=$(recorded user) real_mode=$(recorded mode)
       user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
       export PGDATABASE=restored
 
-      # The first restore rebuilds the live database. The second replaces it, with the role and mode of a real restore.
       mode=exact SECONDS=0
-      # pg_cron can be created only in a database with its final name, which makes this a restore in place.
       if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
         sed 1q "$tmp/properties" | execute | sql postgres -v db="$PGDATABASE" -c "\\encoding $encoding"
       fi
@@ -2575,7 +2361,6 @@ spec:
       if [[ $mode != exact || $(sql "$PGDATABASE" <<<'SHOW is_superuser') != on ]]; then
         outcome="The dump loads, but role $user cannot restore it in mode $mode." SECONDS=0
         (
-          # The real role may be unable to change these rows, which are equal here only because no application has run.
           connect
           find_foreign
           [ -z "$(foreign_table)" ] || fail "PGUSER does not own $(foreign_table). $USE_OWNER, and take a new backup."
@@ -2593,13 +2378,9 @@ spec:
       echo "{\"restoreSeconds\":$seconds}" | cat - "$tmp/test-warnings" >"$log"
     storage.sh: |
       #!/bin/sh
-      # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-      # shellcheck disable=SC3043
       . "${0%/*}/backend.sh"
       export RCLONE_CONFIG=/dev/null
-      # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
       export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-      # An exit code of rclone.
       DIRECTORY_NOT_FOUND=3
 
       fail() {
@@ -2607,12 +2388,10 @@ spec:
         exit 1
       }
 
-      # Sets URI, its back end, and the rclone paths of that artifact.
       locate() { # URI
         URI=$1
         backend=${URI%%://*}
         object=
-        # shellcheck disable=SC2254
         case $URI in
           */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
           pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
@@ -2621,7 +2400,6 @@ spec:
         esac
         [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
         on_volume || use_backend "$backend"
-        # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
         case $object in
           *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
         esac
@@ -2630,7 +2408,6 @@ spec:
       }
       on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
-      # Prints the cause of the error in rclone.log. Azure's errors have several lines.
       rclone_error() {
         if grep -q '^ERROR CODE: ' rclone.log; then
           sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
@@ -2675,7 +2452,6 @@ spec:
         rclone "$@" 2>rclone.log || explain "$action"
       }
 
-      # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
       list() {
         local status=0 parent="${directory%/}"
         : >listing
@@ -2684,21 +2460,16 @@ spec:
           >listing 2>rclone.log || status=$?
         [ "$status" != 0 ] || return 0
         [ "$status" = "$DIRECTORY_NOT_FOUND" ] || explain list
-        # A file server has no directory for the namespace before its first backup. The one above must exist, so that a
-        # wrong path or an unmounted disk is neither filled with backups nor reported as their loss.
         case $parent in
           */*) storage list lsf --dirs-only "${parent%/*}/" >/dev/null ;;
           *) explain list ;;
         esac
       }
-      # Prints the modification time (1) or size (2) of the file with this suffix.
       listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
       exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      # rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
       checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
-      # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -2707,21 +2478,17 @@ spec:
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
       facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
       report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      # Compares the dump with its checksum, and the small files with their originals.
       read_back() { # SUFFIX [FILE]
         rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
           fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
       }
       put() { # FILE SUFFIX
-        # In the background, because a trap waits for a foreground command.
-        # Some servers deny a request for a missing key to credentials that are limited to a prefix.
         rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
         wait $! || explain write
         ! on_volume || sync "$object$2" "$directory"
         read_back "$2" "$1"
       }
 
-      # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
       check_passphrase() (
         stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
         previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
@@ -2742,7 +2509,6 @@ spec:
       if exists .json; then
         storage read cat "$object.json" >record
         [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-        # An earlier pod of this Job has finished the upload.
         sum=$(recorded checksum)
         size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
         read_back ""
@@ -2750,7 +2516,6 @@ spec:
         exit
       fi
 
-      # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
       encrypted=false secret=
       if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
         use_passphrase ENCRYPTION_PASSPHRASE ||
@@ -2769,15 +2534,12 @@ spec:
       printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
         "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
-      # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
       discard() {
         rclone lsf --files-only "$directory" >listing || return 0
         grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
       }
-      # A file server keeps the partial file of a pod that was killed.
       if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
       trap discard EXIT
-      # An evicted pod must stop at once, because its replacement writes the same key.
       trap 'trap - EXIT; kill $! || true; exit 143' TERM
       put stored/dump ""
       [ -z "$roles" ] || put stored/roles .roles

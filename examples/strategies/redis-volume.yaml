@@ -268,25 +268,19 @@ spec:
   scripts:
     artifact.sh: |
       #!/bin/sh
-      # The record and the encryption of an artifact.
 
-      # Prints a top-level string of the record. These follow the nested Backup.
       recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
       is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-      # Prints the encryption header and the first block, which is authenticated by itself.
       first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
 
-      # Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
       use_passphrase() { # VARIABLE
         passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-        # rclone would use the first line only.
         [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
         RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
         export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
         unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
       }
 
-      # Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
       find_passphrase() { # FILE
         for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
           if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
@@ -298,17 +292,11 @@ spec:
       }
     backend.sh: |
       #!/bin/sh
-      # Prepares one of rclone's back ends. It reads the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE.
-      # It leaves the files that these variables contain in ./settings. The caller defines fail.
-      # shellcheck disable=SC3043
 
-      # This precedes the defaults below, which would count as settings.
       configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
 
-      # The credentials need no access to the bucket or container itself, and no shell on the server.
       export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
 
-      # Whether this names a back end with its own server. The others would read the pod's files or another back end.
       is_remote_backend() { # TYPE
         case $1 in
           '' | *[!a-z0-9]*) return 1 ;;
@@ -323,7 +311,6 @@ spec:
         esac
       }
 
-      # rclone reads some settings only from files. The variable NAME_FILE_CONTENT gives the file for the setting NAME_FILE.
       write_setting_files() {
         local setting
         for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
@@ -341,7 +328,6 @@ spec:
           fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
         fi
         write_setting_files
-        # Without this file, rclone accepts any server.
         if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
           fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
       RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
@@ -349,11 +335,8 @@ spec:
       }
     capacity.sh: |
       #!/bin/sh
-      # The size of the server's volumes. A stated size wins over free space that is measured, and that over a declared size.
       export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
 
-      # Sets stated_capacity, which is the user's, and the application's declared_capacity and declared_log_capacity.
-      # Each is in bytes, or empty.
       read_capacity() {
         set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
         stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
@@ -367,7 +350,6 @@ spec:
       }
     check.sh: |
       #!/bin/sh
-      # Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -378,27 +360,13 @@ spec:
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     connection.sh: |
       #!/bin/sh
-      # Finds the server and its login. Minutehand has already chosen from the workload's objects, and this file adds what
-      # only a pod can see: which keys the Secrets have, and which server is the primary.
-      #
-      # Reads:
-      #   PLAN_*                  the Plan's parameters
-      #   SECRET, WORKLOAD_SECRET two optional Secrets, mounted at SECRET_DIRECTORY and WORKLOAD_DIRECTORY
-      #   LOGINS                  one line for each possible login: its Secret, the sources of its user and of its password
-      #   SERVICE, SERVICE_PORT   the default address, unless CANDIDATES lists Services between which the user must choose
-      #   PODS, POD_PORT          the servers behind that address, if there are several
-      # Leaves DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME. SECRET and SECRET_DIRECTORY are then those of the login.
-      # shellcheck shell=dash
 
       ANNOTATION=minutehand.dev/parameter
 
-      # Whether the Secret <application>-backup exists. It then has the whole connection.
       has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
       secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
 
-      # Prints the first value of a list with commas, and fails if there is none. Each source is a key of the Secret,
-      # @VARIABLE or =TEXT. Only a text can be empty.
       first_value() ( # SOURCES
         IFS=,
         for source in $1; do
@@ -412,7 +380,6 @@ spec:
         exit 1
       )
 
-      # Prints the path of the CA that the server's certificate must chain to, if the login's Secret has one.
       ca_file() {
         local directory="${SECRET_DIRECTORY:-}"
         if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
@@ -433,7 +400,6 @@ spec:
       }
 
       check_parameters() {
-        # A Plan can name only a Service of its own namespace.
         case ${PLAN_SERVICE:-} in
           *[!a-z0-9-]*) fail "$ANNOTATION.service must be the name of a Service in this namespace." ;;
         esac
@@ -444,7 +410,6 @@ spec:
         fi
       }
 
-      # A Secret that is not mounted gives its values through variables.
       use_secret() { # NAME
         SECRET=$1
         case $1 in
@@ -454,7 +419,6 @@ spec:
         esac
       }
 
-      # Takes the first login whose user and password exist, and whose user is the Plan's if that names one.
       choose_login() {
         local secret users passwords user password
         while read -r secret users passwords; do
@@ -489,13 +453,11 @@ spec:
         if [ -n "${CANDIDATES:-}" ]; then
           fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
         fi
-        # FIRST_POD is set if Minutehand has seen no Service of the server.
         if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
         DB_HOST=$SERVICE.$NAMESPACE.svc
         : "${DB_PORT:=${SERVICE_PORT:-}}"
       }
 
-      # Sets the DB_ variables, unless the restore Secret has.
       find_login() {
         local default_secret="$SECRET" default_directory="$SECRET_DIRECTORY"
         check_parameters
@@ -507,8 +469,6 @@ spec:
         [ -n "$DB_HOST" ] || use_default_address
       }
 
-      # If DB_HOST is the Service of several servers, replaces it with the first pod that the command calls a primary.
-      # Otherwise, and without such a pod, it fails and changes nothing.
       find_primary_pod() { # COMMAND, which gets a host and a port
         local pod
         [ -n "${PODS:-}" ] || return 1
@@ -522,9 +482,7 @@ spec:
         return 1
       }
     contents.awk: |
-      # Turns lines of the form "KIND TEXT" into a JSON object that fits into a termination message.
       function quoted(text,    out, i, c) {
-        # Cut at a space, so that no character is split.
         if (length(text) > 450) { text = substr(text, 1, 450); sub(/ [^ ]*$/, " ...", text) }
         for (i = 1; i <= length(text); i++) {
           c = substr(text, i, 1)
@@ -539,7 +497,6 @@ spec:
       { items[$1, ++count[$1]] = quoted(substr($0, length($1) + 2)) }
       END {
         kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
-        # The kinds take turns, so that a long list cannot hide another.
         for (i = 1; i <= NR; i++)
           for (k = 1; k < kinds; k++) {
             kind = names[k]
@@ -553,15 +510,11 @@ spec:
       }
     contents.sh: |
       #!/bin/sh
-      # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
       export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-      # KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
       record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
     delete.sh: |
       #!/bin/sh
-      # Deletes the artifact at URI and the files next to it. Succeeds if they are already gone.
-      # It deletes nothing unless the artifacts in ARTIFACTS, which replace this one, are intact.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -570,7 +523,6 @@ spec:
       own=$URI
       locate "$own"
       keep="To remove only the record, delete the Backup with kubectl."
-      # STEM ends with the Backup's namespace and name, so a copied Backup cannot delete the original's data.
       case $URI in
         "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
         *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
@@ -578,13 +530,11 @@ spec:
       ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
 
       list
-      # Two clusters can have written the same key if it has no uid.
       if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
         storage read cat "$object.sha256" >sha256
         [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
       fi
 
-      # Minutehand reads these sentences: it records the loss, and makes a Backup that was not deleted restorable again.
       if exists ""; then outcome=" Nothing was deleted."; fi
       unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
       require_intact() {
@@ -609,20 +559,17 @@ spec:
       done
     download.sh: |
       #!/bin/sh
-      # Fetches the artifact at URI, checks it, and leaves ./dump and ./roles decrypted.
       set -eu
       outcome=" The target was not changed."
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
 
-      # Without a recorded URI, the artifact has the name of the Backup.
       locate "${URI:-$STEM.$EXTENSION}"
       list
       exists "" || fail "The artifact $URI does not exist. Use another Backup."
       : >record
       if exists .json; then storage read cat "$object.json" >record; fi
 
-      # A Backup has no checksum if its pod was deleted before a tick saw it.
       expected=${CHECKSUM:-$(recorded checksum)}
       if [ -z "$expected" ]; then
         exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
@@ -654,20 +601,15 @@ spec:
       else
         mv stored/* .
       fi
-      # The next container shares this directory, and must not get the storage's keys.
       rm -rf settings stored listing record sha256 rclone.log
     inspect.sh: |
       #!/bin/sh
-      # Compares artifacts with what their Backups record, and downloads as little as possible.
-      # shellcheck disable=SC2154
 
-      # A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
       read_failed() {
         [ -n "$states" ] || explain read
         return 1
       }
 
-      # Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
       was_rewritten() { # SUFFIX
         written=$(listed "$1" 1)
         [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
@@ -680,7 +622,6 @@ spec:
         if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
       }
 
-      # Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
       inspect() { # SIZE CHECKSUM DEPTH
         state=M
         exists "" || return 0
@@ -698,7 +639,6 @@ spec:
         state=P
         mkdir -p stored
         if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-          # A damaged first block does not decrypt either.
           if ! find_passphrase head; then
             state=U
             if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
@@ -706,7 +646,6 @@ spec:
         fi
       }
 
-      # Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
       inspect_all() { # COMMAND
         states='' inspected=''
         printf '%s\n' "$ARTIFACTS" >artifacts
@@ -721,16 +660,9 @@ spec:
         done 3<artifacts
       }
     one-server.sh: |
-      # shellcheck shell=dash
-      # Keeps a run on one server, although a Service sends each connection to any of its pods.
-      # An engine records the identity of the first server, and starts each later connection with a check of it.
-      # This file repeats a connection whose check has failed. It reads no variables and leaves no files.
-
-      # The exit status after the last attempt.
+      
       NOT_REACHED=75
 
-      # Runs COMMAND until it reaches the recorded server. Its check must fail before it reads its input or writes anything.
-      # The function MISSED gets the command's exit status and error output, and says whether the check has failed.
       until_reached() { # MISSED COMMAND...
         local missed="$1" attempts=100 status errors
         shift
@@ -749,8 +681,6 @@ spec:
       }
     redis-common.sh: |
       #!/bin/sh
-      # Shared by the Redis containers. They run in dash, bash and BusyBox, so a pipeline has only its last command's status.
-      # shellcheck shell=dash
       set -eu
       . "${0%/*}/connection.sh"
       . "${0%/*}/redis-session.sh"
@@ -762,7 +692,6 @@ spec:
       log=${TERMINATION_LOG:-/dev/termination-log}
       outcome='' undo=:
       probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
-      # A database with this key holds only a restore's working copy.
       SCRATCH=minutehand-restore-scratch
       USE_PRIMARY="Set REDIS_HOST to the primary in the application's restore Secret, or pass --parameter service."
 
@@ -782,7 +711,6 @@ spec:
         fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
       version=$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
 
-      # Variables from the restore Secret win.
       find_server() {
         if has_own_secret; then
           [ -z "${REDIS_HOST:-}" ] || choose_tls
@@ -795,15 +723,12 @@ spec:
           REDIS_HOST=$DB_HOST REDIS_PORT=$DB_PORT
         fi
         choose_tls
-        # The official image ignores REDIS_PASSWORD, so a workload can name a password that its server does not have.
         if [ -n "${REDISCLI_AUTH:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then
           unset REDISCLI_AUTH
         fi
       }
       reports_master() { choose_tls && remote info replication | grep -q '^role:master'; }
-      # The subshell keeps a failure from ending the script.
       is_primary_at() (REDIS_HOST=$1 REDIS_PORT=$2 log=/dev/null reports_master) # HOST PORT
-      # shellcheck disable=SC2086
       remote() { $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
       in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
       temporary() { in_pod temporary.sock "$@"; }
@@ -814,12 +739,10 @@ spec:
         local each
         for each in $(databases "$1"); do [ "$("$1" -n "$each" exists $SCRATCH 2>&1)" != 1 ] || echo "$each"; done
       }
-      # Filters lines of names and values, and prints the server options that decide how much memory the data needs.
       encodings() { sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth'"$1"')$/{s/^/--/; N; /\n[-a-z0-9]+$/p;}'; } # |OTHER_NAME...
       setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
       advice() { if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then login_advice; else echo "$1"; fi; } # UNLESS_LOGIN_FAILED
       libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
-      # Prints the modules that one INFO lists and another does not. Valkey lists its Lua engine as a module.
       modules_only_in() { # FILE OTHER_FILE
         for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
       }
@@ -851,13 +774,11 @@ spec:
       trap stop_all EXIT
       trap 'exit 143' TERM
 
-      # The entry points of redis:8 and valkey-bundle load these modules. A pod's command replaces the entry point.
       bundled=
       for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
         if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
         stop trial
       done
-      # shellcheck disable=SC2086
       try_start() { launch "$@" $bundled; }
       start() {
         try_start "$@" ||
@@ -868,16 +789,13 @@ spec:
       has_relay() {
         if [ -n "$tls" ]; then command -v openssl; else command -v bash || command -v nc; fi
       } >/dev/null
-      # Relays standard input and output to the server. Debian has bash, and Alpine has nc.
       connect() {
         [ -z "$tls" ] || connect_with_tls "$@"
-        # shellcheck disable=SC2016
         ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
         exec nc "$@"
       }
       ask() {
         { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
-        # The server sends empty lines while it prepares a snapshot.
         reply=
         while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
         reply=${reply%?}
@@ -894,8 +812,6 @@ spec:
           *) head -c "${reply#?}" >"$1" && [ "$(wc -c <"$1")" = "${reply#?}" ] ;;
         esac || { echo "The transfer ended early" >&2 && exit 1; }
       )
-      # Valkey 9 uses the RDB format of Redis 7.2, which has no hash field expiry, unless the client announces its version.
-      # "valkey-cli --rdb" does not announce it.
       snapshot() { # FILE
         local status=0
         if [ $program = redis ] || ! has_relay; then
@@ -915,9 +831,6 @@ spec:
 
       records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
       bytes() { tail -c +$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
-      # Prints the names of the module data that ./dump holds outside keys, such as search indexes. RESTORE cannot carry it.
-      # Some modules write such a record even without data, so this leaves out those that an empty server writes too.
-      # It needs the output of redis-check-rdb in ./report.
       outside_keys() {
         local offset name from same to
         [ -n "$(records report)" ] || return 0
@@ -925,7 +838,6 @@ spec:
         in_pod empty.sock save >/dev/null
         stop empty
         $program-check-rdb empty.rdb >empty.report
-        # An offset follows a header of 12 bytes, and the file ends with 9 bytes. This prints "START NAME END".
         records empty.report | awk -v size="$(wc -c <empty.rdb)" '
           NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
         records report | while read -r offset name; do
@@ -936,7 +848,6 @@ spec:
         done | sort -u | xargs
       }
 
-      # Prints a command that creates the key $probe, in the format of the image's version.
       create_probe() { # TTL [ABSTTL]
         temporary set "$probe" 1 >/dev/null
         printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$(temporary --no-raw dump "$probe")" "${2:-}"
@@ -944,15 +855,11 @@ spec:
       }
 
       minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
-      # Prints why the remote server cannot take a restore, if there is a reason. It changes no data.
-      # It needs the server's INFO in ./info, and a temporary server.
       obstacle() { # BYTES_OF_DATA
         local limit needed theirs comparable
         limit=$(number maxmemory)
-        # Valkey always reports redis_version 7.2.4, the last version whose format both products read.
         theirs=$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $(field redis_version)"
         comparable=$(field ${program}_version | grep .) || comparable=7.2
-        # The margin is for client buffers and for hash tables while they grow.
         needed=$(($1 * 11 / 10 + $(number used_memory_startup) + 1048576))
         [ "$(field repl_backlog_active)" != 1 ] || needed=$((needed + $(number repl_backlog_size)))
         if [ "$(field cluster_enabled)" = 1 ]; then
@@ -965,9 +872,7 @@ spec:
           echo "The data needs about $((needed / 1048576 + 1)) MiB, but maxmemory is $((limit / 1048576)) MiB, so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
         elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
           printf '%s\n' "The server rejects a command: $(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-        # A key that expired in 1970 is checked but not stored.
         elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
-          # A full server has room once it is erased, but does not look at the payload.
           if grep -q ^OOM errors && [ "$(minor "$version")" -le "$(minor "$comparable")" ]; then return; fi
           case $(cause) in
             OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $(use_image "the server's image")" ;;
@@ -982,8 +887,6 @@ spec:
       }
     redis-dump.sh: |
       #!/bin/sh
-      # Writes the server's snapshot to ./dump, and warns if the same server could not take it back.
-      # shellcheck shell=dash
       . "${0%/*}/redis-common.sh"
       . "${0%/*}/contents.sh"
 
@@ -1008,7 +911,6 @@ spec:
 
       sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do record databases "$database"; done
 
-      # A snapshot does not name its server, but each server counts the snapshots that it has sent.
       survey after
       sources=$(snapshot_sources)
       if [ -f "after/$sources" ]; then
@@ -1026,7 +928,6 @@ spec:
       [ "$(field cluster_enabled)" != 1 ] ||
         record missing "The server is a node of a Redis Cluster, so the keys of the other nodes are missing. Use a tool for clusters."
       if [ "$(field role)" != master ]; then
-        # Even an idle primary pings its replicas.
         period=$(setting repl-ping-replica-period) || period=10
         lag=$(field master_link_down_since_seconds | grep .) || lag=$(number master_last_io_seconds_ago)
         [ "$lag" -lt 0 ] || record lagSeconds "$lag"
@@ -1042,7 +943,6 @@ spec:
       [ $size -le 0 ] || echo $size >data-bytes
       reason=$(obstacle $size)
       [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
-      # A restore test applies the limits that no other login or primary would lift.
       {
         printf 'maxmemory\n%s\nmaxmemory-policy\n%s\n' "$(number maxmemory)" "$(field maxmemory_policy | grep . || echo noeviction)"
         remote config get '*' 2>/dev/null | encodings '|proto-max-bulk-len' | sed 's/^--//'
@@ -1052,12 +952,10 @@ spec:
         warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
       fi
 
-      # Prints the bytes of memory that this container can get.
       memory() {
         { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } | grep '^[0-9]' || true
         awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
       }
-      # Only loading the dump shows whether it holds data of a module that the image lacks.
       temporary info modules >own
       missing=$(modules_only_in info own)
       if [ -n "$missing" ] && [ $((size * 3 / 2)) -gt "$(memory | sort -n | head -n 1)" ]; then
@@ -1072,20 +970,15 @@ spec:
       fi
     redis-load.sh: |
       #!/bin/sh
-      # Prepares ./dump for the remote server, and compares the result. Shared by restores and their tests.
-      # A running server cannot load a dump, so a temporary server turns it into RESTORE commands.
-      # shellcheck shell=dash disable=SC2034
       . "${0%/*}/redis-common.sh"
       image_flag=", and run again with --parameter image=IMAGE"
 
-      # Lua that encodes a command for "redis-cli --pipe".
       encode='local function encode(...)
         local out = { "*" .. select("#", ...) }
         for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
         return table.concat(out, "\r\n") .. "\r\n"
       end'
 
-      # Runs Lua for each key, a page at a time, and prints the lines that it emits.
       each_key() { # SERVER LUA [DATABASES]
         local all="${3:-}" database cursor
         [ -n "$all" ] || all=$(databases "$1") || return
@@ -1126,7 +1019,6 @@ spec:
           emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
         end'
 
-      # One value of each module type in a page, which expired in 1970.
       as_sample='local kind = call("TYPE", key).ok
         if not seen[kind] then
           seen[kind] = true
@@ -1134,7 +1026,6 @@ spec:
           if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
         end'
 
-      # DUMP leaves out the compaction rules of a time series.
       as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
           local info = call("TS.INFO", key)
           for at = 1, #info, 2 do
@@ -1145,7 +1036,6 @@ spec:
           end
         end'
 
-      # Emits "EXPIRY DIGEST". DUMP depends on the encoding and the hash seed, so this sums the hashes of the elements.
       as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
         local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
         local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
@@ -1200,13 +1090,11 @@ spec:
           'TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
       }
 
-      # The message stays in the termination log if the container is killed.
       stage() {
         outcome=${1:+ $1}
         echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
       }
       data_memory() { echo $(($(number used_memory "$1") - $(number used_memory_startup "$1"))); } # INFO_FILE
-      # Prints the command that gives a server the functions of this one.
       copy_functions() { # SERVER POLICY
         "$1" -D '' function dump >payload || return
         printf '*4\r\n' && bulk function && bulk restore
@@ -1214,7 +1102,6 @@ spec:
         bulk "$2"
       }
 
-      # Checks that the target can read the values of modules, and adds to "commands" what those values leave out.
       prepare_modules() {
         local missing
         [ -n "$(modules_only_in loaded /dev/null)" ] || return 0
@@ -1222,14 +1109,11 @@ spec:
           fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
         if [ -s samples ] && ! send <samples >/dev/null; then
           missing=$(modules_only_in loaded info)
-          # A full server does not look at the payload.
           if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
           fail "The target rejects the Backup's module data: $(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
         fi
       }
 
-      # Loads the dump into the temporary server, checks the target, and writes the file "functions".
-      # Sets "state" to the names of the module data that cannot be copied.
       check_target() {
         local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy options reason last database
         case $mode in merge) policy=replace ;; exact) policy=flush ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
@@ -1239,9 +1123,7 @@ spec:
           cat info >>errors
           fail "Cannot read INFO from the target: $(cause). $(advice "Check the server's address, and that INFO is allowed.")"
         fi
-        # With the target's encodings, the temporary server needs as much memory as the target will.
         options=$(remote config get '*' 2>/dev/null | encodings '')
-        # shellcheck disable=SC2086
         start temporary dump $options
         for database in $(scratch_databases temporary); do temporary -n "$database" flushdb sync >/dev/null; done
         temporary info >loaded
@@ -1276,7 +1158,6 @@ spec:
         fi
       }
 
-      # Turns the temporary server's keys into the files "commands" and "expected".
       prepare() {
         local limit
         limit=$(setting proto-max-bulk-len) || limit=
@@ -1287,10 +1168,8 @@ spec:
         stop temporary
       }
 
-      # Makes the target's keys readable through "$reader".
       open_target() { stop temporary && { [ "$reader" = remote ] || { snapshot snapshot && try_start temporary snapshot; }; }; }
 
-      # These two set "difference" when they fail.
       has_keys() { # DIGEST_FILE [DATABASES]
         local now file missing extra
         if ! open_target || ! { each_key "$reader" "$as_digest" "${2:-}" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors; then
@@ -1301,7 +1180,6 @@ spec:
         difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
         is_alone || return
         difference="The result cannot be compared. Check the pod's disk."
-        # Keys that have expired by now may be missing on either side.
         now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
         for file in "$1" arrived; do
           awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live && sort -u -T . live >"$file" || return
@@ -1321,8 +1199,6 @@ spec:
       }
     redis-replace.sh: |
       #!/bin/sh
-      # Defines "restore", which replaces the data of the remote server with ./dump, in the safest way that the server allows.
-      # shellcheck shell=dash disable=SC2034
       . "${0%/*}/redis-load.sh"
       . "${0%/*}/capacity.sh"
       UNCHANGED='The target was not changed.'
@@ -1330,13 +1206,11 @@ spec:
       MIB=1048576
       trap 'fail "The restore was interrupted." 143' TERM
 
-      # A permitted command gets as far as rejecting its arguments.
       allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAND INVALID_ARGUMENT...
       has_transactions() { printf 'MULTI\nEXEC\n' | send >/dev/null; }
       transaction() { { echo MULTI && cat "$@" && echo EXEC; } | send; } # FILE...
       key_count() { cat "$@" | awk -F '[=,]' '/^db[0-9]+:/ { sum += $2 } END { printf "%.0f\n", sum }'; } # INFO_FILE...
 
-      # Whether the server can hold this much data without an eviction or a kill. Sets "short" to the bytes that it lacks.
       fits_memory() { # BYTES
         local limit needed=$(($1 * 11 / 10 + $(number used_memory_startup) + MIB))
         short=0
@@ -1346,8 +1220,6 @@ spec:
         [ $short = 0 ]
       }
 
-      # Sets "lacking" to the bytes that the volume lacks. A snapshot or rewrite is written beside the file that it replaces,
-      # and can start at any time.
       fits_volume() { # swap|in-place
         local new peak needed=0
         [ -n "$capacity" ] || return 0
@@ -1361,44 +1233,36 @@ spec:
       check_volume() {
         capacity=${stated_capacity:-$declared_capacity}
         [ -n "$capacity" ] || echo "$UNKNOWN_CAPACITY" >&2
-        # The server does not tell the size of its snapshot, which is smaller than the data in memory.
         old=$(data_memory info)
         if ! fits_volume swap && snapshot snapshot; then old=$(wc -c <snapshot) && rm snapshot; fi
         fits_volume in-place ||
           fail "The server's volume of $((capacity / MIB)) MiB cannot hold its files during the restore: $((lacking / MIB + 1)) MiB are missing. Enlarge the volume. If it is larger, state its size with --parameter capacity=SIZE."
       }
 
-      # Prints the commands that empty these databases.
       erasure() { # SYNC|ASYNC DATABASES
         local database
         for database in $2; do
           echo "SELECT $database"
-          # Flushing also drops search indexes, which a restore cannot create again.
           if ! $indexed && allows flushdb invalid; then echo "FLUSHDB $1" && continue; fi
           remote -n "$database" --no-raw --scan >names || return
           awk -v last="\"$SCRATCH\"" 'length($0) < 60000 && $0 != last { print "DEL " $0 } END { print "DEL " last }' names || return
-          # The server accepts only 64 KiB in a quoted command, so these keys go at once.
           awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
           [ ! -s long-deletions ] || write -n "$database" <long-deletions || return
         done
       } 2>errors
       erase() { # DATABASES
         erasure ASYNC "$1" >deletions && send <deletions || return
-        # Memory that is still being freed counts towards maxmemory.
         while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
       }
       discard_scratch() {
         remote echo 1 >/dev/null 2>errors || return
-        # Another server could name a database that holds the application's keys on this one.
         is_alone || { echo 'another server has answered' >errors && return 1; }
         erase "$(scratch_databases remote)"
       }
 
-      # Pairs each database of the Backup or the target with an unused one, in ./pairs.
       find_spares() {
         local used database
         used=$({ echo 0 && databases temporary && sed -n 's/^db\([0-9]*\):.*/\1/p' info; } | sort -un)
-        # shellcheck disable=SC2046
         set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
         spares=
         for database in $used; do
@@ -1409,12 +1273,10 @@ spec:
           shift
         done >pairs
       }
-      # The module has one index of labels for all databases, so removing either copy would empty it.
       may_have_series() { # SERVER INFO_FILE
         [ -n "$(modules_only_in "$2" /dev/null)" ] || return
         ! each_key "$1" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || [ -s series ]
       }
-      # Sets "hindrance" when it fails.
       can_swap() {
         if $indexed; then hindrance='has search indexes'
         elif $flushes_all; then hindrance='rejects CONFIG GET'
@@ -1427,7 +1289,6 @@ spec:
         return 1
       }
 
-      # Loads and compares the keys in unused databases, and then swaps those in.
       restore_by_swap() {
         local database spare leftover="The databases $spares may hold a working copy, which the next restore removes."
         : >marks
@@ -1454,7 +1315,6 @@ spec:
       }
       abandon_swap() { discard_scratch && stage "$UNCHANGED"; }
 
-      # Whether the server can queue these commands. A larger transaction would block it for too long. Sets "unqueued".
       can_queue() { # COMMAND_FILE...
         local size before after
         size=$(($(cat "$@" | wc -c) * 2 + 400 * $(key_count info loaded))) before=$(data_memory info) after=$(data_memory loaded)
@@ -1464,7 +1324,6 @@ spec:
         else return 0; fi
         return 1
       }
-      # Replaces all keys, in one transaction if possible.
       overwrite() { # COMMAND_FILE...
         local all
         all=$(databases remote 2>errors) || return
@@ -1490,7 +1349,6 @@ spec:
           fail "The server $hindrance, and its keys cannot be saved in the pod: $(cause). Fix that, or empty the server."
         stop temporary
         undo=put_back
-        # FLUSHALL writes a snapshot only if the server has rules for them. Its time has a resolution of one second.
         ! $flushes_all || sleep 1
         overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
         { has_keys expected && has_functions; } || fail "$difference"
@@ -1508,13 +1366,11 @@ spec:
         fi
       }
 
-      # Sets "snapshots" to on, off or unknown, and "remark" to a line for the result.
       restore() {
         local rules
         remark='' indexed=false flushes_all=false
         read_capacity
         memory_limit=${SERVER_MEMORY:-0}
-        # The application's sizes say nothing about another server that the restore Secret names.
         [ "$REDIS_HOST" = "${OWN_REDIS_HOST:-${DB_HOST:-}}" ] || memory_limit=0 declared_capacity=''
         check_target
         [ "$memory_limit" = 0 ] || [ "$(number used_memory loaded)" -lt "$memory_limit" ] ||
@@ -1534,11 +1390,8 @@ spec:
       }
     redis-restore.sh: |
       #!/bin/sh
-      # Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
-      # shellcheck shell=dash
       . "${0%/*}/redis-replace.sh"
 
-      # Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
       refresh() {
         remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). Check its memory limit and restore again."
         [ "$(field run_id now)" = "$(field run_id)" ] ||
@@ -1547,15 +1400,12 @@ spec:
       wait_while() { # FIELD_PATTERN
         while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
       }
-      # Runs a command that writes all data in a child process, and waits for it. A child that is already running may have
-      # started before the last key arrived, and the server allows only one.
       in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
         while :; do
           wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
           if remote "$1" >reply 2>errors; then break; fi
           grep -qE 'already in progress|child process is active' errors || return
         done
-        # Another child was faster, and the command starts after it.
         if grep -q scheduled reply; then
           while refresh && [ "$(field aof_rewrite_scheduled now)$(field "$3" now)" = 1ok ]; do sleep 0.1; done
         fi
@@ -1568,8 +1418,6 @@ spec:
         [ "$(field rdb_changes_since_last_save now)" = 0 ] || in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
       }
 
-      # WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
-      # if the server does not call fsync. A rewrite always ends with fsync.
       sync_append_only_file() {
         { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | write || true
         [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
@@ -1611,12 +1459,8 @@ spec:
       [ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
     redis-session.sh: |
       #!/bin/sh
-      # Tells which servers the address leads to, and lets a connection write only on the recorded one.
-      # Uses "remote", and the server's INFO in ./info. Leaves the directories of "survey", and the files answer and reply.
-      # shellcheck shell=dash disable=SC2154
       . "${0%/*}/one-server.sh"
 
-      # Connects many times, and saves the INFO of each server that answers as DIRECTORY/server-RUN_ID.
       survey() { # DIRECTORY
         rm -rf "$1"
         mkdir "$1"
@@ -1628,13 +1472,11 @@ spec:
           $0 != "END" { text = text $0 "\n"; next }
           { file = prefix id; printf "%s", text >file; close(file); text = id = "" }'
       }
-      # Whether only the recorded server answers.
       is_alone() {
         survey reached
         [ "$(ls reached)" = "server-$(field run_id)" ]
       }
 
-      # Prints the name of each server in the survey ./after that has sent a snapshot since the survey ./before.
       snapshot_sources() {
         local name
         for name in after/*; do
@@ -1644,7 +1486,6 @@ spec:
         done
       }
 
-      # redis-cli --pipe shows only errors. EVAL fails on another server, WAIT on a replica, and the last command everywhere.
       print_check() {
         local script="local info = redis.call('INFO', 'server') .. redis.call('INFO', 'replication')"
         script="$script if info:find('run_id:' .. ARGV[1], 1, true) and info:find('role:master') then return 1 end"
@@ -1653,11 +1494,9 @@ spec:
       }
       check_has_failed() { sed '/minutehand-checked/q' answer | grep -qE 'OTHERSERVER|WAIT cannot|^(LOADING|BUSY) '; }
 
-      # Prints the check, and then standard input if the answer in ./answer allows that.
       print_after_check() {
         print_check
         until grep -q minutehand-checked answer; do
-          # redis-cli --pipe reads replies only after it has written 128 KiB. The server ignores empty lines.
           printf '%132000s' '' | tr ' ' '\n' || return
           sleep 0.01
         done
@@ -1669,7 +1508,6 @@ spec:
         ! check_has_failed
       }
 
-      # Sends the commands on standard input to the recorded server. Writes what redis-cli has printed for them to ./reply.
       write() { # OPTION...
         until_reached true write_once "$@" 2>reply || return
         if grep -q minutehand-checked answer; then
@@ -1680,7 +1518,6 @@ spec:
         fi
       }
 
-      # Sends many commands at once. If one fails, the errors are in ./errors.
       send() {
         local status=0
         write --pipe --pipe-timeout 0 || status=$?
@@ -1689,12 +1526,8 @@ spec:
       }
     redis-tls.sh: |
       #!/bin/sh
-      # Finds out whether the server uses TLS, without sending the password. With a CA, it must.
-      # Reads REDIS_HOST, REDIS_PORT, and DB_CA_FILE or the login's Secret. Sets "tls" to options of redis-cli.
-      # shellcheck shell=dash disable=SC2154,SC2086
       tls='' ca='' client_key=''
 
-      # Succeeds on any reply, including NOAUTH.
       answers() { # OPTION...
         env -u REDISCLI_AUTH timeout 30 $program-cli -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" "$@" ping >errors 2>&1
       }
@@ -1703,7 +1536,6 @@ spec:
         tls='--tls --insecure'
         [ -z "$ca" ] || tls="--tls --cacert $ca"
         case $REDIS_HOST in *:*) ;; *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;; esac
-        # By default, Redis asks its clients for a certificate. A Secret of cert-manager has one beside the CA.
         if [ -n "$ca" ] && [ -s "${ca%/*}/tls.crt" ] && [ -s "${ca%/*}/tls.key" ]; then
           client_key=${ca%/*}/tls.key
           tls="$tls --cert ${ca%/*}/tls.crt --key $client_key"
@@ -1713,12 +1545,10 @@ spec:
       choose_tls() {
         local required='The Secret has ca.crt, so the server needs TLS with a certificate from that CA.'
         ca=${DB_CA_FILE-$(ca_file)}
-        # A server without TLS would wait for the rest of a handshake, so the plain attempt comes first.
         if answers; then
           [ -z "$ca" ] || fail "The server $REDIS_HOST answers without TLS. $required Correct the port or the Secret."
           return 0
         fi
-        # The server is down, which the next command reports.
         if [ -z "$ca" ] && grep -q '^Could not connect' errors; then return 0; fi
         set_tls_options
         if answers $tls; then return 0; fi
@@ -1729,25 +1559,20 @@ spec:
         esac
       }
 
-      # Relays standard input and output to the server, over TLS.
       connect_with_tls() { # HOST PORT
         exec openssl s_client -quiet -verify_quiet -connect "$1:$2" ${ca:+-CAfile "$ca" -verify_return_error} \
           ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
       }
     redis-verify.sh: |
       #!/bin/sh
-      # Restores ./dump into a throwaway server in this pod, then runs the Redis commands in CHECK, one per line.
-      # shellcheck shell=dash
       . "${0%/*}/redis-load.sh"
 
       unset REDISCLI_AUTH
       remote() { in_pod throwaway.sock "$@"; }
       stage ''
-      # The dump records the limits of its server in ./roles. Older Backups have none.
       [ -f roles ] || : >roles
       reason=$(field "refuses-$program-$(minor "$version")" roles)
       [ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
-      # shellcheck disable=SC2046
       start throwaway none $(encodings '|maxmemory|maxmemory-policy|proto-max-bulk-len' <roles)
       began=$(date +%s)
       check_target
@@ -1757,7 +1582,6 @@ spec:
       seconds=$(($(date +%s) - began))
 
       if [ -n "${CHECK:-}" ]; then
-        # redis-cli splits and unquotes the commands on its input, but its exit code ignores their replies.
         printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1 || echo "(error) redis-cli failed" >>replies
         [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
         if grep -E '^([ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect)' replies >errors; then
@@ -1767,13 +1591,9 @@ spec:
       printf '{"restoreSeconds":%d}' "$seconds" >"$log"
     storage.sh: |
       #!/bin/sh
-      # Shared by the storage containers. VOLUME is where a claim is mounted. CLAIM is its name, if URIs can name others.
-      # shellcheck disable=SC3043
       . "${0%/*}/backend.sh"
       export RCLONE_CONFIG=/dev/null
-      # An ETag is not always an MD5 sum, so the scripts compare SHA-256 sums themselves.
       export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-      # An exit code of rclone.
       DIRECTORY_NOT_FOUND=3
 
       fail() {
@@ -1781,12 +1601,10 @@ spec:
         exit 1
       }
 
-      # Sets URI, its back end, and the rclone paths of that artifact.
       locate() { # URI
         URI=$1
         backend=${URI%%://*}
         object=
-        # shellcheck disable=SC2254
         case $URI in
           */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
           pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
@@ -1795,7 +1613,6 @@ spec:
         esac
         [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
         on_volume || use_backend "$backend"
-        # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot list it.
         case $object in
           *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
         esac
@@ -1804,7 +1621,6 @@ spec:
       }
       on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
-      # Prints the cause of the error in rclone.log. Azure's errors have several lines.
       rclone_error() {
         if grep -q '^ERROR CODE: ' rclone.log; then
           sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
@@ -1849,7 +1665,6 @@ spec:
         rclone "$@" 2>rclone.log || explain "$action"
       }
 
-      # rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
       list() {
         local status=0 parent="${directory%/}"
         : >listing
@@ -1858,21 +1673,16 @@ spec:
           >listing 2>rclone.log || status=$?
         [ "$status" != 0 ] || return 0
         [ "$status" = "$DIRECTORY_NOT_FOUND" ] || explain list
-        # A file server has no directory for the namespace before its first backup. The one above must exist, so that a
-        # wrong path or an unmounted disk is neither filled with backups nor reported as their loss.
         case $parent in
           */*) storage list lsf --dirs-only "${parent%/*}/" >/dev/null ;;
           *) explain list ;;
         esac
       }
-      # Prints the modification time (1) or size (2) of the file with this suffix.
       listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
       exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      # rclone is several times faster than BusyBox's sha256sum. The Secret's settings must not change its output.
       checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
-      # Stores ./dump and ./roles at URI, reads them back, and writes the record last.
       set -eu
       . "${0%/*}/storage.sh"
       . "${0%/*}/artifact.sh"
@@ -1881,21 +1691,17 @@ spec:
       data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
       facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
       report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      # Compares the dump with its checksum, and the small files with their originals.
       read_back() { # SUFFIX [FILE]
         rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
           fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
       }
       put() { # FILE SUFFIX
-        # In the background, because a trap waits for a foreground command.
-        # Some servers deny a request for a missing key to credentials that are limited to a prefix.
         rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
         wait $! || explain write
         ! on_volume || sync "$object$2" "$directory"
         read_back "$2" "$1"
       }
 
-      # Prints a warning if the Plan's previous artifact was encrypted through the same Secret, which no longer decrypts it.
       check_passphrase() (
         stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
         previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
@@ -1916,7 +1722,6 @@ spec:
       if exists .json; then
         storage read cat "$object.json" >record
         [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-        # An earlier pod of this Job has finished the upload.
         sum=$(recorded checksum)
         size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
         read_back ""
@@ -1924,7 +1729,6 @@ spec:
         exit
       fi
 
-      # A misspelled parameter or Secret key also counts as a request, so that it cannot lead to plaintext.
       encrypted=false secret=
       if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
         use_passphrase ENCRYPTION_PASSPHRASE ||
@@ -1943,15 +1747,12 @@ spec:
       printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
         "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
 
-      # The key contains the BackupJob's uid, so files without a record are from a failed pod of this Job.
       discard() {
         rclone lsf --files-only "$directory" >listing || return 0
         grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
       }
-      # A file server keeps the partial file of a pod that was killed.
       if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
       trap discard EXIT
-      # An evicted pod must stop at once, because its replacement writes the same key.
       trap 'trap - EXIT; kill $! || true; exit 143' TERM
       put stored/dump ""
       [ -z "$roles" ] || put stored/roles .roles

@@ -337,9 +337,14 @@ function specOf(database: Database, destination: Destination): object {
   };
 }
 
+/** Each Job holds its scripts, so their comment lines are left out. The chart's template does the same. */
+function scriptText(name: string): string {
+  return readFileSync(join(SCRIPTS, name), 'utf8').replace(/^ *#( .*)?\n/gm, '');
+}
+
 function allScripts(): Record<string, string> {
   const names = readdirSync(SCRIPTS).sort();
-  return Object.fromEntries(names.map((name) => [name, readFileSync(join(SCRIPTS, name), 'utf8')]));
+  return Object.fromEntries(names.map((name) => [name, scriptText(name)]));
 }
 
 interface Strategy {
