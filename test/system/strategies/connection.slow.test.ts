@@ -257,7 +257,10 @@ describeWith(['helm'], "the login of a backup's pod", async () => {
   });
 
   test('takes the CA from the Secret <application>-backup, if that exists', async () => {
-    const secrets = { login: { pw: 'a', 'ca.crt': 'wrong' }, 'db-backup': { PGHOST: 'h', 'ca.crt': 'right' } };
+    const secrets = {
+      login: { pw: 'a', 'ca.crt': 'wrong' },
+      'db-backup': { PGHOST: 'h', 'ca.crt': 'right' },
+    };
     expect(await found('postgres', '$(cat "$(ca_file)")', OWNER, secrets)).toBe('right');
   });
 
