@@ -82,9 +82,10 @@ describeWith(['helm'], 'PostgreSQL with standbys', () => {
   describe.skipIf(!findPostgres(17))('17', async () => {
     const { directory } = await suiteResources();
     const primary = useServer(17, { settings: PACKAGED });
-    let standbys: Postgres[];
+    const standbys: Postgres[] = [];
     beforeAll(async () => {
-      standbys = await Promise.all([1, 2].map(() => startPostgres(17, { primary: primary.env.PGPORT })));
+      // The checkpoint of a second base backup can remove the log that the first has yet to reserve.
+      while (standbys.length < 2) standbys.push(await startPostgres(17, { primary: primary.env.PGPORT }));
     });
     afterAll(() => Promise.all(standbys.map((one) => one.stop())));
     // A standby's sequences are ahead of the primary's, so the data has none.
