@@ -106,7 +106,8 @@ async function define() {
       await minutehand(`run ${line} -n shop`);
       await work(secrets, claims, images);
     };
-    const plan = parse(PLAN.replace(/db(-postgresql)?\b|postgres-17/g, name));
+    const plan = parse(PLAN.replace(/db(-postgresql)?\b/g, name));
+    plan.spec.backupClassName = name;
     Object.assign(plan.metadata.annotations, annotations);
     await kubectl('create -f -', workload(name, variable));
     await until('Plans are served', () => kubectl('apply -f -', plan).catch(() => undefined));
