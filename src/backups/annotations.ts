@@ -34,7 +34,7 @@ export const VERIFY_REQUEST_ANNOTATION = 'minutehand.dev/verify-request';
 export const VERIFICATION_ANNOTATION = 'minutehand.dev/verification';
 /** On a Backup: the uid of its verify or delete Job, and the reason why that Job has no working pod. */
 export const CAUSE_ANNOTATION = 'minutehand.dev/job-cause';
-/** On a Plan: the Backup of the latest manual test. The `verify` command wrote it up to 0.4.0. */
+/** On a Plan: the Backup of the latest manual test. */
 export const VERIFY_HINT_ANNOTATION = 'minutehand.dev/last-manual-verify';
 
 /** The label of the Backups that every tick reads, even if there are too many to list. */

@@ -4,6 +4,7 @@ import { warnOutsideContext } from '#app/query/object-ref.ts';
 import { rejected, type UseCaseResult } from '#app/result.ts';
 import {
   ACTIVE_LABEL,
+  VERIFY_HINT_ANNOTATION,
   VERIFY_PARAMETERS_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/annotations.ts';
@@ -55,13 +56,23 @@ async function assertCheckIsKnown({ store, settings }: Session, { key, plan }: R
   if (typo) throw rejected(`Plan ${plan}: ${typo.what}; ${typo.fix}`);
 }
 
+/** Ticks up to 0.4.0 find a requested test in a large cluster through the Plan. The user need not be allowed to patch it. */
+async function nameOnPlan({ store, origin }: Session, { key, plan }: RestorePoint): Promise<void> {
+  if (origin !== 'cluster' || !plan) return;
+  const planKey = { ...key, kind: PLAN.kind, name: plan };
+  const read = await store.get(PLAN, planKey);
+  if (read.state !== 'found') return;
+  await store.annotate(PLAN, planKey, preconditionOf(read.object), { [VERIFY_HINT_ANNOTATION]: key.name });
+}
+
 async function request(
   session: Session,
-  { key }: RestorePoint,
+  backup: RestorePoint,
   at: Instant,
   parameters: Parameters,
 ): Promise<void> {
   const { store } = session;
+  const { key } = backup;
   await prepareStore(session);
   const notRequested = (problem: string) => rejected(`the restore test was not requested: ${problem}`);
   const read = await store.get(BACKUP, key);
@@ -77,6 +88,7 @@ async function request(
   const labels = { [ACTIVE_LABEL]: 'true' };
   const written = await store.annotate(BACKUP, key, preconditionOf(read.object), annotations, labels);
   if (!written.ok) throw notRequested(written.failure.message);
+  await nameOnPlan(session, backup);
 }
 
 async function awaitResult(
