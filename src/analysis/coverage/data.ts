@@ -1,3 +1,4 @@
+import { podNamesOf } from '#api/stateful-set.ts';
 import { CLAIM, type DatabaseKind, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
@@ -21,9 +22,6 @@ export interface DataStore {
   readonly mentionedBy?: readonly string[] | undefined;
 }
 
-/** Caps the number of generated claims, in case `replicas` is mistyped. */
-const MAX_REPLICAS = 1000;
-
 /** Builds an object from a claim template or a pod template. */
 export function fromTemplate(
   { kind, namespace, name }: Omit<ObjectKey, 'group'>,
@@ -35,13 +33,6 @@ export function fromTemplate(
   const annotations = textMembers(memberAt(metadata, 'annotations'));
   const spec = memberAt(template, 'spec') ?? {};
   return { apiVersion: 'v1', kind, metadata: { namespace, name, labels, annotations }, spec };
-}
-
-/** Returns the pod names of a StatefulSet. One that is scaled to zero keeps its claims, so it counts as one replica. */
-export function podNamesOf({ metadata, spec = {} }: KubeObject): readonly string[] {
-  const count = Math.min(Math.max(Number(memberAt(spec, 'replicas')) || 1, 1), MAX_REPLICAS);
-  const start = Number(valueAt(spec, ['ordinals', 'start'])) || 0;
-  return Array.from({ length: count }, (_, index) => `${metadata.name}-${start + index}`);
 }
 
 export function claimTemplatesOf({ spec }: KubeObject): readonly { volume: string; template: Json }[] {

@@ -1,3 +1,4 @@
+import { podNamesOf } from '#api/stateful-set.ts';
 import { type Chart, CLAIM, type Inventory, type Mount, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import { type Observed, objectsIfRead, objectsOf, typeId } from '#core/model/observed.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
@@ -8,7 +9,7 @@ import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { CRON_JOB } from './annotations.ts';
-import { claimTemplatesOf, type DataStore, fromTemplate, podNamesOf } from './data.ts';
+import { claimTemplatesOf, type DataStore, fromTemplate } from './data.ts';
 import type { UnrenderedInput } from './unrendered.ts';
 
 const POD = resourceType('', 'v1', 'Pod', 'pods');

@@ -1,5 +1,6 @@
 /** Chooses the Service through which a pod reaches an application's server. */
 
+import { podNamesOf } from '#api/stateful-set.ts';
 import type { Parameters } from '#backups/parameters.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
@@ -7,16 +8,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { type Protocol, STANDARD_PORTS } from './engine.ts';
 import { operatedServer } from './operators/index.ts';
-import {
-  firstOrdinal,
-  isHeadless,
-  type Route,
-  reachOf,
-  replicasOf,
-  routeOf,
-  serverPort,
-  servicePorts,
-} from './routes.ts';
+import { isHeadless, type Route, reachOf, replicasOf, routeOf, serverPort, servicePorts } from './routes.ts';
 
 export const SERVICE = resourceType('', 'v1', 'Service', 'services');
 
@@ -44,15 +36,10 @@ export interface AddressSource {
 const MAX_PODS = 16;
 
 /** The DNS names of a StatefulSet's pods, below the namespace. */
-function podNames(application: KubeObject): readonly string[] {
+function podHosts(application: KubeObject): readonly string[] {
   const headless = textMember(application.spec, 'serviceName');
   if (!headless) return [];
-  const count = Math.min(Math.max(replicasOf(application), 1), MAX_PODS);
-  const first = firstOrdinal(application);
-  return Array.from(
-    { length: count },
-    (_, index) => `${application.metadata.name}-${first + index}.${headless}`,
-  );
+  return podNamesOf(application, MAX_PODS).map((pod) => `${pod}.${headless}`);
 }
 
 /** Whether the Service of the application's name may be a proxy, or have endpoints that something else maintains. */
@@ -101,7 +88,7 @@ function workloadAddress(source: AddressSource): Address {
   const routes = services.flatMap((one) => routeOf(one, application, protocol) ?? []);
   const best = bestRoutes(routes, application);
   const chosen = preferred(best, application);
-  const names = podNames(application);
+  const names = podHosts(application);
   const hasSeveral = names.length > 1 && chosen?.reach !== 'primary';
   const pods = hasSeveral ? { pods: names, podPort: serverPort(application, protocol) } : {};
   const governing = textMember(application.spec, 'serviceName');

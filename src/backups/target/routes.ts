@@ -1,5 +1,6 @@
 /** Works out which of a workload's pods a Service leads to, and on which port. */
 
+import { firstOrdinal } from '#api/stateful-set.ts';
 import { textMember, textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
@@ -33,10 +34,6 @@ const REPLICA = /(^|[-_./])(replicas?|secondary|slave|standby|ro|read|reader|rea
 export function replicasOf({ spec }: KubeObject): number {
   const replicas = memberAt(spec, 'replicas');
   return typeof replicas === 'number' ? replicas : 1;
-}
-
-export function firstOrdinal({ spec }: KubeObject): number {
-  return Number(valueAt(spec, ['ordinals', 'start'])) || 0;
 }
 
 export function podLabels({ spec }: KubeObject): Labels {

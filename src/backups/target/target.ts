@@ -45,25 +45,27 @@ export function connectionOf({
 }: TargetSource): Connection {
   const { name } = application.metadata;
   const { engine, isShipped } = engineOf(strategyName, parameters, 'dump');
-  const protocol = protocolOf(engine);
+  const serverProtocol = protocolOf(engine);
   const operated = operatedServer(application);
-  const stated = operated?.logins ?? workloadLogins(application, protocol, !isShipped);
+  const stated = operated?.logins ?? workloadLogins(application, serverProtocol, !isShipped);
   const declared = stated.map(passwordKeyOf).find(Boolean);
-  const imported = protocol === 'other' && isShipped ? [] : importedSecrets(application, protocol);
+  const imported =
+    serverProtocol === 'other' && isShipped ? [] : importedSecrets(application, serverProtocol);
   const used = operated?.secret ?? declared?.name ?? imported[0];
   // A Plan that names a Secret never falls back to another.
   const named = parameters['secret'];
   const format = SHIPPED_FORMATS.includes(parameters['format'] ?? '') || shippedFormat(parameters, 'dump');
   const isStated = CONNECTION_PARAMETERS.some((one) => parameters[one] !== undefined);
+  // A class's own commands choose their default user, whatever their image is.
+  const loginProtocol = parameters['dump'] && !format ? 'other' : serverProtocol;
   return {
-    // A class's own commands choose their default user, whatever their image is.
-    protocol: parameters['dump'] && !format ? 'other' : protocol,
+    protocol: loginProtocol,
     parameters,
     stated,
     secret: named || (isPostgresCluster(application) ? clusterSecret(application) : name),
     workloadSecret: named && named !== used ? undefined : used,
     backupSecret: isStated || format ? undefined : `${name}-backup`,
-    address: addressOf({ application, protocol, parameters, services }),
+    address: addressOf({ application, protocol: serverProtocol, parameters, services }),
   };
 }
 
