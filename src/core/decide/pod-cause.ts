@@ -125,6 +125,18 @@ function containerCause(pod: KubeObject): PodCause | undefined {
   return { state, text, ...logsCommand(pod, name, ended === undefined) };
 }
 
+/** Diagnoses a pod that the kubelet, a drain or the scheduler has stopped. */
+function stopCause({ status, metadata }: KubeObject, phase: string): PodCause | undefined {
+  const disruption = conditionOf(status, 'DisruptionTarget');
+  const hasEnded = phase === 'Failed' || metadata.deletionTimestamp !== undefined;
+  const isDisrupted = hasEnded && disruption?.['status'] === 'True';
+  const hasMessage = Boolean(textMember(status, 'message'));
+  if (!hasMessage && !isDisrupted && textMember(status, 'reason') !== 'Evicted') return undefined;
+  const own = reasonText(status);
+  const parts = hasMessage || !isDisrupted ? [own] : [own, reasonText(disruption)];
+  return { state: 'failed', text: `the pod was stopped: ${parts.filter(Boolean).join(': ')}` };
+}
+
 /** Whether the pod is pending, and no init container is running. */
 export function isStarting(pod: KubeObject): boolean {
   return (
@@ -138,13 +150,7 @@ export function podCause(pod: KubeObject, events: readonly KubeObject[] = []): P
   const phase = textMember(pod.status, 'phase') ?? 'Pending';
   if (phase === 'Succeeded') return undefined;
   // An eviction also kills the containers.
-  const disruption = conditionOf(pod.status, 'DisruptionTarget');
-  if (textMember(pod.status, 'message') || (phase === 'Failed' && disruption?.['status'] === 'True'))
-    return {
-      state: 'failed',
-      text: `the pod was stopped: ${reasonText(pod.status) || reasonText(disruption)}`,
-    };
-  const cause = containerCause(pod);
+  const cause = stopCause(pod, phase) ?? containerCause(pod);
   if (cause !== undefined) return cause;
   const scheduled = conditionOf(pod.status, 'PodScheduled');
   if (scheduled?.['status'] === 'False' && scheduled['reason'] !== 'SchedulingGated')

@@ -84,6 +84,24 @@ test.each([
     { state: 'failed', text: 'the pod was stopped: Evicted: low on disk' },
   ],
   [
+    'an eviction without a message',
+    [pod({ phase: 'Failed', reason: 'Evicted', containerStatuses: [main(KILLED)] })],
+    [],
+    { state: 'failed', text: 'the pod was stopped: Evicted' },
+  ],
+  [
+    'a drain',
+    [
+      pod({
+        phase: 'Failed',
+        conditions: [{ type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI' }],
+        containerStatuses: [main(KILLED)],
+      }),
+    ],
+    [],
+    { state: 'failed', text: 'the pod was stopped: EvictionByEvictionAPI' },
+  ],
+  [
     'an unschedulable pod',
     [pod({ conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] })],
     [],
