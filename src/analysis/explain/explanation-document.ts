@@ -14,11 +14,11 @@ import {
   type Explanation,
   type LastRun,
   type ManualRun,
-  type MissingRunReason,
   type PreviousSlot,
   type RetentionExplanation,
   type TimingExplanation,
 } from './explanation.ts';
+import type { MissingRunReason } from './missing-run.ts';
 
 function toDueSlot({ slot, code, lateSeconds, by, runs, wantedUntil }: DueSlot) {
   return omitUndefined({

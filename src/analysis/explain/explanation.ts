@@ -1,5 +1,5 @@
 import { lastSuccessOf } from '#analysis/history/summary.ts';
-import { type Decided, type DueSlot, dueSlots, latenessRuleOf } from '#analysis/past/due-slots.ts';
+import { type Decided, dueSlots, latenessRuleOf } from '#analysis/past/due-slots.ts';
 import { type PastSlot, type PastSource, pastSlots, pastTriggers } from '#analysis/past/past-slots.ts';
 import type { RetentionChanges } from '#core/change/change-set.ts';
 import { timingOf } from '#core/decide/entry-timing.ts';
@@ -22,6 +22,7 @@ import { COUNT_LIMIT } from '#core/slot/decide-slot.ts';
 import { zoneInPrefix } from '#core/slot/prefix.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
+import { absenceOf, type MissingRunReason } from './missing-run.ts';
 import type { PlanExplanation } from './plan-explanation.ts';
 
 export interface RetentionExplanation {
@@ -125,23 +126,6 @@ function explainDue(decided: Decided) {
   const { window, oldest, latest } = due;
   const fates = lastSlots(window.latest, latest, DUE_SLOTS).map(due.at);
   return { count: window.count(latest, COUNT_LIMIT), oldest, latest, fates };
-}
-
-/**
- * Why a past slot has no run. `owed`: it is still due. `told`: an event explains it. `gap`: unexplained,
- * although an older slot has a run. `unknown`: it is older than all existing runs.
- */
-export type MissingRunReason =
-  | { readonly code: 'owed'; readonly fate: DueSlot['code']; readonly by?: Instant }
-  | { readonly code: 'told'; readonly reason: string; readonly note: string }
-  | { readonly code: 'beforeCreation' | 'gap' | 'unknown' };
-
-function absenceOf({ slot, due, event }: PastSlot, { schedule, runs }: Entry): MissingRunReason {
-  if (due) return { code: 'owed', fate: due.code, ...(due.by && { by: due.by }) };
-  if (event) return { code: 'told', reason: event.reason, note: event.note };
-  if (slot <= (createdAt(schedule.object) ?? 0)) return { code: 'beforeCreation' };
-  // Pruning deletes the oldest runs first, so an older run suggests that the slot never ran.
-  return { code: runs.some((run) => !run.manual && (run.slot ?? slot) < slot) ? 'gap' : 'unknown' };
 }
 
 export interface PreviousSlot extends ForecastSlot {
@@ -265,7 +249,7 @@ export function explain(source: PastSource<Entry>, unowned: readonly Run[] = [])
     verdict,
     /** What Replace deletes, and then what history limits or TTL delete. */
     removed: [...victims.map(({ key }) => `${key.kind} ${key.name}`), ...entry.removed.map(nameOf)],
-    events: events.slice(0, EVENTS),
+    events: events.slice(0, EVENTS).map(({ failedSlot: _, ...summary }) => summary),
     previous: explainPrevious(source),
     next: forecast(triggersOf(entry), now, EXPLAINED_SLOTS),
     /** Ways in which an observed schedule's controller may differ from the forecast. */

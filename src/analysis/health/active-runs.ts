@@ -24,6 +24,8 @@ const SIDECAR_SECONDS = 120;
 const PENDING_ERROR_SECONDS = 900;
 /** How long a run may be without a pod if nothing reports an error, unless the next slot comes sooner. */
 const SILENT_WAIT_SECONDS = 1800;
+/** How long a run may be without any status. */
+const PICK_UP_SECONDS = 300;
 /** How long a running run may take if no earlier run shows the usual duration. */
 const FIRST_RUN_SECONDS = 6 * HOUR;
 /** With slots this far apart, a run is assumed to end before the next one. */
@@ -106,6 +108,18 @@ function byOwnStatus({ name, track, run, started: since, now }: Suspect): Diagno
   return { reason, message: `${name} has been waiting for ${spanText(now - since)}`, since, cause };
 }
 
+/** Diagnoses a run to which no controller has written anything. */
+function notPickedUp({ name, track, run, started: since, now }: Suspect): Diagnosis | undefined {
+  const { spec, status } = run.object;
+  const isUntouched = run.object !== track.object && Object.keys(status ?? {}).length === 0;
+  if (!isUntouched || now - since < PICK_UP_SECONDS) return undefined;
+  const executor = textMember(spec, 'managedBy') ?? track.executor;
+  const message = `no controller has picked up ${name} for ${spanText(now - since)}`;
+  const cause = `it has no status; check that ${executor} is installed and running`;
+  if (track.reportsQueuedRuns) return { reason: 'RunPending', message, since, cause };
+  return { reason: 'RunNotReady', message, since, cause: `${cause}, and not busy with another run` };
+}
+
 /** Diagnoses a pod that reports no error, and that no kubelet has accepted. */
 function unacceptedCause(pod: KubeObject): readonly PodCause[] {
   const { spec, status } = pod;
@@ -144,7 +158,15 @@ function notProgressing(
   if (cause !== undefined)
     return cause.state === 'lingering' ? withSidecar(suspect, cause) : byCause(suspect, cause);
   if (pods?.length) return withQuietPods(suspect, pods);
-  return isJob(run) ? withoutPods(suspect) : notBegun(suspect, pods !== undefined);
+  const podless = isJob(run) ? withoutPods(suspect) : notBegun(suspect, pods !== undefined);
+  return podless?.cause === undefined ? (withoutController(suspect, podless) ?? podless) : podless;
+}
+
+/** A run that is stuck for another reason stays stuck. */
+function withoutController(suspect: Suspect, podless: Diagnosis | undefined): Diagnosis | undefined {
+  const ignored = notPickedUp(suspect);
+  if (ignored && podless && isUnhealthyReason(podless)) return { ...ignored, reason: podless.reason };
+  return ignored;
 }
 
 /** The remaining container may have work of its own, so the run is only stuck once it takes too long. */
@@ -215,7 +237,10 @@ function judgeRuns(track: RunSeries, outcomes: RunOutcomes, context: HealthConte
   if (outcomes.active.length === 0 && track.holders === undefined) return undefined;
   const usual = usualSeconds(track, outcomes);
   const found = outcomes.active.flatMap((run) => notProgressing(track, run, usual, context) ?? []);
-  return found.find(isUnhealthyReason) ?? tooLong(track, outcomes, context) ?? found[0];
+  const stuck = found.find(isUnhealthyReason);
+  if (stuck !== undefined) return stuck;
+  const late = tooLong(track, outcomes, context);
+  return late ? { ...late, cause: late.cause ?? found[0]?.cause } : found[0];
 }
 
 /** Returns a stuck diagnosis, or an unknown one if an active run may not be progressing. */

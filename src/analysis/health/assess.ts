@@ -65,6 +65,7 @@ function diagnose(
     evidence,
     isExcerpt,
     recall: (series, runs) => withRecordedRuns(runs, seriesNamed(stored, series)),
+    recordsOf: (series) => seriesNamed(stored, series)?.records ?? [],
     onSeries: (track) => track.object === entry?.schedule.object && seen.set(track.name, track),
   };
   const health =

@@ -106,6 +106,9 @@ function trackOf(entry: Entry, { workloads }: Evidence): RunSeries {
     handled: schedule.anchor,
     absence: absenceOf(entry),
     replaces: schedule.concurrency === 'Replace',
+    forbidsOverlap: schedule.concurrency === 'Forbid',
+    executor: kind.rules.executor ?? kind.rules.otherWriter,
+    reportsQueuedRuns: true,
     missed: timing && missedSlot(entry, timing),
     timingFields: [
       schedule.timing.expressionPath[1],

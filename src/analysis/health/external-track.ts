@@ -180,6 +180,7 @@ export function forecastOnlySeries(
     totals: progress?.totals,
     handled: lastEndedSlot(entry, previous) ?? latestOf([recorded, ...runs.map(({ slot }) => slot)]),
     absence: isTraceless ? 'nothing' : 'streak',
+    executor: entry.kind.operator,
     missed: missedSlot(entry, triggers[0], { runs, next }, context.now, isUnstarted),
     timingFields: [...entry.kind.timingFields, ...START_FIELDS],
     catchesUp: catchUp?.edit === Infinity && catchUp.resume === Infinity && catchUp.timer === undefined,

@@ -1,4 +1,4 @@
-import type { ScheduleHistory } from '#analysis/history/records.ts';
+import type { ScheduleHistory, SlotRecord } from '#analysis/history/records.ts';
 import type { RestoreEvidence } from '#core/kind/restore-evidence.ts';
 import type { Observed } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
@@ -79,8 +79,11 @@ export interface HistoryFacts {
 
 export interface RunFacts extends Partial<Omit<RestoreEvidence, 'problems'>> {
   readonly lastSuccess?: Instant | undefined;
-  /** A lower bound, because failed runs may have been deleted. */
   readonly consecutiveFailures?: number | undefined;
+  /** More runs may have failed, and have been deleted. */
+  readonly isFailureCountLowerBound?: boolean | undefined;
+  /** The slots that the scheduler has handled since the last success. Set only if there is a problem. */
+  readonly slotsWithoutSuccess?: number | undefined;
   /** Why no tick starts the schedule. */
   readonly unscheduled?: string | undefined;
   /** The oldest unfinished run. */
@@ -119,6 +122,8 @@ export interface HealthContext {
   readonly isExcerpt?: boolean | undefined;
   /** Adds the runs of a series that only the history has. */
   readonly recall: (series: string, runs: readonly Run[]) => readonly Run[];
+  /** The stored history of a series. */
+  readonly recordsOf: (series: string) => readonly SlotRecord[];
   /** Receives each series that is judged. */
   readonly onSeries: (track: RunSeries) => void;
 }

@@ -14,6 +14,7 @@ import {
   SUCCEEDED,
   withProblem,
 } from './health.ts';
+import { type Streak, streakOf, streakText } from './streak.ts';
 import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './track.ts';
 
 /** Every time zone differs from UTC by a multiple of this. */
@@ -146,13 +147,33 @@ function judgeCoverage(judged: Judged): Diagnosis {
     : SUCCEEDED;
 }
 
+/** @param isUnhealthy also counts the failures if no failed run is left */
 export function runFactsOf(
   track: RunSeries,
-  { onSeries }: HealthContext,
-  { lastSuccess, consecutiveFailures, activeRun } = outcomesOf(track),
+  context: HealthContext,
+  outcomes = outcomesOf(track),
+  isUnhealthy = false,
 ): RunFacts {
-  onSeries(track);
-  return { lastSuccess, consecutiveFailures, activeRun };
+  context.onSeries(track);
+  const { lastSuccess, consecutiveFailures, activeRun } = outcomes;
+  const hasStreak = isUnhealthy || consecutiveFailures > 0;
+  return {
+    lastSuccess,
+    consecutiveFailures,
+    activeRun,
+    ...(hasStreak && streakOf(track, outcomes, context)),
+  };
+}
+
+/** Adds the length of the streak to the message of an unhealthy series. */
+function withStreak(diagnosis: Diagnosis, streak: Streak, { consecutiveFailures }: RunOutcomes): Diagnosis {
+  const { reason, message } = diagnosis;
+  if (reason === 'RunFailed' || reason === 'PodCannotStart' || reason === 'RunPending') {
+    const length = streakText(streak, consecutiveFailures);
+    if (length !== undefined) return { ...diagnosis, message: `${message}; ${length}` };
+  }
+  const mayBeLonger = reason === 'RunFailed' && streak.isFailureCountLowerBound;
+  return mayBeLonger ? { ...diagnosis, message: `${message}, and perhaps earlier ones` } : diagnosis;
 }
 
 /** Judges a valid schedule that is not suspended. */
@@ -177,9 +198,10 @@ export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagno
       ? undefined
       : outcomes.failures.at(-1)?.failed;
   const last = failed && explainRun(track, failed, context.evidence).cause;
+  const facts = runFactsOf(track, context, outcomes, isUnhealthyReason(diagnosis));
   return {
-    ...runFactsOf(track, context, outcomes),
-    ...diagnosis,
+    ...facts,
+    ...withStreak(diagnosis, facts, outcomes),
     ...(last && { cause: `an earlier run failed: ${last}` }),
   };
 }

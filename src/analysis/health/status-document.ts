@@ -49,6 +49,8 @@ export function* scheduleDocuments({
       lastSuccess: formatOrNull(lastSuccess),
       lastSuccessAgeSeconds: lastSuccess === undefined ? null : now - lastSuccess,
       consecutiveFailures: row.consecutiveFailures ?? null,
+      ...(row.isFailureCountLowerBound && { isFailureCountLowerBound: true }),
+      ...(row.slotsWithoutSuccess && { slotsWithoutSuccess: row.slotsWithoutSuccess }),
       activeRun: activeRun ? { name: activeRun.name ?? null, since: formatOrNull(activeRun.since) } : null,
       next: formatOrNull(row.next),
       ...(row.verification && { verification: toVerificationDocument(row.verification) }),

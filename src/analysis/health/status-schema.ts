@@ -16,6 +16,8 @@ function statusSchema() {
     lastSuccess: z.nullable(time()),
     lastSuccessAgeSeconds: z.nullable(z.int()),
     consecutiveFailures: z.nullable(count()),
+    isFailureCountLowerBound: z.optional(z.boolean()),
+    slotsWithoutSuccess: z.optional(count()),
     activeRun: z.nullable(z.strictObject({ name: z.nullable(z.string()), since: z.nullable(time()) })),
     next: z.nullable(time()),
     verification: z.optional(

@@ -37,6 +37,12 @@ export interface RunSeries {
   readonly absence: 'failure' | 'streak' | 'warning' | 'nothing';
   /** Each slot deletes the unfinished run of the one before. */
   readonly replaces?: boolean;
+  /** An unfinished run keeps later slots from starting. */
+  readonly forbidsOverlap?: boolean;
+  /** The controller that executes a run, for messages. */
+  readonly executor: string;
+  /** That controller writes a status at once, also while a run is queued. */
+  readonly reportsQueuedRuns?: boolean;
   /** The first slot that should have a run and has none. */
   readonly missed?: Instant | undefined;
   /** The top-level fields of the spec that determine which slots run. */

@@ -8,13 +8,13 @@ import type { Run } from '#core/run/phase.ts';
 import { withoutLowerBound } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { type Decided, type DueSlot, dueSlots } from './due-slots.ts';
-import type { EventSummary } from './events.ts';
+import type { ScheduleEvent } from './events.ts';
 
 export interface PastSource<E = AnyEntry> extends Decided<E> {
   /** From the schedule's health, which has added the existing runs to the stored history. */
   readonly history?: ScheduleHistory | undefined;
   /** The events about the schedule, the latest first. */
-  readonly events?: readonly EventSummary[] | undefined;
+  readonly events?: readonly ScheduleEvent[] | undefined;
 }
 
 export interface PastSlot {
@@ -26,7 +26,7 @@ export interface PastSlot {
   readonly record: SlotRecord | undefined;
   readonly due: DueSlot | undefined;
   /** The latest event that mentions a slot without a run. */
-  readonly event: EventSummary | undefined;
+  readonly event: ScheduleEvent | undefined;
 }
 
 /** Another operator's run is recorded at its creation. After this many seconds, it is shown apart from its slot. */
@@ -78,6 +78,10 @@ function recordsBySlot(
   return found;
 }
 
+function isAboutSlot({ note, failedSlot }: ScheduleEvent, slot: Instant): boolean {
+  return failedSlot === slot - (slot % 60) || note.includes(formatInstant(slot));
+}
+
 /** Returns the slots in [from, upTo] in order, including those that ran under an earlier expression. */
 export function pastSlots(source: PastSource, from: Instant, upTo: Instant): readonly PastSlot[] {
   const { entry, history, events = [] } = source;
@@ -109,6 +113,6 @@ export function pastSlots(source: PastSource, from: Instant, upTo: Instant): rea
       ),
       record: records.get(slot),
       due: dueAt(slot),
-      event: runs.has(slot) ? undefined : events.find(({ note }) => note.includes(formatInstant(slot))),
+      event: runs.has(slot) ? undefined : events.find((event) => isAboutSlot(event, slot)),
     }));
 }

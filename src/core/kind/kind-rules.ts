@@ -31,6 +31,8 @@ export interface KindRules {
   readonly writer: 'manage' | 'observe';
   /** The name of the controller that manages observed objects. */
   readonly otherWriter: string;
+  /** The name of the controller that executes the runs, if it is another one. */
+  readonly executor?: string;
   /**
    * Set if that controller drops a slot that is later than this, whatever the schedule's deadline. It records no slots,
    * so until then it creates a deleted run again.

@@ -192,6 +192,7 @@ export const backupPlan: ScheduleKind = {
     suspendHides: [],
     writer: 'manage',
     otherWriter: COZYSTACK,
+    executor: "the driver of its BackupClass, in Cozystack or in Minutehand's ticks",
     otherWriterDeadlineSeconds: COZYSTACK_WINDOW_SECONDS,
     maxRunName: MAX_BACKUP_JOB_NAME,
     statusFields: STATUS_FIELDS,

@@ -180,6 +180,7 @@ export const cronJob: ScheduleKind = {
     suspendHides: ['InvalidSchedule', 'UnsupportedSchedule'],
     writer: 'observe',
     otherWriter: 'the built-in CronJob controller',
+    executor: 'the Job controller',
     otherWriterTimer: CRON_JOB_TIMER,
     catchUpPrevention: 'a short spec.startingDeadlineSeconds',
     maxRunName: MAX_RUN_NAME,

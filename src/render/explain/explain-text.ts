@@ -1,12 +1,9 @@
-import type {
-  Explanation,
-  MissingRunReason,
-  PreviousSlot,
-  RetentionExplanation,
-} from '#analysis/explain/explanation.ts';
+import type { Explanation, PreviousSlot, RetentionExplanation } from '#analysis/explain/explanation.ts';
+import type { MissingRunReason } from '#analysis/explain/missing-run.ts';
 import { hasResult } from '#analysis/history/records.ts';
 import type { ForecastSlot } from '#core/forecast/forecast.ts';
 import type { Verdict } from '#core/model/verdict.ts';
+import type { HistoryPool } from '#core/run/history.ts';
 import { configKeyOf } from '#core/text/field-of.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
@@ -109,6 +106,11 @@ function slotText({ slot, base, until, note }: ForecastSlot, { timing }: Explana
   return parts.join('; ');
 }
 
+function limitText({ phases, limit }: HistoryPool): string {
+  const outcome = phases.length > 1 ? 'finished' : phases[0];
+  return plural(limit, `${outcome} run`);
+}
+
 /** Explains why a past slot has no run. */
 function absenceText(absence: MissingRunReason, { verdict, timing }: Explanation): string {
   switch (absence.code) {
@@ -123,7 +125,9 @@ function absenceText(absence: MissingRunReason, { verdict, timing }: Explanation
       return escapeText(`no run found; ${absence.reason}: ${absence.note}`);
     case 'beforeCreation':
     case 'unknown':
-      return 'no run found; it may have been deleted';
+      return absence.limits
+        ? `no run found; the history limit of ${absence.limits.map(limitText).join(' or ')} may have removed it`
+        : 'no run found; it may have been deleted';
     case 'gap':
       return 'no run found, although an older slot has one; no event explains why';
   }

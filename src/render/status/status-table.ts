@@ -53,7 +53,7 @@ export function healthCells(row: ScheduleHealth, now: Instant): readonly string[
     row.state,
     objectText(row.key),
     lastSuccess === undefined ? '-' : `${minute(lastSuccess)}, ${distanceText(lastSuccess - now)}`,
-    String(row.consecutiveFailures ?? '-'),
+    `${row.consecutiveFailures ?? '-'}${row.isFailureCountLowerBound ? '+' : ''}`,
     activeRun === undefined ? '-' : activeFor,
     next === undefined ? '-' : distanceText(next - now),
     maskedText(remarks.join('; ')),
