@@ -36,6 +36,9 @@ workloadNamespaces: []
 # A write that one tenant's quota rejects then no longer fails the tick. Notifications switch this on.
 health:
   enabled: false
+  # Puts the end of a failed container's log into alerts and the run history, and switches health on.
+  # The account can then read every pod's log in config.namespaces (docs/reference/security.md#container-logs).
+  podLogs: false
 
 # Lets the roles admin and edit manage a namespace's Plans and see its health (docs/guides/tenants.md).
 # All users can then read the BackupClasses, the strategies and the scheduling settings. This switches health on.

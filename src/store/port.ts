@@ -1,5 +1,6 @@
 import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/driver.ts';
 import type { Precondition } from '#core/model/change.ts';
+import type { ContainerLog } from '#core/model/container-log.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Listing } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
@@ -38,6 +39,13 @@ export type ReadResult =
   | { readonly state: 'missing' }
   /** `isOutage`: the server did not answer or had an error, so a later read may succeed. */
   | { readonly state: 'failed'; readonly message: string; readonly isOutage?: true };
+
+export type LogResult =
+  | { readonly state: 'read'; readonly text: string }
+  /** The pod, its node or its log no longer exists, or the end is out of reach. A later read gives the same. */
+  | { readonly state: 'gone' }
+  | { readonly state: 'forbidden'; readonly message: string }
+  | { readonly state: 'failed'; readonly message: string };
 
 export type PrepareResult =
   | { readonly ok: true; readonly diagnostics: readonly Diagnostic[] }
@@ -92,6 +100,8 @@ export interface Store {
   find(reference: LiveReference): Promise<LiveObject>;
   /** Lists the objects that have all of the labels, in one namespace or in all. */
   listLabelled(reference: LabelledReference): Promise<Listing>;
+  /** Reads the end of a container's log, unmasked. Only the cluster store implements it. */
+  readLog?(log: ContainerLog, timeoutMs: number): Promise<LogResult>;
   /**
    * Creates an object and never modifies an existing one. The status in the body is dropped, unless the CRD
    * has no status subresource.

@@ -44,7 +44,7 @@ metadata:
 
 {{/* Not empty if the tick reads health. */}}
 {{- define "minutehand.health" -}}
-{{- if or (.Values.health).enabled (.Values.tenants).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
+{{- if or (.Values.health).enabled (.Values.health).podLogs (.Values.tenants).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}
 {{- end }}
 
 {{/* The destination of the shipped strategies, or nothing. */}}
@@ -76,6 +76,7 @@ metadata:
 {{- $config = mergeOverwrite (dict "rejectedWrites" "report" "telemetry" (dict "health" true) "budgets" (dict "healthTime" "46s")) $config }}
 {{- end }}
 {{- if (.Values.tenants).enabled }}{{ $_ := set $config.telemetry "tenantHistory" true }}{{ end }}
+{{- if (.Values.health).podLogs }}{{ $_ := set $config.telemetry "podLogs" true }}{{ end }}
 {{- set $config "lease" (printf "%s/minutehand" .Release.Namespace) | toYaml }}
 {{- end }}
 

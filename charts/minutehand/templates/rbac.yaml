@@ -21,6 +21,10 @@
 {{- $scope := and (eq .scope "Workload") (empty $.Values.workloadNamespaces) | ternary "Namespaced" .scope }}
 {{- if $needed }}{{ $_ := set $rules $scope (append (get $rules $scope) (omit . "when" "scope")) }}{{ end }}
 {{- end }}
+{{- if (.Values.health).podLogs }}
+{{- $logs := dict "apiGroups" (list "") "resources" (list "pods/log") "verbs" (list "get") }}
+{{- $_ := set $rules "Namespaced" (append $rules.Namespaced $logs) }}
+{{- end }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".reconcile") "rules" (uniq $rules.Namespaced) "namespaces" $config.namespaces) }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".cluster-scoped") "rules" (uniq $rules.Cluster)) }}
 {{- range .Values.workloadNamespaces }}

@@ -9,7 +9,7 @@ import { memberAt } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { explainRun, inspectRun, latestWarning, nearestWarning } from './causes.ts';
+import { explainRun, type InspectedCause, inspectRun, latestWarning, nearestWarning } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import type { RunOutcomes, RunSeries } from './track.ts';
 
@@ -220,17 +220,17 @@ function stillUnstarted({ name, run, started: since, now, evidence }: Suspect): 
   return cause === undefined ? undefined : { reason: 'RunPending', message, since, cause };
 }
 
-function byCause({ name, started, now }: Suspect, cause: PodCause): Diagnosis {
-  const { state, since = started, text, logs } = cause;
+function byCause({ name, started, now }: Suspect, cause: InspectedCause): Diagnosis {
+  const { state, since = started, text, logs, logTail } = cause;
+  const details = { cause: text, logs, logTail };
   const isStuck = now - since >= TIMEOUT_SECONDS[state];
   if (state === 'hung') {
     const message = `${name} has failed, but its pod does not end`;
-    return { reason: isStuck ? 'RunTooLong' : 'RunNotReady', message, since, cause: text, logs };
+    return { reason: isStuck ? 'RunTooLong' : 'RunNotReady', message, since, ...details };
   }
-  if (isStuck)
-    return { ...cannotStart(`${name} has been unable to start a pod`, since, now), cause: text, logs };
+  if (isStuck) return { ...cannotStart(`${name} has been unable to start a pod`, since, now), ...details };
   const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
-  return { reason: 'RunNotReady', message, cause: text, logs };
+  return { reason: 'RunNotReady', message, ...details };
 }
 
 function judgeRuns(track: RunSeries, outcomes: RunOutcomes, context: HealthContext): Diagnosis | undefined {

@@ -73,7 +73,7 @@ function diagnose(
     (entry.decision
       ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context, input.startProblems?.get(id))
       : externalHealth(entry, context));
-  const facts = { ...health, cause: undefined, logs: undefined, history: stored };
+  const facts = { ...health, cause: undefined, logs: undefined, logTail: undefined, history: stored };
   if (code === 'invalid')
     return { ...facts, reason: 'Invalid', message: detail ?? 'the schedule is invalid' };
   if (code === 'deleting') return { ...facts, reason: 'Deleting', message: 'the schedule is being deleted' };

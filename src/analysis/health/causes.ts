@@ -7,6 +7,7 @@ import {
   reasonText,
   warningsAbout,
 } from '#core/decide/pod-cause.ts';
+import type { LogTail } from '#core/model/container-log.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -16,7 +17,8 @@ import type { Instant } from '#core/time/instant.ts';
 import type { Diagnosis, Evidence } from './health.ts';
 import type { RunSeries } from './track.ts';
 
-export type CauseAndLogs = Pick<Diagnosis, 'cause' | 'logs'>;
+export type CauseAndLogs = Pick<Diagnosis, 'cause' | 'logs' | 'logTail'>;
+export type InspectedCause = PodCause & Pick<Diagnosis, 'logTail'>;
 
 /** Event reasons that are never a cause. Healthy CronJobs can have the first three, and Minutehand emits RunStuck. */
 const IGNORED_REASONS: readonly unknown[] = [
@@ -44,12 +46,21 @@ function namespaceOf({ metadata }: KubeObject): string {
   return metadata.namespace ?? '';
 }
 
+/** Asks for a log only if the history lacks it. The log of an earlier attempt is better than none. */
+function logTailOf({ failedLog }: PodCause, { recordedLog }: Run, evidence: Evidence): LogTail | undefined {
+  if (failedLog === undefined) return undefined;
+  if (failedLog.id === recordedLog?.id) return recordedLog;
+  const read = evidence.logTail?.(failedLog);
+  if (read?.lines.length === 0 && recordedLog) return { ...recordedLog, id: read.id };
+  return read ?? recordedLog;
+}
+
 /** Finds a run's pods and diagnoses them. `pods` is undefined if the kind has none or they could not be read. */
 export function inspectRun(
   track: RunSeries,
   run: Run,
   evidence: Evidence,
-): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: PodCause | undefined } {
+): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: InspectedCause | undefined } {
   const selector = track.podsOf(run);
   if (selector === undefined) return {};
   const namespace = namespaceOf(run.object);
@@ -63,12 +74,13 @@ export function inspectRun(
     const own = (pods ?? []).filter(({ metadata }) => metadata.labels?.[selector.label] === value);
     return jobCause(value, own, events) ?? [];
   });
-  return { pods, cause: causes.find(({ state }) => state !== 'lingering') ?? causes[0] };
+  const cause = causes.find(({ state }) => state !== 'lingering') ?? causes[0];
+  return { pods, cause: cause && { ...cause, logTail: logTailOf(cause, run, evidence) } };
 }
 
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
 export function explainRun(track: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
-  if (run.recorded?.isGone) return { cause: run.recorded.cause };
+  if (run.recorded?.isGone) return { cause: run.recorded.cause, logTail: run.recordedLog };
   const { cause } = inspectRun(track, run, evidence);
   // The history has the cause from the time when the pods existed.
   const ofPods = cause?.text ?? run.recorded?.cause;
@@ -79,7 +91,8 @@ export function explainRun(track: RunSeries, run: Run, evidence: Evidence): Caus
   const text = ofPods ?? warning() ?? '';
   const isInRecord = cause === undefined && run.recorded?.cause?.startsWith(own.slice(0, 100));
   const parts = own.includes(text) ? [own] : isInRecord ? [text] : [own, text];
-  return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs };
+  const logTail = cause?.logTail ?? run.recordedLog;
+  return { cause: parts.filter(Boolean).join('; ') || undefined, logs: cause?.logs, logTail };
 }
 
 /** The latest Warning event of the run's Jobs, or else of the run itself. */

@@ -148,7 +148,7 @@ function diagnose(entry: Entry, context: HealthContext): Diagnosis & RunFacts {
   const health = diagnoseSeries({ ...track, missed: undefined }, context);
   if (isUnhealthyReason(health) && health.reason !== 'RunPending') return health;
   const message = `the due slot is held: ${holder.what}`;
-  return { ...health, reason: 'Held', message, since, cause: undefined };
+  return { ...health, reason: 'Held', message, since, cause: undefined, logTail: undefined };
 }
 
 /** Earlier successes do not make a schedule healthy if a setting is ignored or its runs do nothing. */

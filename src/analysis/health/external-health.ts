@@ -184,7 +184,13 @@ export function externalHealth(entry: ForecastEntry, context: HealthContext): He
   const problem = operatorProblem(entry, context);
   if (problem !== undefined && (isUnhealthyReason(problem) || own.reason === 'Succeeded')) {
     const causes = [problem.cause, own.reason === 'PodCannotStart' && own.cause];
-    return { ...own, logs: undefined, ...problem, cause: causes.filter(Boolean).join('; ') || own.cause };
+    return {
+      ...own,
+      logs: undefined,
+      logTail: undefined,
+      ...problem,
+      cause: causes.filter(Boolean).join('; ') || own.cause,
+    };
   }
   return delegate ? withDelegate(own, entryHealth(delegate, context)) : own;
 }

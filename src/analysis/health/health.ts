@@ -1,5 +1,6 @@
 import type { ScheduleHistory, SlotRecord } from '#analysis/history/records.ts';
 import type { RestoreEvidence } from '#core/kind/restore-evidence.ts';
+import type { FailedLog, LogTail } from '#core/model/container-log.ts';
 import type { Observed } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
@@ -64,6 +65,8 @@ export interface Diagnosis {
   readonly cause?: string | undefined;
   /** The command that prints the log of the failing container. */
   readonly logs?: string | undefined;
+  /** The end of that log. It is not part of `cause`, which may be written to an object's status. */
+  readonly logTail?: LogTail | undefined;
 }
 
 export interface HistoryFacts {
@@ -106,6 +109,8 @@ export interface Evidence {
   /** Undefined if they were not read. */
   readonly pods: (namespace: string, selector: PodSelector) => readonly KubeObject[] | undefined;
   readonly warnings: (namespace: string) => readonly KubeObject[];
+  /** Set if logs may be read. It returns undefined for a log that was not read. */
+  readonly logTail?: ((log: FailedLog) => LogTail | undefined) | undefined;
   /** The Jobs of active runs whose status lacks a Job name. */
   readonly workloads?: readonly KubeObject[];
 }
@@ -142,8 +147,8 @@ export function isUnhealthyReason({ reason }: Diagnosis): boolean {
  */
 export function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined): Diagnosis {
   if (problem === undefined) return diagnosis;
-  const { reason, message, since, cause, logs } = problem;
-  const replaced = { reason, message, since, cause, logs };
+  const { reason, message, since, cause, logs, logTail } = problem;
+  const replaced = { reason, message, since, cause, logs, logTail };
   if (!isUnhealthyReason(problem)) {
     const isVague =
       diagnosis.reason === 'Succeeded' || (diagnosis.reason === 'NoOutcome' && reason === 'RunNotReady');

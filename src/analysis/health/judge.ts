@@ -197,11 +197,11 @@ export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagno
     diagnosis.cause || diagnosis.reason === 'RunFailed' || !isUnhealthyReason(diagnosis)
       ? undefined
       : outcomes.failures.at(-1)?.failed;
-  const last = failed && explainRun(track, failed, context.evidence).cause;
+  const last = failed && explainRun(track, failed, context.evidence);
   const facts = runFactsOf(track, context, outcomes, isUnhealthyReason(diagnosis));
   return {
     ...facts,
     ...withStreak(diagnosis, facts, outcomes),
-    ...(last && { cause: `an earlier run failed: ${last}` }),
+    ...(last?.cause && { cause: `an earlier run failed: ${last.cause}`, logTail: last.logTail }),
   };
 }

@@ -110,8 +110,9 @@ export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
     whyNoRun: (slot, records) => whyNoRun(track, assessed, slot, records),
     causeOf: (run) =>
       run.phase === 'failed'
-        ? explainRun(track, run, evidence).cause
-        : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context)?.cause,
+        ? explainRun(track, run, evidence)
+        : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context),
+    readsLogs: evidence.logTail !== undefined,
     causeOfDeleted: (slot) =>
       deletedJobWarning(track.object, evidence, instant(slot - 1)) ??
       (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),

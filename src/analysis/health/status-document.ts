@@ -3,6 +3,7 @@ import type { HistoryState } from '#analysis/history/records.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { maskText, newMask } from '#core/change/mask.ts';
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
+import { toLogTailDocument } from '#core/model/container-log.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 import { countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
@@ -23,7 +24,7 @@ export interface HealthReport {
 }
 
 export function toHealthDocument(
-  { state, reason, message, since, cause, logs }: Diagnosis & Pick<ScheduleHealth, 'state'>,
+  { state, reason, message, since, cause, logs, logTail }: Diagnosis & Pick<ScheduleHealth, 'state'>,
   mask = newMask(),
 ): HealthDocument {
   return {
@@ -33,6 +34,7 @@ export function toHealthDocument(
     since: formatOrNull(since),
     ...(cause && { cause: maskText(cause, mask) }),
     ...(logs && { logs }),
+    ...toLogTailDocument(logTail),
   };
 }
 

@@ -13,6 +13,7 @@ function statusSchema() {
     since: z.nullable(time()),
     cause: z.optional(z.string()),
     logs: z.optional(z.string()),
+    logTail: z.optional(z.array(z.string())),
     lastSuccess: z.nullable(time()),
     lastSuccessAgeSeconds: z.nullable(z.int()),
     consecutiveFailures: z.nullable(count()),
@@ -52,5 +53,5 @@ export function statusJsonSchema(): object {
 export type StatusDocument = DocumentOf<typeof statusSchema>;
 export type HealthDocument = Pick<
   StatusDocument['schedules'][number],
-  'health' | 'reason' | 'message' | 'since' | 'cause' | 'logs'
+  'health' | 'reason' | 'message' | 'since' | 'cause' | 'logs' | 'logTail'
 >;

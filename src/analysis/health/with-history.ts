@@ -61,6 +61,7 @@ function findIntermittentFailures(records: readonly SlotRecord[], next: SlotSear
     message: `${failures} of the last ${Math.max(slots, failures)} slots failed; it recovers after ${needed} successes in a row`,
     since: first.slot,
     cause: last.cause,
+    logTail: last.logTail,
   };
 }
 

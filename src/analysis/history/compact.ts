@@ -1,4 +1,5 @@
 import { later } from '#core/time/instant.ts';
+import { keepNewestLogs, RECORDS_WITH_LOGS } from './log-tails.ts';
 import { isOfRun, RECENT_RECORDS, type SeriesHistory, type SlotRecord } from './records.ts';
 
 const MAX_RECORDS = 100;
@@ -10,7 +11,14 @@ export function isAlike(a: SlotRecord, b: SlotRecord): boolean {
 
 export function joined(a: SlotRecord, b: SlotRecord): SlotRecord {
   const seconds = (a.seconds ?? -1) > (b.seconds ?? -1) ? a.seconds : b.seconds;
-  return { ...a, last: b.last, count: a.count + b.count, seconds, width: undefined };
+  return {
+    ...a,
+    last: b.last,
+    count: a.count + b.count,
+    seconds,
+    width: undefined,
+    logTail: b.logTail ?? a.logTail,
+  };
 }
 
 /** Drops the oldest records. */
@@ -38,5 +46,5 @@ export function compacted(series: SeriesHistory): SeriesHistory {
     if (mayJoin) merged[merged.length - 1] = joined(before, record);
     else merged.push(record);
   }
-  return keepNewest({ ...series, records: merged }, MAX_RECORDS);
+  return keepNewestLogs(keepNewest({ ...series, records: merged }, MAX_RECORDS), RECORDS_WITH_LOGS);
 }

@@ -1,5 +1,6 @@
 /** Format version 1 of one schedule's history: nested JSON arrays, with times relative to the record before. */
 
+import type { LogTail } from '#core/model/container-log.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import { type ScheduleHistory, type SeriesHistory, SLOT_OUTCOMES, type SlotRecord } from './records.ts';
 
@@ -34,10 +35,22 @@ function packSeries(series: SeriesHistory, causes: string[]): readonly unknown[]
   return withoutTrailingNulls([name, through, packed, ...times, totals?.succeeded, totals?.failed]);
 }
 
+/**
+ * Each item has the positions of a series and a record, the log's id and its lines. They follow all else, where earlier
+ * releases ignore them. In a record, the nulls before them would make it look damaged.
+ */
+function packLogs(series: readonly SeriesHistory[]): readonly unknown[] | undefined {
+  const logs: unknown[] = [];
+  for (const [seriesIndex, { records }] of series.entries())
+    for (const [index, { logTail }] of records.entries())
+      if (logTail) logs.push([seriesIndex, index, logTail.id, ...logTail.lines]);
+  return logs.length === 0 ? undefined : logs;
+}
+
 export function packHistory({ uid, version, unknownSince, series }: ScheduleHistory): readonly unknown[] {
   const causes: string[] = [];
   const packed = series.map((one) => packSeries(one, causes));
-  return withoutTrailingNulls([uid, version, packed, causes, unknownSince]);
+  return withoutTrailingNulls([uid, version, packed, causes, unknownSince, packLogs(series)]);
 }
 
 class Damaged extends Error {}
@@ -100,16 +113,31 @@ function unpackSeries(packed: unknown, causes: readonly string[]): SeriesHistory
   };
 }
 
+function withLogs(series: readonly SeriesHistory[], packed: unknown): readonly SeriesHistory[] {
+  if (packed === undefined || packed === null) return series;
+  const tails = new Map<SlotRecord | undefined, LogTail>();
+  for (const item of list(packed)) {
+    const [seriesIndex, index, id, ...lines] = list(item);
+    tails.set(series[whole(seriesIndex)]?.records[whole(index)], { id: text(id), lines: lines.map(text) });
+  }
+  const withLog = (one: SlotRecord): SlotRecord =>
+    tails.has(one) ? { ...one, logTail: tails.get(one) } : one;
+  return series.map((one) => ({ ...one, records: one.records.map(withLog) }));
+}
+
 /** Returns undefined if the value is damaged. zod would take several times as long for a large cluster. */
 export function unpackHistory(packed: unknown): ScheduleHistory | undefined {
   try {
-    const [uid, version, series, causes, unknownSince] = list(packed);
+    const [uid, version, series, causes, unknownSince, logs] = list(packed);
     const texts = list(causes).map(text);
     return {
       uid: text(uid),
       version: text(version),
       unknownSince: timeAfter(0, unknownSince),
-      series: list(series).map((one) => unpackSeries(one, texts)),
+      series: withLogs(
+        list(series).map((one) => unpackSeries(one, texts)),
+        logs,
+      ),
     };
   } catch (error) {
     if (error instanceof Damaged) return undefined;

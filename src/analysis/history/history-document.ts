@@ -1,3 +1,4 @@
+import { toLogTailDocument } from '#core/model/container-log.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
 import type { HistoryDocument } from './history-schema.ts';
 import type { ScheduleHistory, SlotRecord } from './records.ts';
@@ -14,6 +15,7 @@ function toSlotDocument(record: SlotRecord, series: string): HistoryDocument['sl
     startedAt: formatOrNull(startedAt),
     durationSeconds: seconds ?? null,
     ...(cause && { cause }),
+    ...toLogTailDocument(record.logTail),
   };
 }
 

@@ -13,6 +13,7 @@ export function historySchema() {
     startedAt: z.nullable(time()),
     durationSeconds: z.nullable(count()),
     cause: z.optional(z.string()),
+    logTail: z.optional(z.array(z.string())),
   });
   return z.strictObject({
     since: time(),

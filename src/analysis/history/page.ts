@@ -4,7 +4,8 @@ import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { keepNewest } from './compact.ts';
 import { packHistory, unpackHistory } from './encoding.ts';
-import type { SlotRecord } from './records.ts';
+import { keepNewestLogs, RECORDS_WITH_LOGS } from './log-tails.ts';
+import { RECENT_RECORDS, type ScheduleHistory, type SlotRecord } from './records.ts';
 
 /** Packed histories by `keyId`, oldest first. */
 export type Page = ReadonlyMap<string, unknown>;
@@ -48,10 +49,25 @@ function fairShare(needs: readonly number[], total: number): number {
   return Number.POSITIVE_INFINITY;
 }
 
-/** Drops the oldest records, and then the causes, until the history fits. */
+/** Drops log lines, the oldest first, until the history fits. The newest outlast all but the recent records. */
 function shrunk(id: string, packed: unknown, bytes: number): unknown {
   const history = unpackHistory(packed);
   if (history === undefined) return undefined;
+  const withLogs = (logs: number, records = Infinity): ScheduleHistory => ({
+    ...history,
+    series: history.series.map((one) => keepNewest(keepNewestLogs(one, logs), records)),
+  });
+  const fits = (one: ScheduleHistory): boolean => bytesOf([id, packHistory(one)]) <= bytes;
+  const hasLogs = history.series.some(({ records }) => records.some(({ logTail }) => logTail));
+  if (!hasLogs) return withFewerRecords(id, history, bytes);
+  for (let logs = RECORDS_WITH_LOGS - 1; logs > 0; logs--)
+    if (fits(withLogs(logs))) return packHistory(withLogs(logs));
+  if (fits(withLogs(1, RECENT_RECORDS))) return withFewerRecords(id, withLogs(1), bytes);
+  return fits(withLogs(0)) ? packHistory(withLogs(0)) : withFewerRecords(id, withLogs(0), bytes);
+}
+
+/** Drops the oldest records, and then the causes, until the history fits. */
+function withFewerRecords(id: string, history: ScheduleHistory, bytes: number): unknown {
   const withNewest = (count: number) =>
     packHistory({ ...history, series: history.series.map((one) => keepNewest(one, count)) });
   let fits = MIN_RECORDS - 1;

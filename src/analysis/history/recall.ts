@@ -26,20 +26,21 @@ export function keyOfRun(run: Run): number {
   return keyOfRecord({ isManual: isManual(run), slot: slotOfRun(run) ?? instant(0) });
 }
 
-function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause }: SlotRecord): Run {
+function standIn({ outcome, slot, isManual, startedAt = slot, seconds, cause, logTail }: SlotRecord): Run {
   const finishedAt: Instant | undefined = seconds === undefined ? undefined : instant(startedAt + seconds);
   return {
     ...inferredRun(GONE, outcome === 'failed' ? 'failed' : 'succeeded'),
     manual: isManual === true,
     startedAt,
     recorded: { cause, isGone: true },
+    recordedLog: logTail,
     warning: outcome === 'failed' ? undefined : cause,
     ...(!isManual && { slot }),
     ...(finishedAt && { finishedAt }),
   };
 }
 
-/** Adds the recorded runs that were deleted or not read, and the recorded causes of the others. */
+/** Adds the recorded runs that were deleted or not read, and the recorded causes and logs of the others. */
 export function withRecordedRuns(live: readonly Run[], series: SeriesHistory | undefined): readonly Run[] {
   if (series === undefined) return live;
   const singles = series.records.filter((record) => record.count === 1);
@@ -56,10 +57,12 @@ export function withRecordedRuns(live: readonly Run[], series: SeriesHistory | u
     const left = groups.get(keyOfRecord(record))?.length ?? 0;
     return left === 0 || (record.outcome === 'failed' && left < (record.width ?? 1));
   });
-  const causes = new Map(singles.map((record) => [keyOfRecord(record), record.cause]));
+  const byKey = new Map(singles.map((record) => [keyOfRecord(record), record]));
   const explained = live.map((run): Run => {
-    const cause = run.phase === 'failed' ? causes.get(keyOfRun(run)) : undefined;
-    return cause === undefined ? run : { ...run, recorded: { cause, isGone: false } };
+    const { cause, logTail } = byKey.get(keyOfRun(run)) ?? {};
+    const withLog = logTail === undefined ? run : { ...run, recordedLog: logTail };
+    if (cause === undefined || run.phase !== 'failed') return withLog;
+    return { ...withLog, recorded: { cause, isGone: false } };
   });
   return [...explained, ...gone.map(standIn)];
 }

@@ -7,6 +7,8 @@ import { hasResult, isOfRun, type RunTotals, type SlotRecord } from './records.t
 
 export type NoRun = Pick<SlotRecord, 'outcome' | 'cause'>;
 
+type Explanation = Pick<SlotRecord, 'cause' | 'logTail'>;
+
 /** What one tick knows about one series of slots. */
 export interface SeriesView {
   readonly name: string;
@@ -29,7 +31,9 @@ export interface SeriesView {
   /** Says why a slot has no run, if the objects or the tick's decision prove that it has none. */
   readonly whyNoRun: (slot: Instant, records: readonly SlotRecord[]) => NoRun | undefined;
   /** The cause of a failed run, or of the active runs' lack of progress. */
-  readonly causeOf: (run: Run) => string | undefined;
+  readonly causeOf: (run: Run) => Explanation | undefined;
+  /** `causeOf` may return a log that the history lacks. */
+  readonly readsLogs?: boolean;
   /** The cause of a failure whose run is gone. */
   readonly causeOfDeleted: (slot: Instant) => string | undefined;
 }
@@ -85,12 +89,25 @@ export function isMerged(records: readonly SlotRecord[], key: number): boolean {
   );
 }
 
+/** Explains a run that has failed or is active. */
+function explained(run: Run, known: SlotRecord | undefined, view: SeriesView): Explanation {
+  if (run.phase === 'failed' && known?.outcome === 'failed') {
+    // The pods of an old failure are gone, so its first cause is the best. The latest may still get its log.
+    const isLatest = view.runs.every((other) => !isFinished(other) || (slotOfRun(other) ?? 0) <= known.slot);
+    const found = view.readsLogs && isLatest ? view.causeOf(run) : undefined;
+    return { cause: known.cause, logTail: found?.logTail ?? known.logTail };
+  }
+  const found = view.causeOf(run);
+  const earlier = known?.outcome === 'running' ? known : undefined;
+  return { cause: storedCause(found?.cause) ?? earlier?.cause, logTail: found?.logTail ?? earlier?.logTail };
+}
+
 /** The runs of one slot are one attempt. It fails if any of them fails. */
 function recordOf(
   key: number,
   runs: readonly Run[],
   known: SlotRecord | undefined,
-  { causeOf }: SeriesView,
+  view: SeriesView,
 ): SlotRecord {
   const slot = instant(Math.min(...runs.map((run) => slotOfRun(run) ?? 0)));
   const startedAt = instant(Math.min(...runs.map((run) => startOfRun(run) ?? slot)));
@@ -98,13 +115,8 @@ function recordOf(
   const active = runs.find((run) => !isFinished(run));
   const end = active ? undefined : latestOf(runs.map(({ finishedAt }) => finishedAt));
   const outcome = failed ? 'failed' : active ? 'running' : 'succeeded';
-  const cause = (): string | undefined => {
-    const run = failed ?? active;
-    if (run === undefined) return storedCause(runs.find(({ warning }) => warning)?.warning);
-    // The pods of an old failure are gone, so its first cause is the best.
-    if (failed && known?.outcome === 'failed') return known.cause;
-    return storedCause(causeOf(run)) ?? (known?.outcome === 'running' ? known.cause : undefined);
-  };
+  const unsuccessful = failed ?? active;
+  const warning = runs.find((run) => run.warning)?.warning;
   return {
     outcome,
     slot,
@@ -113,7 +125,7 @@ function recordOf(
     isManual: key < 0 || undefined,
     startedAt,
     seconds: end && Math.max(0, end - startedAt),
-    cause: cause(),
+    ...(unsuccessful ? explained(unsuccessful, known, view) : { cause: storedCause(warning) }),
     width: runs.length > 1 ? runs.length : undefined,
     names: outcome === 'running' ? runs.map(({ object }) => object.metadata.name) : undefined,
   };

@@ -1,3 +1,4 @@
+import type { LogTail } from '#core/model/container-log.ts';
 import type { Instant } from '#core/time/instant.ts';
 
 /** The stored format uses the positions, so add new outcomes at the end. */
@@ -18,6 +19,8 @@ export interface SlotRecord {
   readonly seconds?: number | undefined;
   /** The reason for the outcome, or the warning of a success. It is masked, untrusted text. */
   readonly cause?: string | undefined;
+  /** The end of the failed container's log. Records are alike even if it differs. */
+  readonly logTail?: LogTail | undefined;
   /** The number of runs, if the slot had several. */
   readonly width?: number | undefined;
   /** The names of the runs, until they have finished. */

@@ -17,6 +17,10 @@ function notificationSchema() {
     message: text(),
     cause: described(text(), 'Masked and shortened text from a run, pod or event'),
     logs: described(text(), 'The command that prints the log'),
+    logTail: described(
+      z.optional(z.array(z.string())),
+      "The last lines of the failed container's log, masked and shortened",
+    ),
     since: described(
       time(),
       'When a tick first found the problem. With the object, it identifies the alert.',

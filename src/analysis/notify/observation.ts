@@ -11,7 +11,7 @@ import type { Instant } from '#core/time/instant.ts';
 
 /** A schedule's health as notifications use it. */
 export interface HealthObservation
-  extends Pick<ScheduleHealth, 'key' | 'message' | 'cause' | 'logs' | 'isLongUnknown'> {
+  extends Pick<ScheduleHealth, 'key' | 'message' | 'cause' | 'logs' | 'logTail' | 'isLongUnknown'> {
   readonly health: HealthState;
   readonly reason: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -54,13 +54,14 @@ export function toHealthObservations(
   now: Instant,
 ): ReadonlyMap<string, HealthObservation> {
   return new Map(
-    rows.map(({ key, state: health, reason, message, cause, logs, metadata, isLongUnknown }) => {
+    rows.map(({ key, state: health, reason, message, cause, logs, logTail, metadata, isLongUnknown }) => {
       const rejection = health === 'suspended' ? undefined : rejected.get(keyId(key));
       const observation = {
         key,
         ...(rejection === undefined || isUnhealthy(health) ? { health, reason, message } : REJECTED),
         cause: rejection ?? cause,
         logs: rejection === undefined ? logs : undefined,
+        logTail: rejection === undefined ? logTail : undefined,
         labels: metadata?.labels ?? {},
         isMuted: now < (mutedUntil(metadata?.annotations?.[MUTE_ANNOTATION]) ?? now),
         isLongUnknown,
@@ -71,8 +72,8 @@ export function toHealthObservations(
 }
 
 /** Returns a masked and shortened description of the problem, which is safe to store. */
-export function noteOf({ message, cause }: HealthObservation): string {
-  return maskText(cause ?? message, newMask())
-    .slice(0, 200)
-    .toWellFormed();
+export function noteOf({ message, cause, logTail }: HealthObservation): string {
+  const text = maskText(cause ?? message, newMask()).slice(0, 200);
+  const lastLine = logTail?.lines.at(-1);
+  return (lastLine === undefined ? text : `${text}; its log ended with ${lastLine}`).toWellFormed();
 }

@@ -1,4 +1,5 @@
 import type { HealthState } from '#analysis/health/health.ts';
+import type { LogTail } from '#core/model/container-log.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type Alert, advanceAlerts, ENDINGS, keyOfId, type View } from './alerts.ts';
@@ -15,6 +16,7 @@ export interface AlertEvent {
   readonly message?: string | undefined;
   readonly cause?: string | undefined;
   readonly logs?: string | undefined;
+  readonly logTail?: LogTail | undefined;
   readonly since: Instant;
   readonly endedAt?: Instant | undefined;
   readonly flapping: boolean;
@@ -67,7 +69,14 @@ function eventOf(alert: Alert, { observations }: View): AlertEvent {
   const status = progress === 'new' ? 'firing' : 'reminder';
   const seen = observations.get(id);
   if (seen !== undefined && needsAttention(seen))
-    return { ...event, status, message: seen.message, cause: seen.cause, logs: seen.logs };
+    return {
+      ...event,
+      status,
+      message: seen.message,
+      cause: seen.cause,
+      logs: seen.logs,
+      logTail: seen.logTail,
+    };
   const current =
     seen === undefined ? 'it was not read in this tick' : `it is now ${seen.health}: ${seen.message}`;
   return { ...event, status, message: current, cause: note };

@@ -192,6 +192,10 @@ function telemetryFields() {
       z.boolean(),
       'Copy the run history of each namespace into that namespace (default: false)',
     ),
+    podLogs: described(
+      z.boolean(),
+      "With health, keep the end of a failed container's log in the run history and in alerts. It needs get on pods/log (default: false)",
+    ),
     pushgateway: url('Pushgateway URL for tick metrics'),
     ping: url('URL to request after a tick that exits with 0'),
     pingFail: url('URL to request after a tick that exits with another code'),

@@ -1,20 +1,17 @@
 import { latestWarning, statusMessage } from '#analysis/health/causes.ts';
 import { hasRunningContainer } from '#api/job-trouble.ts';
-import { POD } from '#api/resources.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { Call, Session } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
+import { readOrderPods } from '#app/query/order-job.ts';
 import { listWarnings } from '#app/query/read-health.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
-import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { testJobName, verificationOf } from '#backups/verification.ts';
+import { BACKUP } from '#backups/resources.ts';
 import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
-import { workloadName } from '#core/kind/workload.ts';
 import { textMember } from '#core/object/canonical.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */
@@ -70,14 +67,6 @@ const INSPECTION_MS = 5000;
 const PICKUP_MS = 150_000;
 const UNTOUCHED = 'waiting for a tick or its controller';
 
-function jobNameOf({ ports }: Session, object: KubeObject): string {
-  const { verifyingSince } = verificationOf(object);
-  if (verifyingSince !== undefined) return testJobName(object, verifyingSince);
-  if (object.kind === RESTORE_JOB.kind) return `${object.metadata.name}-restore`;
-  const kind = ports.kinds.find(({ run }) => run.kind === object.kind);
-  return kind === undefined ? object.metadata.name : workloadName(kind, object);
-}
-
 /** A pod is still Pending while an init container writes the dump. */
 function podPhase(pod: KubeObject): string {
   return `pod ${hasRunningContainer(pod) ? 'Running' : textMember(pod.status, 'phase')}`;
@@ -104,14 +93,7 @@ async function inspect(
   waitedMs: number,
 ): Promise<{ phase: string; cause: string | undefined }> {
   const { namespace = '' } = object.metadata;
-  const job = jobNameOf(session, object);
-  const anyOf = { label: JOB_NAME_LABEL, values: [job] };
-  const listing = await session.store.list(POD, {
-    namespaces: [namespace],
-    anyOf,
-    optional: true,
-    records: 'none',
-  });
+  const { job, listing } = await readOrderPods(session, object);
   const pods = objectsIn(listing);
   const events = objectsIn(await listWarnings(session, namespace));
   // A Backup's status says nothing about its test.

@@ -36,6 +36,7 @@ import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { handoverOf } from '#core/kind/handover.ts';
 import { readManualRuns } from '#core/kind/read-runs.ts';
 import { toVerificationDocument, type VerificationDocument } from '#core/kind/restore-evidence.ts';
+import { type LogTail, toLogTailDocument } from '#core/model/container-log.ts';
 import { diagnosticsForName, diagnosticsForObject } from '#core/model/diagnostic.ts';
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
@@ -58,6 +59,7 @@ import {
   parseScheduleRef,
   preferContextNamespace,
 } from './object-ref.ts';
+import { readOrderLog } from './order-job.ts';
 import { readEvents, readHealth } from './read-health.ts';
 
 const MAX_ORDERS = 5;
@@ -71,7 +73,7 @@ interface Assessment {
 }
 
 export type ExplainDocument =
-  | OrderJson
+  | (OrderJson & { readonly logTail?: readonly string[] })
   | (ReturnType<typeof toExplanationDocument> &
       Assessment & {
         /** Set for a Plan. `latest` has the format of `get backups`. */
@@ -94,6 +96,8 @@ export interface ExplainResult extends UseCaseResult<ExplainDocument> {
   /** Set in place of `explanation` for a forecast-only schedule. */
   readonly external?: { readonly schedule: ForecastEntry; readonly now: Instant };
   readonly orders: readonly PlannedOrder[];
+  /** Set for an order that is explained by itself. A schedule has it in `health`. */
+  readonly logTail?: LogTail | undefined;
   readonly health?: ScheduleHealth | undefined;
   readonly historyState?: HistoryState | undefined;
 }
@@ -185,7 +189,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const { type, key, verdict } = schedule;
   const entry = tick.reconciliation.entries.get(keyId(key));
   const named = { ...changeSet, schedules: [schedule] };
-  const reading = await readHealth(evaluation, tick, named, { startsHistory: 'forecastOnly' });
+  const reading = await readHealth(evaluation, tick, named, { startsHistory: 'forecastOnly', logs: {} });
   const [health] = reading.rows;
   const state = historyState(evaluation.history, reading.rows);
   const assessed = health && {
@@ -278,7 +282,7 @@ function orderNotFoundMessage(
   return `no ${kindNames(ref)} named ${name} was found${didYouMean(name, names)}`;
 }
 
-function explainOrder(evaluation: Evaluation, ref: ObjectRef): ExplainResult {
+async function explainOrder(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {
   const { tick, now, diagnostics } = evaluation;
   const known = [...tick.reconciliation.works.values()].map((order) => ({
     order,
@@ -296,10 +300,13 @@ function explainOrder(evaluation: Evaluation, ref: ObjectRef): ExplainResult {
       diagnosticsForName(diagnostics, ref.name),
     );
   if (matches.length > 1) throw ambiguousName(matches, 'objects');
+  const { outcome, source } = match.order.work;
+  const log = outcome === 'succeeded' ? undefined : await readOrderLog(evaluation, source.object);
   return {
     status: resultStatusOfReads(evaluation),
-    diagnostics: diagnosticsForObject(diagnostics, match.key),
+    diagnostics: [...diagnosticsForObject(diagnostics, match.key), ...(log?.diagnostics ?? [])],
+    logTail: log?.logTail,
     orders: [match.order],
-    document: () => toOrderDocument(match.order, now),
+    document: () => ({ ...toOrderDocument(match.order, now), ...toLogTailDocument(log?.logTail) }),
   };
 }

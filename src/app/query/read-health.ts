@@ -9,6 +9,7 @@ import type { Session } from '#app/load/session.ts';
 import { type NextRunOptions, readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Evaluation, Tick } from '#app/tick/tick.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
+import { containersWithLogFallback, LOG_FALLBACK } from '#core/decide/pod-cause.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -21,6 +22,7 @@ import { CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.
 import type { PodSelector } from '#core/run/phase.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
+import { type LogOptions, withLogs } from './read-logs.ts';
 
 const LISTS_AT_ONCE = 8;
 /** With more namespaces than this, one cluster-wide list is cheaper. */
@@ -93,10 +95,15 @@ function completeObjects(listing: Listing, namespace: string): readonly KubeObje
   return listing.state === 'read' && !incompleteReason(listing, namespace) ? objectsIn(listing) : undefined;
 }
 
-function compactPod({ apiVersion, kind, metadata, spec, status = null }: KubeObject): KubeObject {
+function compactPod(pod: KubeObject): KubeObject {
+  const { apiVersion, kind, metadata, spec, status = null } = pod;
   const { managedFields: _fields, annotations: _annotations, ...kept } = metadata;
   const { nodeName = null, schedulerName = null } = isObject(spec) ? spec : {};
-  return { apiVersion, kind, metadata: kept, spec: { nodeName, schedulerName }, status };
+  const containers = containersWithLogFallback(pod).map((name) => ({
+    name,
+    terminationMessagePolicy: LOG_FALLBACK,
+  }));
+  return { apiVersion, kind, metadata: kept, spec: { nodeName, schedulerName, containers }, status };
 }
 
 /** Lists a namespace's Warning events from whichever of the two API groups can be read, or is in the files. */
@@ -189,12 +196,13 @@ function evidenceReader(
   return { asking, requests: () => requests, read };
 }
 
-/** Assesses the schedules of `changeSet`. It reads pods and events only for those that look wrong. */
+/** Assesses the schedules of `changeSet`. It reads pods, events and, with `logs`, logs only for those that look wrong. */
 export async function readHealth(
   session: Session,
   tick: Tick,
   changeSet: ChangeSet,
-  options: Pick<HealthInput, 'startsHistory' | 'applied'> & NextRunOptions = {},
+  options: Pick<HealthInput, 'startsHistory' | 'applied'> &
+    NextRunOptions & { readonly logs?: LogOptions | undefined } = {},
 ): Promise<HealthReadResult> {
   const { origin, history } = session;
   const entries = changeSet.schedules.flatMap(({ key }) => decidedEntry(tick.reconciliation, key) ?? []);
@@ -218,15 +226,19 @@ export async function readHealth(
   };
   const evidence = evidenceReader(session, origin === 'manifests', onUnread);
   const workloads = await readUnnamedWorkloads(session, entries);
-  const asking = { ...input, evidence: { ...evidence.asking, workloads } };
+  const logOptions = session.store.readLog && options.logs;
+  const logTail = logOptions && (() => undefined);
+  const asking = { ...input, evidence: { ...evidence.asking, workloads, logTail } };
   const first = changeSet.schedules.map((schedule) => {
     const before = evidence.requests();
     return { schedule, row: assessSchedule(schedule, asking), isSuspect: evidence.requests() > before };
   });
-  const informed = { ...input, evidence: { ...(await evidence.read()), workloads } };
-  const assessed = first.map(({ schedule, row, isSuspect }) =>
-    isSuspect ? assessSchedule(schedule, informed) : row,
+  const found = { ...(await evidence.read()), workloads };
+  const suspects = first.filter(({ isSuspect }) => isSuspect).map(({ schedule }) => schedule);
+  const informed = await withLogs(session, suspects, logOptions, (schedule, logTail) =>
+    assessSchedule(schedule, { ...input, evidence: { ...found, logTail } }),
   );
+  const assessed = first.map(({ schedule, row }) => informed.results.get(schedule) ?? row);
   const { rows, observed: storage } = await withStorageProblems(session, input, assessed);
   for (const [id, listing] of storage) onUnread(id, listing);
   const diagnostics = [...unread].map(
@@ -237,7 +249,7 @@ export async function readHealth(
       fix: 'grant the list verb on them, as the current ClusterRole minutehand-read does for the built-in kinds',
     }),
   );
-  diagnostics.push(...next.diagnostics);
+  diagnostics.push(...next.diagnostics, ...informed.diagnostics);
   return { rows: worstFirst(rows), hasAllRuns, startProblems, diagnostics };
 }
 

@@ -31,7 +31,10 @@ export function status(call: Call<StatusOptions>): Promise<StatusResult> {
     { ...call, overrides, readsHistory: true, scope: 'all' },
     async (evaluation, changeSet) => {
       const { tick, now, failedReads } = evaluation;
-      const reading = await readHealth(evaluation, tick, changeSet, { startsHistory: options.history });
+      const reading = await readHealth(evaluation, tick, changeSet, {
+        startsHistory: options.history,
+        logs: {},
+      });
       const { rows } = reading;
       const listed = new Set(rows.map(({ key }) => keyId(key)));
       // A row already gives the reason for its schedule.

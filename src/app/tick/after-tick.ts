@@ -109,7 +109,13 @@ export async function afterTick(
     let history: StoredHistory | undefined;
     const work = async (): Promise<TickHealth> => {
       history = lease && (await openHistory(session.store, lease));
-      return healthAfterTick({ ...session, history, reads }, shard, applied, () => readingMs() < half);
+      return healthAfterTick(
+        { ...session, history, reads },
+        shard,
+        applied,
+        () => readingMs() < half,
+        readingMs,
+      );
     };
     read = await within(readingMs(), work, read);
     const what = 'the run history was not stored, because budgets.healthTime is used up';
@@ -231,6 +237,7 @@ async function healthAfterTick(
   shard: Shard | undefined,
   result: TickResult,
   isShortOfTime: () => boolean,
+  readingMs: () => number,
 ): Promise<TickHealth> {
   // Skip forecast-only kinds in a state directory, where listing would store them. On a cluster, only shard 0 reports
   // them.
@@ -252,7 +259,10 @@ async function healthAfterTick(
   });
   const changeSet = wholeChangeSet(tick, NO_INPUT);
   const applied = appliedVerdicts(result);
-  const reading = await readHealth(session, tick, changeSet, { startsHistory, applied, ...checks });
+  // A node that does not answer must leave time for the rest of the reading.
+  const logOptions = { isConfigured: true, leftMs: () => readingMs() / 2 };
+  const logs = session.config.telemetry?.podLogs ? logOptions : undefined;
+  const reading = await readHealth(session, tick, changeSet, { startsHistory, applied, logs, ...checks });
   const warnings = [
     ...changeSet.diagnostics
       .filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')

@@ -50,7 +50,7 @@ already run can appear to be due.`,
 });
 
 function text(
-  { explanation, undecided, external, orders, health, historyState }: ExplainResult,
+  { explanation, undecided, external, orders, health, historyState, logTail }: ExplainResult,
   isWhole: boolean,
   style: TextOptions,
 ): string {
@@ -65,7 +65,7 @@ function text(
     const line = `${objectText(key)} is ${verdict.code}${detail}. It was not evaluated.\n`;
     return [line, ...(health?.history ? history : [])].join('\n');
   }
-  const sections = orders.map((order) => `${orderText(order, style)}\n`);
+  const sections = orders.map((order) => `${orderText(order, style, logTail)}\n`);
   if (explanation === undefined) return sections.join('\n');
   return [explainText(explanation, style), ...sections, ...assessed(explanation.now)].join('\n');
 }

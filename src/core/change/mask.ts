@@ -91,7 +91,9 @@ export function maskText(text: string, mask: Mask): string {
     });
   const hidden = text
     .replace(NONCHARACTER, '\uFFFD')
-    .replace(USER_INFO, (_whole, before: string, secret: string) => before + hide(secret))
+    .replace(USER_INFO, (whole, before: string, secret: string) =>
+      MASKED.test(secret) ? whole : before + hide(secret),
+    )
     .replace(ASSIGNMENT, (whole, name: string, between: string, secret: string) =>
       !isSecretName(name) || MASKED.test(secret) ? whole : name + between + hide(secret),
     )

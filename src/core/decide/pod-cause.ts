@@ -1,6 +1,8 @@
 import { maskText, newMask } from '#core/change/mask.ts';
+import type { FailedLog } from '#core/model/container-log.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
+import { fnv1a64 } from '#core/object/hash.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
@@ -19,9 +21,13 @@ export interface PodCause {
   readonly text: string;
   /** The command that prints the container's log, if it has run. */
   readonly logs?: string;
+  /** The log that may say more than `text`. */
+  readonly failedLog?: FailedLog | undefined;
   /** When the container of a hung or lingering pod ended, or else when the pod was created. */
   readonly since?: Instant | undefined;
 }
+
+export const LOG_FALLBACK = 'FallbackToLogsOnError';
 
 const MAX_TEXT = 700;
 /** A container that has crashed this often is unlikely to start working. */
@@ -95,6 +101,27 @@ function logsCommand({ metadata }: KubeObject, container: string, isPrevious = f
   return /^[\w .-]+$/.test(logs) ? { logs } : {};
 }
 
+/** The names of the containers whose termination message is the end of their log, unless they write their own. */
+export function containersWithLogFallback({ spec }: KubeObject): readonly string[] {
+  return ['containers', 'initContainers']
+    .flatMap((list) => memberAt(spec, list) ?? [])
+    .filter((container) => textMember(container, 'terminationMessagePolicy') === LOG_FALLBACK)
+    .flatMap((container) => textMember(container, 'name') ?? []);
+}
+
+function failedLogOf(
+  pod: KubeObject,
+  container: string,
+  end: Json | undefined,
+  isPrevious: boolean,
+): FailedLog | undefined {
+  const message = textMember(end, 'message') ?? '';
+  if (message !== '' && containersWithLogFallback(pod).includes(container)) return undefined;
+  const { namespace = 'default', name } = pod.metadata;
+  const id = fnv1a64([namespace, name, container, textMember(end, 'finishedAt')].join(' '));
+  return { id, namespace, pod: name, container, isPrevious, message };
+}
+
 /** The log of a failed tick ends with a JSON line whose message includes the cause. */
 function tickSummary(log: string): string | undefined {
   return /"msg":"(tick (?:[^"\\]|\\.)*)","type":"tick"/.exec(log)?.[1]?.replace(/\\(["\\])/g, '$1');
@@ -116,13 +143,14 @@ function containerCause(pod: KubeObject): PodCause | undefined {
   const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
   const text = `container ${name} exited with ${memberAt(end, 'exitCode')}${how}${message && `: ${excerpt(tickSummary(message) ?? message)}`}`;
   const other = containersOf(pod, 'containerStatuses').find(({ isRunning }) => isRunning);
+  const failedLog = failedLogOf(pod, name, end, ended === undefined);
   if (ended && other && restarts === 0) {
     const since = timeOf(readTime(ended, 'finishedAt')) ?? createdAt(pod);
     const hung = `container ${other.name} is still running, but ${text}`;
-    return { state: 'hung', text: hung, since, ...logsCommand(pod, name) };
+    return { state: 'hung', text: hung, since, failedLog, ...logsCommand(pod, name) };
   }
   const state = waiting && restarts >= CRASH_LOOP_RESTARTS ? 'blocked' : 'failed';
-  return { state, text, ...logsCommand(pod, name, ended === undefined) };
+  return { state, text, failedLog, ...logsCommand(pod, name, ended === undefined) };
 }
 
 /** Diagnoses a pod that the kubelet, a drain or the scheduler has stopped. */

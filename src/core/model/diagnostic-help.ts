@@ -55,7 +55,7 @@ export const DIAGNOSTIC_HELP = {
   LimitDropsRuns: "In a simulation, slots expire because runs wait for a repository's concurrency limit.",
   ForecastUnreadable: 'A forecast-only kind could not be listed, so its schedules are missing.',
   EvidenceUnreadable:
-    'Runs, pods or events could not be listed, so a health check may miss a problem or its cause.',
+    'Runs, pods, events or logs could not be read, so a health check may miss a problem or its cause.',
   HistoryUnavailable:
     'The run history could not be read or stored, so health is judged by the objects alone.',
   FiresOften: 'The schedule fires more often than recommended for its kind.',

@@ -1,3 +1,4 @@
+import type { LogTail } from '#core/model/container-log.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 
@@ -35,6 +36,8 @@ export interface Run {
   readonly warning?: string | undefined;
   /** What the run history knows. With `isGone`, the run was deleted or not read, and has no real object. */
   readonly recorded?: { readonly cause: string | undefined; readonly isGone: boolean };
+  /** The end of its failed container's log, from the run history. */
+  readonly recordedLog?: LogTail | undefined;
   readonly slot?: Instant;
   readonly finishedAt?: Instant;
   /** The sort key for pruning. Runs without it count as newest. */

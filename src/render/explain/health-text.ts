@@ -1,7 +1,8 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { labelled } from '#render/plan/schedule-text.ts';
+import { LABELLED_INDENT, labelled } from '#render/plan/schedule-text.ts';
+import { quotedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
@@ -13,6 +14,7 @@ export function healthSectionText(health: ScheduleHealth, now: Instant, options:
     options.palette.strong('Health'),
     ...line(state, message),
     ...line('cause', cause),
+    ...quotedLogLines(health.logTail, LABELLED_INDENT, options.width),
     // A command must stay on one line.
     ...line('logs', logs, Infinity),
     ...line('restore test', verification && `${verification.backup} ${verificationText(verification, now)}`),

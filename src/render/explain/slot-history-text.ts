@@ -11,6 +11,7 @@ import {
   successRateText,
 } from '#render/status/history-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { quotedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -50,6 +51,7 @@ export function slotHistoryText(
     return [
       `    ${slotRangeText(record)}  ${series}${outcomeText(record)}`,
       ...(record.cause ? [hanging('        ', maskedText(record.cause), options.width)] : []),
+      ...quotedLogLines(record.logTail, 8, options.width),
     ];
   });
   const section = [

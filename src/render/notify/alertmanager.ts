@@ -25,6 +25,7 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
   const scheduleAlert = (event: AlertEvent) => {
     const document = eventDocument(event);
     const { status, group, kind, namespace, name, health, reason, message, cause, logs } = document;
+    const description = [message, cause].filter(Boolean).join(': ') || reason;
     const startsAt = Math.min(event.since, clock);
     const { endedAt } = event;
     const isResolved = endedAt !== undefined && !event.missed;
@@ -32,7 +33,8 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
       labels: { alertname: 'MinutehandScheduleUnhealthy', ...source, group, kind, namespace, name },
       annotations: {
         summary: `${alertSubjectText(document)} ${endedAt === undefined ? 'is' : 'was'} ${health}`,
-        description: [message, cause].filter(Boolean).join(': ') || reason,
+        // Most receivers' templates show only the summary and the description.
+        description: [description, ...(document.logTail ?? [])].join('\n'),
         health,
         reason,
         logs: logs ?? undefined,

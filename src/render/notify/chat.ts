@@ -39,15 +39,51 @@ function headline({ status, health, reason, since, endedAt, missed }: EventDocum
 }
 
 function eventText(event: EventDocument, quote: Quote): string {
-  const { message, cause, logs, flapping, endedAt } = event;
+  const { message, cause, logs, logTail = [], flapping, endedAt } = event;
   return [
     `${quote(alertSubjectText(event))} ${headline(event)}${message ? `: ${quote(message)}` : ''}`,
     cause && `    Cause: ${quote(cause)}`,
+    ...logTail.map((line) => `    | ${quote(line)}`),
     logs && `    Log: ${quote(logs)}`,
     flapping && endedAt === null && '    It is flapping, and recovers once it has been healthy for an hour.',
   ]
     .filter(Boolean)
     .join('\n');
+}
+
+function sizeOf(text: string): number {
+  return new TextEncoder().encode(text).length + 1;
+}
+
+/** Returns the events that fit. Log lines get only the space that is left, so that they never displace an event. */
+function eventTexts(events: Notification['events'], quote: Quote, bytes: number): string[] {
+  // Reminders come last, because the sink has already received them.
+  const rank = (status: EventDocument['status']) =>
+    status === 'reminder' ? EVENT_STATUSES.length : EVENT_STATUSES.indexOf(status);
+  const shown: { document: EventDocument; text: string }[] = [];
+  let left = bytes;
+  for (const event of events.toSorted((a, b) => rank(a.status) - rank(b.status))) {
+    const document = eventDocument(event);
+    const text = eventText({ ...document, logTail: [] }, quote);
+    if (sizeOf(text) > left) continue;
+    left -= sizeOf(text);
+    shown.push({ document, text });
+  }
+  // Every event gets its last line before any gets a second.
+  const most = Math.max(0, ...shown.map(({ document }) => document.logTail?.length ?? 0));
+  for (let count = 1; count <= most; count++) {
+    for (const one of shown) {
+      const longer = eventText(
+        { ...one.document, logTail: one.document.logTail?.slice(-count) ?? [] },
+        quote,
+      );
+      const growth = sizeOf(longer) - sizeOf(one.text);
+      if (growth > left) continue;
+      left -= growth;
+      one.text = longer;
+    }
+  }
+  return shown.map(({ text }) => text);
 }
 
 function bodyLines(
@@ -56,18 +92,7 @@ function bodyLines(
   bytes = EVENTS_BYTES,
 ): readonly string[] {
   if (isTest) return ['Notifications reach this destination. No action is needed.'];
-  const lines: string[] = [];
-  let left = isBrief ? 0 : bytes;
-  // Reminders come last, because the sink has already received them.
-  const rank = (status: EventDocument['status']) =>
-    status === 'reminder' ? EVENT_STATUSES.length : EVENT_STATUSES.indexOf(status);
-  for (const event of events.toSorted((a, b) => rank(a.status) - rank(b.status))) {
-    const text = eventText(eventDocument(event), quote);
-    const size = new TextEncoder().encode(text).length + 1;
-    if (size > left) continue;
-    left -= size;
-    lines.push(text);
-  }
+  const lines = eventTexts(events, quote, isBrief ? 0 : bytes);
   const omitted = events.length - lines.length;
   if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
   if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);

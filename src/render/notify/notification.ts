@@ -4,6 +4,7 @@ import type { Shard } from '#core/reconcile/shard.ts';
 import { grouped, plural } from '#core/text/plural.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { escapedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 
 export interface Notification extends NotificationMessage {
@@ -34,6 +35,7 @@ export function eventDocument(event: AlertEvent) {
   const { status, key, health, reason, message, cause, logs, since, endedAt, flapping, missed } = event;
   // Masking would mistake generated names for secrets.
   const name = (text: string): string => inert(escapeText(text));
+  const logTail = escapedLogLines(event.logTail).map(inert);
   return {
     status,
     group: name(key.group),
@@ -45,6 +47,7 @@ export function eventDocument(event: AlertEvent) {
     message: message === undefined ? null : inert(maskedText(message)),
     cause: cause === undefined ? null : inert(maskedText(cause)),
     logs: logs === undefined ? null : name(logs),
+    ...(logTail.length > 0 && { logTail }),
     since: formatInstant(since),
     endedAt: endedAt === undefined ? null : formatInstant(endedAt),
     flapping,

@@ -93,6 +93,8 @@ function changeText(change: Change | OrderChange): ChangeText {
 
 const INDENT = '    ';
 const LABEL = 16;
+/** The column in which `labelled` starts its text. */
+export const LABELLED_INDENT = INDENT.length + LABEL;
 
 /** Only the label is coloured, so that escape sequences do not affect wrapping. */
 export function labelled(

@@ -8,6 +8,7 @@ import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { encodeEntities, escapeMarkup } from '#render/text/escape-markup.ts';
+import { escapedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { healthBadge } from '#render/timeline/health-section.ts';
@@ -55,6 +56,7 @@ function moment(at: Instant | undefined, now: Instant): string {
 function details(row: ScheduleHealth, now: Instant): readonly string[] {
   const { reason, message, since, verification, warnings = [] } = row;
   const { cause, logs } = escapedCauseAndLogs(row);
+  const lines = escapedLogLines(row.logTail).map(encodeEntities);
   const began = since === undefined ? '' : ` <span class="muted date">since ${utcText(since)}</span>`;
   const isObvious = reason === 'Succeeded' || reason === 'Suspended';
   const test =
@@ -63,6 +65,7 @@ function details(row: ScheduleHealth, now: Instant): readonly string[] {
   return [
     ...(isObvious ? [] : [field('Status', `${safe(message)}${began && ','}${began}`)]),
     ...(cause === undefined ? [] : [field('Cause', `<samp>${encodeEntities(cause)}</samp>`)]),
+    ...(lines.length === 0 ? [] : [field('End of the log', `<samp>${lines.join('<br>')}</samp>`)]),
     ...(logs === undefined ? [] : [field('Logs', `<code>${encodeEntities(logs)}</code>`)]),
     ...warnings.map((one) => field('Warning', `<span class="warning">${safe(one)}</span>`)),
     ...(test === undefined ? [] : [field('Restore test', test)]),

@@ -7,10 +7,11 @@ import { keyId } from '#core/object/key.ts';
 import { plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { codeSpan } from '#render/markdown/code.ts';
+import { codeBlock, codeSpan } from '#render/markdown/code.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { table as markdownTable } from '#render/markdown/table.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { escapedLogLines, quotedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
@@ -123,6 +124,7 @@ export function statusText(report: HealthReport, { palette, width }: TextOptions
     return [
       lines[index]?.replace(row.state, palette[HEALTH_COLORS[row.state]](row.state)),
       ...(cause ? [hanging('    cause: ', cause, width)] : []),
+      ...quotedLogLines(row.logTail, '    cause: '.length, width),
       // A wrapped command cannot be pasted.
       ...(logs ? [`    logs:  ${logs}`] : []),
     ];
@@ -133,6 +135,13 @@ export function statusText(report: HealthReport, { palette, width }: TextOptions
     ...historyNotes(report).map((note) => palette.faint(note)),
     '',
   ].join('\n');
+}
+
+/** A list item with the end of the log as a code block, or nothing. */
+function logBlock({ logTail }: ScheduleHealth): readonly string[] {
+  const lines = escapedLogLines(logTail);
+  if (lines.length === 0) return [];
+  return ['  - End of the log:\n', codeBlock(lines.join('\n'), 'text').replace(/^(?=.)/gm, '    ')];
 }
 
 export function statusMarkdown(report: HealthReport): string {
@@ -147,9 +156,11 @@ export function statusMarkdown(report: HealthReport): string {
   const body = rows.length === 0 ? '' : `\n${markdownTable(head, rows)}`;
   const causes = report.rows.flatMap((row) => {
     const { cause, logs } = escapedCauseAndLogs(row);
-    const lines = Object.entries({ Cause: cause, Logs: logs }).flatMap(([label, text]) =>
-      text ? `  - ${label}: ${codeSpan(text)}\n` : [],
-    );
+    const lines = [
+      ...(cause ? [`  - Cause: ${codeSpan(cause)}\n`] : []),
+      ...logBlock(row),
+      ...(logs ? [`  - Logs: ${codeSpan(logs)}\n`] : []),
+    ];
     return lines.length === 0 ? [] : `- ${escapeMarkdown(objectText(row.key))}\n${lines.join('')}`;
   });
   const list = causes.length === 0 ? '' : `\n#### Causes\n\n${causes.join('')}`;

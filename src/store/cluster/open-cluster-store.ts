@@ -16,6 +16,7 @@ import { createLeaseLock, type LeaseOptions, type StartInterval } from './lease/
 import { findObject, getObject } from './read/get-object.ts';
 import { type IncompleteList, incompleteListErrors, updateUnreadableNamespaces } from './read/list-errors.ts';
 import { listType } from './read/list-type.ts';
+import { readLog } from './read/read-log.ts';
 import { applyStatus, takeStatusOwnership } from './write/apply-status.ts';
 import { annotateObject, removeFinalizers, setSpecField } from './write/change-fields.ts';
 import { createObject } from './write/create-object.ts';
@@ -207,6 +208,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
       if (namespace === '') seen.note(type, listing);
       return listing;
     },
+    readLog: (log, timeoutMs) => readLog(session, log, timeoutMs),
     create: (type, object) => createObject(session, type, object),
     applyStatus: (type, key, precondition, fields, annotations, force) =>
       applyStatus(session, { type, key, precondition, fields, annotations, force }),

@@ -152,3 +152,32 @@ test('of 150 daily runs, the newest 100 are kept and counted', () => {
     counts: { succeeded: 100 },
   });
 });
+
+const withLogs = packed(
+  seriesOf(30, DAY, (index) => ({
+    ...{ outcome: 'failed', cause: 'exit code 1' },
+    ...(index >= 25 && { logTail: { id: `log-${index}`, lines: ['a'.repeat(240), 'b'.repeat(240)] } }),
+  })),
+);
+
+test('log lines follow the five fields that earlier releases read, and leave those unchanged', () => {
+  expect(withLogs.slice(0, 4)).toEqual(
+    packed(seriesOf(30, DAY, () => ({ outcome: 'failed', cause: 'exit code 1' }))),
+  );
+  expect(withLogs[4]).toBeNull();
+  expect(packHistory(unpackHistory(withLogs))).toEqual(withLogs);
+});
+
+test.each([
+  { schedules: 10, logs: 5, records: 30 },
+  { schedules: 100, logs: 3, records: 30 },
+  { schedules: 300, logs: 0, records: 30 },
+])('a page of $schedules schedules keeps the newest $logs logs of each', ({ schedules, logs, records }) => {
+  const page = fitPage(new Map(entries('shop', schedules, withLogs)));
+  const kept = recordsIn(page, 'batch/CronJob/shop/nightly-0');
+  expect(kept).toHaveLength(records);
+  expect(kept.flatMap(({ logTail }) => logTail?.id ?? [])).toEqual(
+    Array.from({ length: logs }, (_, index) => `log-${30 - logs + index}`),
+  );
+  expect(Buffer.byteLength(pageText(page))).toBeLessThanOrEqual(PAGE_BYTES);
+});

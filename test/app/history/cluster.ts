@@ -34,6 +34,7 @@ export interface ClusterOptions {
   /** Lists are too large to read in full. */
   readonly isLarge?: boolean;
   readonly config?: object;
+  readonly readLog?: OpenedStore['readLog'];
 }
 
 const JOB_SPEC = {
@@ -117,6 +118,7 @@ export function simulatedCluster(schedules: readonly KubeObject[], options: Clus
   const opened: OpenedStore = {
     ...sized,
     diagnostics: () => [],
+    readLog: options.readLog,
     list: (type, narrowing) => {
       reads.push(`list ${type.plural}${narrowing?.without ? ' that have not succeeded' : ''}`);
       return sized.list(type, narrowing);

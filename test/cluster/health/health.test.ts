@@ -6,8 +6,8 @@ import { describeOnServer, sharedServer } from '#test/cluster/support/with-serve
 import { createNamespace } from '#test/cluster/world/api.ts';
 import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { finished } from './cron-job.ts';
-import { DONE, OOM_KILLED } from './kubelet.ts';
+import { finished, unfinished } from './cron-job.ts';
+import { crashed, DONE, OOM_KILLED, waiting } from './kubelet.ts';
 import { operatorDefinitions } from './operators.ts';
 import { namespaceReader } from './readers.ts';
 import { NAME, Site } from './site.ts';
@@ -116,6 +116,45 @@ describeOnServer(
         test.concurrent(title, ({ expect }) => check(expect, situation));
       }
     }
+
+    describe.concurrent("the end of a failed container's log", () => {
+      const LOG = 'connecting\n\u001b[31mFATAL\u001b[0m: no database at postgres://app:hunter2@db\n';
+      const LINES = ['connecting', 'FATAL: no database at postgres://app:(masked)@db'];
+      async function rowOf(site: Site, kubeconfig = site.server.kubeconfig) {
+        const { code, stdout, stderr } = await run(site, HOUR, kubeconfig, [
+          'status',
+          '-n',
+          site.namespace,
+          '-o',
+          'json',
+        ]);
+        const notes = stderr.match(/note EvidenceUnreadable/g)?.length ?? 0;
+        return { code, notes, logTail: undefined, ...JSON.parse(stdout).schedules[0] };
+      }
+
+      test('is in status for a user who may get pods/log, and silently absent otherwise', async ({
+        expect,
+      }) => {
+        const site = await newSite(true);
+        await finished(site, { work: crashed(LOG) });
+        const row = { code: 0, notes: 0, health: 'failing', cause: expect.stringMatching(/exited with 1$/) };
+        expect(await rowOf(site)).toMatchObject({ ...row, logTail: LINES });
+        expect(await rowOf(site, readRole)).toMatchObject({ ...row, logTail: undefined });
+      });
+
+      test('comes from the previous attempt of a restarted container', async ({ expect }) => {
+        const site = await newSite(true);
+        const work = { ...waiting('CrashLoopBackOff'), restarts: { count: 3, last: crashed(LOG).exit } };
+        await unfinished(site, { work }, { pod: { restartPolicy: 'OnFailure' }, job: { backoffLimit: 6 } });
+        expect(await rowOf(site)).toMatchObject({ logTail: LINES });
+      });
+
+      test('is replaced by one note if the kubelet hangs', async ({ expect }) => {
+        const site = await newSite(true);
+        await finished(site, { work: crashed({ hangs: true }) });
+        expect(await rowOf(site)).toMatchObject({ code: 0, notes: 1, health: 'failing', logTail: undefined });
+      });
+    });
 
     describe.concurrent('a user who can read only one namespace', () => {
       async function outOfMemory(resources?: readonly string[]) {

@@ -1,5 +1,6 @@
 import { JOB, POD } from '#api/resources.ts';
 import { mustRequest } from '#test/cluster/world/api.ts';
+import { type Log, NODE, setLog } from './container-logs.ts';
 import { type Site, type Stored, secondsOf, stamp } from './site.ts';
 import { CORE_EVENT } from './types.ts';
 
@@ -24,6 +25,8 @@ interface Exit {
   readonly exitCode: number;
   readonly reason: string;
   readonly message?: string | undefined;
+  /** The container's output, which pods/log then returns. */
+  readonly log?: Log;
 }
 
 export interface State {
@@ -40,6 +43,7 @@ export const waiting = (reason: string, message?: string): State => ({ waiting: 
 export const exited = (exitCode: number, message?: string, reason = exitCode ? 'Error' : 'Completed') => ({
   exit: { exitCode, reason, message },
 });
+export const crashed = (log: Log, exitCode = 1, reason = 'Error') => ({ exit: { exitCode, reason, log } });
 export const DONE = exited(0);
 export const OOM_KILLED = exited(137, undefined, 'OOMKilled');
 
@@ -82,7 +86,9 @@ export function redateJob(site: Site, job: Stored<unknown>, start: number, end =
 
 function containerStatus({ name, image }: Container, given: State | undefined, time: string) {
   const { waiting: waits, exit, restarts } = given ?? waiting('PodInitializing');
-  const terminated = (how: Exit) => ({ terminated: { ...how, startedAt: time, finishedAt: time } });
+  const terminated = ({ log: _, ...how }: Exit) => ({
+    terminated: { ...how, startedAt: time, finishedAt: time },
+  });
   const runs = !waits && !exit;
   return {
     name,
@@ -103,16 +109,26 @@ function phaseOf({ spec }: Pod, states: States): string {
   return main.every((state) => state && (!state.waiting || state.restarts)) ? 'Running' : 'Pending';
 }
 
+async function setLogs({ server, namespace }: Site, pod: string, states: States): Promise<void> {
+  for (const [container, { exit, restarts }] of Object.entries(states)) {
+    const name = { namespace, pod, container };
+    if (exit?.log !== undefined) await setLog(server, name, exit.log);
+    if (restarts?.last.log !== undefined)
+      await setLog(server, { ...name, isPrevious: true }, restarts.last.log);
+  }
+}
+
 /** Binds the pod and writes its status, as a scheduler and a kubelet would. @returns whether it is ready */
 export async function report(site: Site, pod: Pod, states: States, more: object = {}): Promise<boolean> {
   const { name, creationTimestamp: time } = pod.metadata;
-  const binding = { metadata: { name }, target: { kind: 'Node', name: 'node-1' } };
+  const binding = { metadata: { name }, target: { kind: 'Node', name: NODE } };
   await mustRequest(
     site.server,
     'POST',
     `/api/v1/namespaces/${site.namespace}/pods/${name}/binding`,
     binding,
   );
+  await setLogs(site, name, states);
   const statusOf = (container: Container) => containerStatus(container, states[container.name], time);
   const containerStatuses = pod.spec.containers.map(statusOf);
   const ready = containerStatuses.every((status) => status.ready);

@@ -153,5 +153,6 @@ test.each([
     undefined,
   ],
 ])('jobCause diagnoses %s', (_name, pods, events, cause) => {
-  expect(jobCause('dump-1', pods, events)).toEqual(cause);
+  const found = jobCause('dump-1', pods, events);
+  expect(found && { ...found, failedLog: undefined }).toEqual(cause);
 });

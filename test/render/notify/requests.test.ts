@@ -141,3 +141,29 @@ test('an event that is too long for a chat message does not hide the next one', 
   const long = { ...FIRING, message: '&'.repeat(300), cause: '&'.repeat(300) };
   expect(slackText(of([long, FIRING]))).toMatch(/container main exited.*1 more are not shown/s);
 });
+
+describe("the end of a container's log", () => {
+  const withLog = (...lines: string[]): AlertEvent => ({ ...FIRING, logTail: { id: '', lines } });
+
+  test.each([slackRequest, ntfyRequest, webhookRequest, alertmanagerRequest])(
+    'is masked, and mentions nobody, in %o',
+    (request) => {
+      const event = withLog('password=hunter2 <!channel> @here \u001b[2J', 'disk full');
+      const body = String(request(of([event]), URL, NOW * 1000).body);
+      expect(body).toContain('disk full');
+      expect(body).not.toMatch(/hunter2|<!channel|@here|u001b/);
+    },
+  );
+
+  test('stays inside a code span in Slack', () => {
+    expect(slackText(of([withLog('` *bold* <b>')]))).toContain(
+      "exited with 1`\n    | `' *bold* &lt;b&gt;`\n",
+    );
+  });
+
+  test('displaces no alert from a chat message, and gives each its last line first', () => {
+    const text = slackText(of(Array(8).fill(withLog('a '.repeat(120), 'disk full'))));
+    expect(text.match(/disk full/g)).toHaveLength(8);
+    expect(text.length).toBeLessThan(2000);
+  });
+});

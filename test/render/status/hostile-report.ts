@@ -16,6 +16,7 @@ export function hostileReport(): HealthReport {
     message: HOSTILE,
     cause: `${HOSTILE} \u001b[2J PGPASSWORD=hunter2 ${'word '.repeat(40)}${'x'.repeat(70)}`,
     logs: LOGS,
+    logTail: { id: '', lines: [HOSTILE, '```', '\u001b[2J PGPASSWORD=hunter2', 'word '.repeat(48)] },
     next: now,
     warnings: [HOSTILE],
     verification: { backup: HOSTILE, result: 'Failed', completedAt: now },

@@ -113,6 +113,16 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     });
   });
 
+  test('health.podLogs turns health on, and adds only the setting and get on pods/log', async () => {
+    const [logs, health] = ['health: {podLogs: true}', 'health: {enabled: true}'];
+    const granted = async (values: string) => permissions(await render(values, 'ClusterRole'));
+    const before = await granted(health);
+    expect((await granted(logs)).filter((one) => !before.includes(one))).toEqual(['get pods/log ']);
+    const config = await configOf(health);
+    expect(config.telemetry.podLogs).toBeUndefined();
+    expect(await configOf(logs)).toEqual({ ...config, telemetry: { ...config.telemetry, podLogs: true } });
+  });
+
   test('lets explicit config override the defaults that notifications turn on', async () => {
     const config = {
       rejectedWrites: 'fail',

@@ -18,7 +18,8 @@ afterEach(async ({ task }) => {
 describe('tick pods', defineTickPods);
 describe('a handed-over CronJob', defineHandover);
 describe('while other schedules are broken', () => {
-  // A pod that cannot start counts as stuck after five minutes. The other scenarios use that time.
+  // A pod that cannot start counts as stuck after five minutes, and a default Job retries for eleven.
+  // The other scenarios use that time.
   beforeAll(createBrokenSchedules);
   describe('managed Jobs', defineManagedJobs);
   describe('PostgreSQL', () => defineBackups(POSTGRESQL));

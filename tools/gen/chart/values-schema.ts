@@ -100,7 +100,7 @@ export function valuesSchema(): object {
         config: configSchema(),
         handover: list({ enum: KIND_SETTINGS }),
         workloadNamespaces: list({ ...string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$' }),
-        health: fields({ enabled: boolean }),
+        health: fields({ enabled: boolean, podLogs: boolean }),
         tenants: fields({ enabled: boolean }),
         notifications: fields({
           type: { enum: SINK_TYPES },

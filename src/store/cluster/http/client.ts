@@ -79,6 +79,8 @@ export type Rejection = Exclude<RetriedResponse, { state: 'ok' }>;
 export interface ApiClient {
   /** @param onText receives a successful body before the potentially slow parsing */
   readonly send: (request: HttpRequest, onText?: (text: string) => Promise<void>) => Promise<RetriedResponse>;
+  /** Sends a request without retries, and does not parse the reply. */
+  readonly sendPlain: (request: HttpRequest) => Promise<HttpReply>;
   /** Request statistics so far. */
   readonly requests: () => Requests;
   readonly close: () => void;
@@ -154,5 +156,5 @@ export function apiClient(options: ClientOptions): ApiClient {
     }
   };
 
-  return { send, requests: () => ({ sent, retries }), close: http.close };
+  return { send, sendPlain: once, requests: () => ({ sent, retries }), close: http.close };
 }

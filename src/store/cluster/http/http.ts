@@ -19,10 +19,14 @@ export interface HttpRequest {
   readonly accept?: string;
   readonly contentType?: string;
   readonly body?: string;
+  /** Replaces the client's timeout. */
+  readonly timeoutMs?: number;
+  /** A longer response is abandoned. */
+  readonly maxBytes?: number;
 }
 
-/** Why there was no response: shutdown, an untrusted server, an invalid request, a network error or a slow server. */
-export type FailureCause = 'stopped' | 'certificate' | 'unsendable' | 'network' | 'slow';
+/** Why there was no response: shutdown, an untrusted server, an invalid request, a network error, a slow server or too large a body. */
+export type FailureCause = 'stopped' | 'certificate' | 'unsendable' | 'network' | 'slow' | 'large';
 
 export type HttpReply =
   | {
@@ -40,6 +44,13 @@ export type HttpReply =
     };
 
 type Failure = Extract<HttpReply, { state: 'failed' }>;
+
+const TOO_LARGE: Failure = {
+  state: 'failed',
+  reason: 'the response is too large',
+  cause: 'large',
+  mayHaveArrived: true,
+};
 
 /** The connection limit. The API server would queue more requests anyway. */
 export const MAX_CONNECTIONS = 16;
@@ -93,10 +104,14 @@ function textOf(chunks: readonly Buffer[], { 'content-encoding': encoding }: Inc
 
 /**
  * A connection pool for one server. Never throws.
- * @param timeoutMs the timeout per request, including the body
+ * @param defaultTimeoutMs the timeout per request, including the body
  * @param stop cancels reads
  */
-export function httpClient({ server, tls, agent: proxy }: Connection, timeoutMs: number, stop: AbortSignal) {
+export function httpClient(
+  { server, tls, agent: proxy }: Connection,
+  defaultTimeoutMs: number,
+  stop: AbortSignal,
+) {
   const base = new URL(server);
   const address = urlToHttpOptions(base);
   const secure = base.protocol === 'https:';
@@ -108,6 +123,7 @@ export function httpClient({ server, tls, agent: proxy }: Connection, timeoutMs:
 
   function send(request: HttpRequest, credentials: IdentityHeaders): Promise<HttpReply> {
     const { method, path, body, contentType = 'application/json' } = request;
+    const { timeoutMs = defaultTimeoutMs, maxBytes } = request;
     const content = body && { 'Content-Type': contentType, 'Content-Length': Buffer.byteLength(body) };
     const deadline = AbortSignal.timeout(timeoutMs);
     // Shutdown cancels reads but not writes, whose outcome would then be unknown.
@@ -121,7 +137,8 @@ export function httpClient({ server, tls, agent: proxy }: Connection, timeoutMs:
       signal,
       headers: {
         Accept: request.accept ?? 'application/json',
-        'Accept-Encoding': 'gzip',
+        // The size of a compressed body says little about its content.
+        'Accept-Encoding': maxBytes === undefined ? 'gzip' : 'identity',
         'User-Agent': 'minutehand',
         ...credentials,
         ...content,
@@ -132,7 +149,14 @@ export function httpClient({ server, tls, agent: proxy }: Connection, timeoutMs:
         resolve(failure(error, timeoutMs, proxy !== undefined, hasConnected));
       const receive = (reply: IncomingMessage): void => {
         const chunks: Buffer[] = [];
-        reply.on('data', (chunk: Buffer) => chunks.push(chunk));
+        let bytes = 0;
+        reply.on('data', (chunk: Buffer) => {
+          chunks.push(chunk);
+          bytes += chunk.length;
+          if (maxBytes === undefined || bytes <= maxBytes) return;
+          resolve(TOO_LARGE);
+          reply.destroy();
+        });
         reply.on('error', fail);
         reply.on('end', () => {
           // `end` is also emitted if the connection breaks during the body.

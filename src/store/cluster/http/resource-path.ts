@@ -6,12 +6,12 @@ interface Target {
   /** Empty for cluster-scoped types, and for a list across namespaces. */
   readonly namespace: string;
   readonly name?: string;
-  readonly subresource?: 'status';
+  readonly subresource?: 'status' | 'log';
 }
 
 /** The path of a list, an object or its subresource, with the query. */
 export function resourcePath(
-  { group, version, plural }: ResourceType,
+  { group, version, plural }: Pick<ResourceType, 'group' | 'version' | 'plural'>,
   { namespace, name, subresource }: Target,
   query: Query = {},
 ): string {

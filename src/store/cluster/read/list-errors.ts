@@ -43,6 +43,7 @@ export function deniedIn(message: string, type: ResourceType, namespaces: readon
 
 const FIXES: Readonly<Record<FailureCause, string | undefined>> = {
   stopped: undefined,
+  large: undefined,
   certificate: 'check the address, and the certificate-authority-data of the cluster in the kubeconfig',
   unsendable: 'check the certificates of the kubeconfig, or of the service account',
   slow: 'raise retries.timeout and retries.budget in the configuration, or check the load on the server',

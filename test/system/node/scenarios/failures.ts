@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
-import { apply, eventually, kubectl, list, SHOP } from '#test/system/node/support/cluster.ts';
+import { apply, eventually, kubectl, list, SHOP, SYSTEM } from '#test/system/node/support/cluster.ts';
 import { minutehand, tickUntil } from '#test/system/node/support/installation.ts';
-import { cronJob, shell, soon } from '#test/system/node/support/manifests.ts';
+import { cronJob, defaultCronJob, shell, soon } from '#test/system/node/support/manifests.ts';
 import { createPlan } from '#test/system/node/support/plans.ts';
 import { receivedMessages } from '#test/system/node/support/servers.ts';
 import { runTickPod } from '#test/system/node/support/tick-pod.ts';
@@ -9,7 +9,13 @@ import { runTickPod } from '#test/system/node/support/tick-pod.ts';
 /** No DNS server resolves the top-level domain "invalid". */
 const MISSING_IMAGE = 'registry.invalid/export:1';
 
+const CRASH = String.raw`echo connecting to postgres://app:hunter2@db/shop; sleep 1
+printf '\033[31mFATAL\033[0m: relation "invoices" does not exist\n' >&2; exit 1`;
+const LAST_LINE = 'FATAL: relation "invoices" does not exist';
+const LOG_TAIL = ['connecting to postgres://app:(masked)@db/shop', LAST_LINE];
+
 const FAILURES = [
+  { problem: 'a crash', kind: 'CronJob', name: 'invoices', reason: 'RunFailed', cause: 'exited with 1' },
   {
     problem: 'a missing Secret',
     kind: 'Plan',
@@ -37,6 +43,7 @@ export async function createBrokenSchedules(): Promise<void> {
   await createPlan('ledger', 'postgres-17');
   const hungry = { ...shell('sleep 3; exec tail /dev/zero'), resources: { limits: { memory: '32Mi' } } };
   await apply(
+    defaultCronJob('invoices', 'Never', shell(CRASH)),
     cronJob({ name: 'export' }, { schedule: soon() }, { image: MISSING_IMAGE }),
     cronJob({ name: 'hungry' }, { schedule: soon() }, hungry),
   );
@@ -45,6 +52,7 @@ export async function createBrokenSchedules(): Promise<void> {
 export function defineFailures(): void {
   const events = async () =>
     (await receivedMessages()).filter(({ test }) => !test).flatMap((message) => message.events);
+  let withoutHistory = '';
 
   beforeAll(async () => {
     const isUnhealthy = async ({ kind, name }: { kind: string; name: string }) =>
@@ -57,8 +65,27 @@ export function defineFailures(): void {
       ),
     );
     for (const failure of FAILURES)
-      await eventually(`${failure.name} is unhealthy`, () => isUnhealthy(failure), 8);
+      await eventually(`${failure.name} is unhealthy`, () => isUnhealthy(failure), 14);
+    // Ticks on the host may have recorded the log already. The pod must read it with its own token.
+    await kubectl(`delete leases -l app.kubernetes.io/component=history -n ${SYSTEM}`);
+    withoutHistory = await minutehand(`status cronjob/invoices -n ${SHOP}`);
     await runTickPod('notifying');
+  });
+
+  test('status shows the last line of a default CronJob that crashes', () => {
+    expect(withoutHistory).toContain(`| ${LAST_LINE}\n`);
+    expect(withoutHistory).not.toContain('hunter2');
+  });
+
+  test('the alert has the masked end of the log', async () => {
+    expect((await events()).filter(({ name }) => name === 'invoices')).toMatchObject([{ logTail: LOG_TAIL }]);
+  });
+
+  test('status shows the end of the log after the pods are gone', async () => {
+    const job = (await list('jobs')).find(({ metadata }) => metadata.name.startsWith('invoices'));
+    await kubectl(`delete pods -l job-name=${job.metadata.name}`);
+    const { schedules } = JSON.parse(await minutehand(`status cronjob/invoices -n ${SHOP} -o json`));
+    expect(schedules).toMatchObject([{ health: 'failing', logTail: LOG_TAIL }]);
   });
 
   test.each(FAILURES)(

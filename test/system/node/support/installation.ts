@@ -76,6 +76,7 @@ export async function install(): Promise<void> {
       bucket: 'backups',
       classes: { sqlite: { image: IMAGES.sqlite } },
     },
+    health: { podLogs: true },
     handover: ['cronJob'],
     workloadNamespaces: [SHOP],
     admissionPolicies: { objects: true },

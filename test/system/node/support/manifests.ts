@@ -31,6 +31,18 @@ export function cronJob(metadata: object, spec: object, container: object): obje
   };
 }
 
+/** Sets only what the API server and Pod Security require, so its Job retries six times. */
+export function defaultCronJob(name: string, restartPolicy: string, container: object): object {
+  const unset = { automountServiceAccountToken: undefined, terminationGracePeriodSeconds: undefined };
+  const template = { spec: podSpec(container, { restartPolicy, ...unset }) };
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'CronJob',
+    metadata: { name },
+    spec: { schedule: soon(), jobTemplate: { spec: { template } } },
+  };
+}
+
 /** A daily schedule whose first slot is the next minute that is at least ten seconds away. */
 export function soon(): string {
   const slot = new Date(Date.now() + 70_000);
