@@ -77,6 +77,19 @@ describe('commands', () => {
     expect((await cluster.command('explain', 'job/import', '-n', 'shop', ...flags)).stdout).toContain(text);
   });
 
+  // The kubelet keeps one dead container, so the previous log is gone once the current attempt has ended.
+  test.each([
+    { state: { terminated: TERMINATED }, isPrevious: false },
+    { state: { waiting: { reason: 'CrashLoopBackOff' } }, isPrevious: true },
+    { state: { running: {} }, isPrevious: true },
+  ])('a restarted container in $state is read with isPrevious $isPrevious', async ({ state, isPrevious }) => {
+    const cluster = await failing();
+    const main = { name: 'main', state, lastState: { terminated: TERMINATED }, restartCount: 3 };
+    cluster.fail(SLOT, { phase: 'Running', containerStatuses: [main] });
+    expect(await cluster.row()).toMatchObject({ logTail: LINES });
+    expect(cluster.asked).toMatchObject([{ isPrevious }]);
+  });
+
   test('status reads the log of an init container that ran out of memory', async () => {
     const cluster = await failing();
     const state = { terminated: { exitCode: 137, reason: 'OOMKilled' } };

@@ -1,7 +1,9 @@
 import { createServer, type RequestListener } from 'node:http';
 import { expect, test } from 'vitest';
+import { lastLines } from '#analysis/health/log-tail.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
+import { MIXED_LOG, REMOVED_CONTAINER } from './kubelet-answers.ts';
 
 const LOG = { namespace: 'shop', pod: 'report-x7k2p', container: 'main', isPrevious: true };
 
@@ -27,8 +29,19 @@ test('a log is requested with limits, and invalid UTF-8 in it is replaced', asyn
   });
 });
 
+test("a real kubelet's log with colours, invalid UTF-8 and a long line gives five readable lines", async () => {
+  const { result } = await answering(200, MIXED_LOG);
+  expect(lastLines(result.text)).toEqual([
+    'INFO connecting to postgres://app:(masked)@db/shop',
+    '100%',
+    'caf\ufffd \ufffd\ufffd',
+    `row ${'.'.repeat(115)}…${'.'.repeat(111)} rejected`,
+    'FATAL: disk full',
+  ]);
+});
+
 test.each([
-  [200, 'unable to retrieve container logs for containerd://8c1f', 'gone'],
+  [200, REMOVED_CONTAINER, 'gone'],
   [
     200,
     'failed to try resolving symlinks in path "/var/log/pods/a/0.log": no such file or directory',
@@ -36,7 +49,7 @@ test.each([
   ],
   [200, 'failed to open log file "/data/app.log": permission denied\n', 'read'],
   [200, '{"level":"error"}', 'read'],
-  [400, statusText('container "main" in pod "report-x7k2p" is terminated'), 'gone'],
+  [400, statusText('previous terminated container "main" in pod "report-x7k2p" not found'), 'gone'],
   [404, statusText('pods "report-x7k2p" not found'), 'gone'],
   [403, statusText('cannot get resource "pods/log"'), 'forbidden'],
   [500, statusText('dial tcp: connection refused'), 'failed'],

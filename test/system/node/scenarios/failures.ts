@@ -15,6 +15,13 @@ const LAST_LINE = 'FATAL: relation "invoices" does not exist';
 const LOG_TAIL = ['connecting to postgres://app:(masked)@db/shop', LAST_LINE];
 
 const FAILURES = [
+  {
+    problem: 'a crash loop',
+    kind: 'CronJob',
+    name: 'reminders',
+    reason: 'RunFailed',
+    cause: 'exited with 1',
+  },
   { problem: 'a crash', kind: 'CronJob', name: 'invoices', reason: 'RunFailed', cause: 'exited with 1' },
   {
     problem: 'a missing Secret',
@@ -43,6 +50,7 @@ export async function createBrokenSchedules(): Promise<void> {
   await createPlan('ledger', 'postgres-17');
   const hungry = { ...shell('sleep 3; exec tail /dev/zero'), resources: { limits: { memory: '32Mi' } } };
   await apply(
+    defaultCronJob('reminders', 'OnFailure', shell(CRASH)),
     defaultCronJob('invoices', 'Never', shell(CRASH)),
     cronJob({ name: 'export' }, { schedule: soon() }, { image: MISSING_IMAGE }),
     cronJob({ name: 'hungry' }, { schedule: soon() }, hungry),
@@ -52,13 +60,17 @@ export async function createBrokenSchedules(): Promise<void> {
 export function defineFailures(): void {
   const events = async () =>
     (await receivedMessages()).filter(({ test }) => !test).flatMap((message) => message.events);
-  let withoutHistory = '';
+  const statusOf = async (schedule: string) =>
+    JSON.parse(await minutehand(`status ${schedule} -n ${SHOP} -o json`)).schedules[0];
 
   beforeAll(async () => {
     const isUnhealthy = async ({ kind, name }: { kind: string; name: string }) =>
-      /stuck|failing/.test(
-        JSON.parse(await minutehand(`status ${kind}/${name} -n ${SHOP} -o json`)).schedules[0].health,
-      );
+      /stuck|failing/.test((await statusOf(`${kind}/${name}`)).health);
+    // The Job controller deletes this pod when it gives up, so a tick must see it before that.
+    await tickUntil('the crash loop is recorded', async () => {
+      const { history } = await statusOf('cronjob/reminders');
+      return history?.slots[0]?.logTail;
+    });
     await tickUntil('the backup has failed', async () =>
       (await list('backupjobs')).some(
         ({ metadata, status }) => metadata.name.startsWith('ledger') && status?.phase === 'Failed',
@@ -66,26 +78,16 @@ export function defineFailures(): void {
     );
     for (const failure of FAILURES)
       await eventually(`${failure.name} is unhealthy`, () => isUnhealthy(failure), 14);
-    // Ticks on the host may have recorded the log already. The pod must read it with its own token.
-    await kubectl(`delete leases -l app.kubernetes.io/component=history -n ${SYSTEM}`);
-    withoutHistory = await minutehand(`status cronjob/invoices -n ${SHOP}`);
     await runTickPod('notifying');
   });
 
-  test('status shows the last line of a default CronJob that crashes', () => {
-    expect(withoutHistory).toContain(`| ${LAST_LINE}\n`);
-    expect(withoutHistory).not.toContain('hunter2');
+  test.each(['invoices', 'reminders'])('the alert for %s has the masked end of the log', async (name) => {
+    expect((await events()).filter((event) => event.name === name)).toMatchObject([{ logTail: LOG_TAIL }]);
   });
 
-  test('the alert has the masked end of the log', async () => {
-    expect((await events()).filter(({ name }) => name === 'invoices')).toMatchObject([{ logTail: LOG_TAIL }]);
-  });
-
-  test('status shows the end of the log after the pods are gone', async () => {
-    const job = (await list('jobs')).find(({ metadata }) => metadata.name.startsWith('invoices'));
-    await kubectl(`delete pods -l job-name=${job.metadata.name}`);
-    const { schedules } = JSON.parse(await minutehand(`status cronjob/invoices -n ${SHOP} -o json`));
-    expect(schedules).toMatchObject([{ health: 'failing', logTail: LOG_TAIL }]);
+  test('status shows the end of the log after the Job controller has deleted the pod', async () => {
+    expect(await kubectl('get pods -o name')).not.toContain('reminders');
+    expect(await statusOf('cronjob/reminders')).toMatchObject({ health: 'failing', logTail: LOG_TAIL });
   });
 
   test.each(FAILURES)(
@@ -107,5 +109,12 @@ export function defineFailures(): void {
 
   test('working schedules trigger no notification', async () => {
     expect((await events()).map(({ name }) => name).sort()).toEqual(FAILURES.map(({ name }) => name).sort());
+  });
+
+  test('without a run history, status reads the last line of a default CronJob from the kubelet', async () => {
+    await kubectl(`delete leases -l app.kubernetes.io/component=history -n ${SYSTEM}`);
+    const text = await minutehand(`status cronjob/invoices -n ${SHOP}`);
+    expect(text).toContain(`| ${LAST_LINE}\n`);
+    expect(text).not.toContain('hunter2');
   });
 }
