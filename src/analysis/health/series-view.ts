@@ -10,6 +10,7 @@ import { judgeActiveRuns } from './active-runs.ts';
 import { deletedJobWarning, explainRun } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import { findOverdue } from './judge.ts';
+import { deletedFailureSlots } from './streak.ts';
 import { outcomesOf, type RunSeries } from './track.ts';
 
 /** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
@@ -113,6 +114,7 @@ export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
         ? explainRun(track, run, evidence)
         : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context),
     readsLogs: evidence.logTail !== undefined,
+    deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(track, context) : []),
     causeOfDeleted: (slot) =>
       deletedJobWarning(track.object, evidence, instant(slot - 1)) ??
       (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),

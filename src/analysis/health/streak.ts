@@ -6,7 +6,7 @@ import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { HealthContext, RunFacts } from './health.ts';
-import type { RunOutcomes, RunSeries } from './track.ts';
+import { outcomesOf, type RunOutcomes, type RunSeries } from './track.ts';
 
 const MAX_SLOTS = 1000;
 
@@ -103,14 +103,25 @@ function certainCount(slots: readonly Instant[], track: RunSeries, now: Instant)
   return slots.filter((slot) => slot > edited).length;
 }
 
+function slotsSinceSuccess(track: RunSeries, { lastSuccess }: RunOutcomes): readonly Instant[] {
+  const from = lastSuccess ?? createdAt(track.object);
+  if (from === undefined || track.handled === undefined) return [];
+  return slotsBetween(track, from, track.handled);
+}
+
+/** The slots of an unhealthy series whose runs have failed and are gone, newest first. */
+export function deletedFailureSlots(track: RunSeries, context: HealthContext): readonly Instant[] {
+  const outcomes = outcomesOf(track);
+  const slots = slotsWithoutRun(track, outcomes, slotsSinceSuccess(track, outcomes));
+  const fates = fatesOf(slots, track, outcomes, context);
+  return slots.filter((_, index) => fates[index] === 'failed');
+}
+
 /** Counts the streak of a series that has a failed run or is unhealthy. */
 export function streakOf(track: RunSeries, outcomes: RunOutcomes, context: HealthContext): Streak {
-  const { handled, recordedFailures } = track;
-  const from = outcomes.lastSuccess ?? createdAt(track.object);
   // Some kinds count their failures in the status.
-  if (recordedFailures || handled === undefined || from === undefined) return {};
-
-  const slots = slotsBetween(track, from, handled);
+  if (track.recordedFailures) return {};
+  const slots = slotsSinceSuccess(track, outcomes);
   const fates = fatesOf(slotsWithoutRun(track, outcomes, slots), track, outcomes, context);
   const failures = outcomes.consecutiveFailures + fates.filter((fate) => fate === 'failed').length;
   const isLowerBound = fates.includes('unknown') || slots.length === MAX_SLOTS;

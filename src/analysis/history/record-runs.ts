@@ -34,6 +34,8 @@ export interface SeriesView {
   readonly causeOf: (run: Run) => Explanation | undefined;
   /** `causeOf` may return a log that the history lacks. */
   readonly readsLogs?: boolean;
+  /** The slots since the last success whose runs have failed and are gone, newest first. */
+  readonly deletedFailures?: () => readonly Instant[];
   /** The cause of a failure whose run is gone. */
   readonly causeOfDeleted: (slot: Instant) => string | undefined;
 }

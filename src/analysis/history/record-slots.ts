@@ -10,10 +10,20 @@ const MAX_SLOTS = 1500;
 const END_SECONDS = 5;
 const DELETED = 'the run was deleted without a recorded success';
 
-/** Starts a history with the runs that exist. It is complete only as far back as no slot lacks a run. */
+/** The runs that exist, and the latest failures that a history limit has deleted. */
+function firstRecords(view: SeriesView): readonly SlotRecord[] {
+  const slots = view.deletedFailures?.().slice(0, RECENT_RECORDS) ?? [];
+  const deleted = slots.map((slot): SlotRecord => {
+    const cause = slot === view.handled ? storedCause(view.causeOfDeleted(slot)) : undefined;
+    return { outcome: 'failed', slot, last: slot, count: 1, cause: cause ?? DELETED };
+  });
+  return [...recordRuns([], view, 0), ...deleted].sort((a, b) => a.slot - b.slot);
+}
+
+/** Starts a history. It is complete only as far back as no slot lacks a run. */
 function begin(view: SeriesView): SeriesHistory {
   const { name, now, next, handled, success, totals } = view;
-  const records = recordRuns([], view, 0);
+  const records = firstRecords(view);
   const slots = records.filter(({ isManual }) => !isManual).map(({ slot }) => slot);
   const covered = instant(Math.min(now, later(handled, slots.at(-1))));
   // A schedule may have been stopped for years.

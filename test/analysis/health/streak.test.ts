@@ -141,6 +141,12 @@ describe('the count of failures in status', () => {
   });
 });
 
+test('status --history shows the failures that the history limit has deleted', async () => {
+  const objects = [cronJob(), ...SUCCESSES, LAST_FAILURE];
+  const { stdout } = await runOnObjects(['status', '--history', '-o', 'text'], objects, { now });
+  expect(stdout).toMatch(/✓{3}✕{6} +33% of 9/);
+});
+
 describe('a past slot without a Job in explain', () => {
   async function absences(objects: readonly object[]) {
     const argv = ['explain', 'cronjob/sync', '-n', 'harbor'];
