@@ -14,6 +14,7 @@ import {
   SUCCEEDED,
   withProblem,
 } from './health.ts';
+import { withJobAdvice } from './job-advice.ts';
 import { type Streak, streakOf, streakText } from './streak.ts';
 import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './track.ts';
 
@@ -97,11 +98,10 @@ function findFailure(judged: Judged): Diagnosis | undefined {
   const last = failures.at(-1);
   const isOutdated = last && (next(last.at) ?? Infinity) <= settledUpTo(judged);
   if (count === 0 || (isOutdated && track.absence === 'nothing' && !track.recordedFailures)) return undefined;
-  return {
-    reason: 'RunFailed',
-    message: `the last ${count > 1 ? `${count} runs` : 'run'} failed`,
-    ...(last?.failed ? explainRun(track, last.failed, context.evidence) : explainAbsence(judged)),
-  };
+  const message = `the last ${count > 1 ? `${count} runs` : 'run'} failed`;
+  if (last?.failed === undefined) return { reason: 'RunFailed', message, ...explainAbsence(judged) };
+  const cause = explainRun(track, last.failed, context.evidence);
+  return { reason: 'RunFailed', message, ...withJobAdvice(cause, track.object, last.failed) };
 }
 
 /** Detects slots that ended without a success and whose failed runs no longer exist. */

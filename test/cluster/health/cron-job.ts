@@ -11,7 +11,7 @@ import {
   type States,
   untilJob,
 } from './kubelet.ts';
-import { NAME, ownedBy, type Site, type Stored, secondsOf, stamp } from './site.ts';
+import { ownedBy, type Site, type Stored, secondsOf, stamp } from './site.ts';
 import { DAY, MINUTE } from './situation.ts';
 import { CORE_EVENT, QUOTA } from './types.ts';
 
@@ -44,9 +44,9 @@ export interface Run {
 }
 
 /** Stores the Job that the CronJob controller created for an earlier slot. */
-async function storeJob(site: Site, slot: number, status: object): Promise<Job> {
+export async function storeJob(site: Site, slot: number, status: object): Promise<Job> {
   const owner = await site.get(CRON_JOB);
-  const name = `${NAME}-${(site.slot + slot) / MINUTE}`;
+  const name = `${site.name}-${(site.slot + slot) / MINUTE}`;
   const metadata = { name, annotations: { [SCHEDULED_AT]: site.time(slot) }, ...ownedBy(owner) };
   const job = await site.create(
     JOB,
@@ -78,7 +78,7 @@ export async function cronJob(site: Site, options: CronJobOptions = {}): Promise
   }
   await options.before?.();
   const lastSlot = options.lastSlot ?? successes.at(-1);
-  await site.rewrite<CronJob>(CRON_JOB, NAME, (object) => {
+  await site.rewrite<CronJob>(CRON_JOB, site.name, (object) => {
     stamp(object, site.time(created));
     if (lastSuccessfulTime) object.status.lastSuccessfulTime = lastSuccessfulTime;
     if (lastSlot !== undefined) object.status.lastScheduleTime = site.time(lastSlot);
@@ -94,7 +94,7 @@ export function untilCronJob(site: Site, what: string, holds: (status: CronJob['
 /** Waits for the scheduler to start the site's slot. */
 export async function slotJob(site: Site): Promise<Job> {
   await untilCronJob(site, 'has started its slot', (status) => status.lastScheduleTime === site.time(0));
-  const job = await site.get<Job>(JOB, `${NAME}-${site.slot / MINUTE}`);
+  const job = await site.get<Job>(JOB, `${site.name}-${site.slot / MINUTE}`);
   site.began = secondsOf(job.metadata.creationTimestamp) - site.slot;
   return job;
 }
@@ -147,7 +147,7 @@ export async function earlierRun(site: Site, slot: number): Promise<Run> {
   const { name, uid } = job.metadata;
   const active = [{ apiVersion: 'batch/v1', kind: 'Job', namespace: site.namespace, name, uid }];
   const pod = await nextPod(site, job, slot);
-  await site.patch(CRON_JOB, NAME, { status: { active } }, 'kube-controller-manager', 'status');
+  await site.patch(CRON_JOB, site.name, { status: { active } }, 'kube-controller-manager', 'status');
   return { job, pod };
 }
 

@@ -32,7 +32,7 @@ export interface Manifest {
   readonly [field: string]: unknown;
 }
 
-/** The name of every schedule. */
+/** The name of a schedule, unless its site has another. */
 export const NAME = 'main';
 
 export const secondsOf = (time: string): number => Date.parse(time) / 1000;
@@ -53,10 +53,12 @@ export class Site {
   readonly server: ApiServer;
   readonly namespace: string;
   readonly slot: number;
+  readonly name: string;
   /** The offset at which the slot's run really began. Measuring from here cancels the machine's delays. */
   began = 0;
 
-  constructor(server: ApiServer, namespace: string, slot: number) {
+  constructor(server: ApiServer, namespace: string, slot: number, name = NAME) {
+    this.name = name;
     this.server = server;
     this.namespace = namespace;
     this.slot = slot;
@@ -89,7 +91,7 @@ export class Site {
 
   create(type: ResourceType, manifest: Manifest, query: Record<string, string> = {}): Promise<Stored> {
     const path = this.path(type, {}, { fieldManager: 'gitops', fieldValidation: 'Strict', ...query });
-    const metadata = { name: NAME, ...manifest.metadata };
+    const metadata = { name: this.name, ...manifest.metadata };
     return this.send('POST', path, {
       apiVersion: apiVersionOf(type),
       kind: type.kind,
@@ -119,7 +121,7 @@ export class Site {
     });
   }
 
-  get<T = Stored>(type: ResourceType, name = NAME): Promise<T> {
+  get<T = Stored>(type: ResourceType, name = this.name): Promise<T> {
     return this.send('GET', this.path(type, { name }));
   }
 
