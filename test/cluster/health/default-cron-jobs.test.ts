@@ -1,14 +1,32 @@
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { beforeAll, expect, test, vi } from 'vitest';
+import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { type CronJobOptions, container, quota, untilEnded, untilEvent } from './cron-job.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { describeInBrowser, open } from '#test/system/browser/chromium.ts';
+import {
+  type CronJobOptions,
+  container,
+  cronJob,
+  end,
+  quota,
+  runOf,
+  slotJob,
+  untilEnded,
+  untilEvent,
+} from './cron-job.ts';
 import { badNights, everyTry, firstTry, type Night } from './default-cron-job.ts';
 import {
   confirmDeletion,
+  crashed,
+  DONE,
   exited,
   nextPod,
   OOM_KILLED,
+  redateJob,
   report,
   reportUnschedulable,
   waiting,
@@ -30,28 +48,36 @@ const WORKLOADS = ['cronjobs', 'jobs', 'pods', 'pods/log', 'events'];
 
 interface Failure {
   readonly title: string;
+  /** The CronJob's namespace and name. */
+  readonly id: string;
   readonly night: Night;
   readonly options?: CronJobOptions;
   readonly prepare?: (site: Site) => Promise<unknown>;
   readonly nights: number;
   /** A Job whose pod cannot start never fails. */
   readonly health: 'failing' | 'stuck';
+  /** Matches the cause, followed by the end of the log. */
   readonly cause: RegExp;
 }
 
 const EVICTED = { reason: 'Evicted', message: 'Pod ephemeral local storage usage exceeds the total limit' };
+const WRONG_PASSWORD = `Exporting orders to s3://exports/orders
+psql: error: connection to server at "db" failed: FATAL:  password authentication failed for user "export"
+`;
 const NOT_FOUND = 'exec: "pg_dupm": executable file not found in $PATH';
 
 const FAILURES: readonly Failure[] = [
   {
     title: 'a crash with a message',
-    night: everyTry((site, pod) => report(site, pod, { work: exited(1) })),
+    id: 'shop/export',
+    night: everyTry((site, pod) => report(site, pod, { work: crashed(WRONG_PASSWORD) })),
     nights: 6,
     health: 'failing',
     cause: /work exited with 1.*password authentication failed for user "export"/s,
   },
   {
     title: 'a crash under restartPolicy OnFailure',
+    id: 'crm/sync',
     options: { pod: { restartPolicy: 'OnFailure' } },
     night: async (site, job, offset) => {
       const pod = await nextPod(site, job, offset);
@@ -65,6 +91,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'too little memory',
+    id: 'reports/digest',
     night: everyTry((site, pod) => report(site, pod, { work: OOM_KILLED })),
     nights: 2,
     health: 'failing',
@@ -72,6 +99,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'a deadline',
+    id: 'media/thumbnails',
     options: { job: { activeDeadlineSeconds: 1 } },
     night: (site, job) => untilEnded(site, job),
     nights: 4,
@@ -80,6 +108,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'an eviction',
+    id: 'logs/archive',
     night: everyTry((site, pod) => report(site, pod, { work: exited(137) }, EVICTED)),
     nights: 2,
     health: 'failing',
@@ -87,6 +116,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'a mistyped command',
+    id: 'ledger/dump',
     night: everyTry((site, pod) => report(site, pod, { work: exited(128, NOT_FOUND, 'StartError') })),
     nights: 2,
     health: 'failing',
@@ -94,6 +124,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'a missing image',
+    id: 'billing/invoices',
     night: firstTry((site, pod) =>
       report(site, pod, {
         work: waiting('ImagePullBackOff', `Back-off pulling image "${container('work').image}"`),
@@ -105,6 +136,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'a missing Secret',
+    id: 'mail/reminders',
     options: { pod: { containers: [{ ...container('work'), envFrom: [{ secretRef: { name: 'db' } }] }] } },
     night: firstTry((site, pod) =>
       report(site, pod, { work: waiting('CreateContainerConfigError', 'secret "db" not found') }),
@@ -115,6 +147,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'no node with enough CPU',
+    id: 'ml/training',
     night: firstTry((site, pod) =>
       reportUnschedulable(site, pod, '0/3 nodes are available: 3 Insufficient cpu.'),
     ),
@@ -124,6 +157,7 @@ const FAILURES: readonly Failure[] = [
   },
   {
     title: 'a quota that demands limits',
+    id: 'team/cleanup',
     prepare: (site) => quota(site, { 'limits.memory': '1Gi' }),
     night: (site, job) => untilEvent(site, `pods "${job.metadata.name}-`),
     nights: 3,
@@ -132,15 +166,13 @@ const FAILURES: readonly Failure[] = [
   },
 ];
 
-let sites = 0;
-
 /** The slot lies some hours back, and the CronJob controller starts it at once as a missed one. */
-async function newSite(): Promise<Site> {
+async function newSite(id: string): Promise<Site> {
   const server = await sharedServer();
-  const namespace = `site-${++sites}`;
+  const [namespace, name] = id.split('/');
   await createNamespace(server, namespace);
   const minute = Math.floor(Date.now() / 1000 / MINUTE) * MINUTE;
-  return new Site(server, namespace, minute - 5 * HOUR);
+  return new Site(server, namespace, minute - 5 * HOUR, name);
 }
 
 async function expireEventsOfFinishedRuns(site: Site, { health }: Failure): Promise<void> {
@@ -161,11 +193,11 @@ describeOnServer(
       'is $health after $nights nights of $title, with the cause',
       async (failure) => {
         const { nights, health } = failure;
-        const site = await newSite();
+        const site = await newSite(failure.id);
         await failure.prepare?.(site);
         await badNights(site, nights, failure.night, failure.options);
         const flags = ['--kubeconfig', await namespaceReader(site, WORKLOADS)];
-        const explained = await runMinutehand(['explain', 'cronjob/main', ...flags]);
+        const explained = await runMinutehand(['explain', `cronjob/${site.name}`, ...flags]);
         expect(explained.stdout).not.toContain('no event explains');
 
         await expireEventsOfFinishedRuns(site, failure);
@@ -176,11 +208,40 @@ describeOnServer(
           consecutiveFailures: health === 'failing' ? nights : 0,
           slotsWithoutSuccess: nights,
           message: expect.stringContaining(`no run has succeeded in the last ${nights} slots`),
-          cause: expect.stringMatching(failure.cause),
         });
+        expect([row.cause, row.logTail].join(' ')).toMatch(failure.cause);
         expect(row.isFailureCountLowerBound).toBeUndefined();
       },
     );
+
+    test.concurrent('is healthy after a night that succeeds', async () => {
+      const site = await newSite('search/reindex');
+      await cronJob(site, { spec: { timeZone: undefined }, job: { backoffLimit: undefined } });
+      const job = await slotJob(site);
+      await end(site, await runOf(site, job), { work: DONE });
+      await redateJob(site, job, 0, 2 * MINUTE);
+      const flags = ['--kubeconfig', await namespaceReader(site, WORKLOADS)];
+      const { stdout } = await runMinutehand(['status', '-o', 'json', ...flags]);
+      expect(JSON.parse(stdout).schedules).toMatchObject([{ health: 'healthy', consecutiveFailures: 0 }]);
+    });
+
+    // This test shows four of the CronJobs above. It makes the README's picture.
+    describeInBrowser('on the status page', (browser) => {
+      test('has a mark for each night, and the end of its log', async () => {
+        const server = await sharedServer();
+        for (const namespace of ['shop', 'reports', 'billing', 'search'])
+          await mustKubectl(server, ['label', 'cronjobs', '--all', '-n', namespace, 'shown=true']);
+        const argv = ['status', '-l', 'shown=true', '-o', 'html', '--kubeconfig', server.kubeconfig];
+        const folder = await temporaryFolder({ 'status.html': (await runMinutehand(argv)).stdout });
+        const viewport = { width: 1200, height: 400 };
+        const { page } = await open(browser(), pathToFileURL(join(folder, 'status.html')).href, { viewport });
+        const path = process.env['MINUTEHAND_SCREENSHOT'];
+        if (path) await page.screenshot({ path, fullPage: true });
+        const row = page.getByRole('listitem').filter({ hasText: 'shop/export' });
+        expect(await row.getByRole('img', { name: /, failed/ }).count()).toBe(6);
+        expect(await row.textContent()).toContain('password authentication failed');
+      });
+    });
   },
   { also: ['kube-controller-manager'] },
 );

@@ -28,8 +28,6 @@ describeInBrowser('the status page', (browser) => {
     const url = await examplePage();
     const viewport = { width: 1200, height: 400 };
     const { page, requests, complaints } = await open(browser(), url, { viewport, javaScriptEnabled: false });
-    const path = process.env['MINUTEHAND_SCREENSHOT'];
-    if (path) await page.screenshot({ path, fullPage: true });
     const rows = page.getByRole('list', { name: 'Schedules, worst first' }).getByRole('listitem');
     expect((await rows.locator('.badge').allInnerTexts()).join(' ')).toBe(
       'stuck failing suspended healthy healthy',
