@@ -65,7 +65,8 @@ describeInBrowser('the status page', (browser) => {
         colorScheme,
         viewport: { width, height: 600 },
       });
-      expect(await page.locator('samp').textContent()).toContain(HOSTILE);
+      for (const index of [0, 1])
+        expect(await page.locator('samp').nth(index).textContent()).toContain(HOSTILE);
       expect(await page.locator('img, script, a').count()).toBe(0);
       expect(await page.getByRole('alert').textContent()).toContain('incomplete');
       expect(requests).toEqual([url]);
