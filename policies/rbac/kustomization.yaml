@@ -2,6 +2,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - applications.yaml
+  - config-maps.yaml
   - coverage.yaml
   - cron-jobs.yaml
   - handover.yaml

@@ -1,4 +1,4 @@
-# List-only access for plan, diff, status, next, timeline, simulate, explain and get, and for a tick that
+# Read access for plan, diff, status, next, timeline, simulate, explain and get, and for a tick that
 # reads health.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -26,6 +26,37 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [list]
+  # The objects that the next run needs, and the rules that may reject its pod. ConfigMaps are in config-maps.yaml.
+  - apiGroups: [""]
+    resources: [namespaces, serviceaccounts]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [limitranges, resourcequotas]
+    verbs: [list]
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [list]
+  - apiGroups: [scheduling.k8s.io]
+    resources: [priorityclasses]
+    verbs: [get]
+  - apiGroups: [node.k8s.io]
+    resources: [runtimeclasses]
+    verbs: [get]
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [get]
+  - apiGroups: [snapshot.storage.k8s.io]
+    resources: [volumesnapshotclasses]
+    verbs: [get]
+  - apiGroups: [etcd-operator.cozystack.io]
+    resources: [etcdclusters]
+    verbs: [get]
+  - apiGroups: [argoproj.io]
+    resources: [clusterworkflowtemplates, workflowtemplates]
+    verbs: [get]
+  - apiGroups: [velero.io]
+    resources: [volumesnapshotlocations]
+    verbs: [get]
   # The run history, which is in Minutehand's namespace.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]

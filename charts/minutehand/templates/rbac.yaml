@@ -25,6 +25,12 @@
 {{- $logs := dict "apiGroups" (list "") "resources" (list "pods/log") "verbs" (list "get") }}
 {{- $_ := set $rules "Namespaced" (append $rules.Namespaced $logs) }}
 {{- end }}
+{{- if and (include "minutehand.health" .) .Values.workloadNamespaces }}
+{{- /* A namespace that is deleted and created again has lost this binding. */}}
+{{- $binding := dict "apiGroups" (list "rbac.authorization.k8s.io") "resources" (list "rolebindings") "verbs" (list "get") }}
+{{- $_ := set $binding "resourceNames" (list (print $prefix ".workloads")) }}
+{{- $_ := set $rules "Namespaced" (append $rules.Namespaced $binding) }}
+{{- end }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".reconcile") "rules" (uniq $rules.Namespaced) "namespaces" $config.namespaces) }}
 {{ include "minutehand.grant" (dict "root" $ "name" (print $prefix ".cluster-scoped") "rules" (uniq $rules.Cluster)) }}
 {{- range .Values.workloadNamespaces }}

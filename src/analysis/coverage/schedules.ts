@@ -36,6 +36,11 @@ export interface BackupLink extends BackupSource {
 
 /** Allows for the duration of a run. */
 const RUN_SECONDS = 3600;
+const DOUBTFUL_REASONS: readonly ScheduleHealth['reason'][] = [
+  'BackupWarning',
+  'NextRunUncertain',
+  'Unreadable',
+];
 const NOT_INCLUDED = 'its successful runs did not include this data';
 
 function lastSuccessOf(
@@ -72,7 +77,7 @@ function healthDoubt(
   now: Instant,
 ): string | undefined {
   if (health && isUnhealthy(health.state)) return `it is ${health.state}: ${health.message}`;
-  if (health?.reason === 'BackupWarning' || health?.reason === 'Unreadable') return health.message;
+  if (health && DOUBTFUL_REASONS.includes(health.reason)) return health.message;
   if (lastSuccess === undefined) return 'no success is recorded';
   if (lastSuccess < (parseInstant(claim?.metadata.creationTimestamp ?? '') ?? 0))
     return 'its last success is older than the data';

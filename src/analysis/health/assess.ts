@@ -3,7 +3,7 @@ import { type ScheduleHistory, seriesNamed } from '#analysis/history/records.ts'
 import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
 import { splitLogs } from '#core/decide/pod-cause.ts';
-import type { EntryList } from '#core/forecast/entries.ts';
+import type { AnyEntry, EntryList } from '#core/forecast/entries.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
@@ -20,6 +20,7 @@ import {
   type ScheduleHealth,
   STATE_BY_REASON,
 } from './health.ts';
+import { type NextRunFacts, recordDoubts } from './next-run-health.ts';
 import type { AppliedVerdict } from './series-view.ts';
 import type { RunSeries } from './track.ts';
 import { withHistory } from './with-history.ts';
@@ -28,6 +29,8 @@ export interface HealthInput extends EntryList, Partial<Pick<HealthContext, 'evi
   readonly changeSet: Pick<ChangeSet, 'schedules' | 'now' | 'graceSeconds'>;
   readonly observed?: Observed;
   readonly startProblems?: StartProblems;
+  /** Set by a tick: the `keyId`s of the schedules whose next runs it has checked in full. */
+  readonly fullyChecked?: ReadonlySet<string> | undefined;
   readonly storedHistory?: ((id: string, uid: string) => ScheduleHistory | undefined) | undefined;
   /** Starts a history for each schedule that has no stored one, or only for those whose entries have no runs. */
   readonly startsHistory?: boolean | 'forecastOnly' | undefined;
@@ -43,6 +46,19 @@ function hasNewFailure(before: ScheduleHistory, after = before): boolean {
   const latest = ({ series }: ScheduleHistory): string =>
     series.map(({ records }) => records.findLast(({ outcome }) => outcome === 'failed')?.last).join();
   return before !== after && latest(before) !== latest(after);
+}
+
+function nextRunFacts(
+  { kind, schedule }: AnyEntry,
+  id: string,
+  stored: ScheduleHistory | undefined,
+  { startProblems, fullyChecked, changeSet: { now } }: HealthInput,
+): NextRunFacts {
+  const problems = startProblems?.get(id) ?? [];
+  const facts = { schedule: schedule.object, problems, doubts: stored?.doubts, now };
+  // Only backups have doubts that no object dates. A command may see more than the ticks, so it records nothing.
+  if (fullyChecked === undefined || kind.backups === undefined) return facts;
+  return { ...facts, doubts: recordDoubts(stored?.doubts, problems, fullyChecked.has(id), now) };
 }
 
 function diagnose(
@@ -68,11 +84,12 @@ function diagnose(
     recordsOf: (series) => seriesNamed(stored, series)?.records ?? [],
     onSeries: (track) => track.object === entry?.schedule.object && seen.set(track.name, track),
   };
+  const nextRun = entry && nextRunFacts(entry, id, stored, input);
   const health =
-    entry &&
+    nextRun &&
     (entry.decision
-      ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context, input.startProblems?.get(id))
-      : externalHealth(entry, context));
+      ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context, nextRun)
+      : externalHealth(entry, context, nextRun));
   const facts = { ...health, cause: undefined, logs: undefined, logTail: undefined, history: stored };
   if (code === 'invalid')
     return { ...facts, reason: 'Invalid', message: detail ?? 'the schedule is invalid' };
@@ -83,7 +100,7 @@ function diagnose(
   if (!(stored || starts) || seen.size === 0) return health;
   const isObserved = verdict.code === 'observed';
   const assessed = { entry, diagnosis: health, isObserved, applied: input.applied?.get(id), context };
-  const judged = { ...health, ...withHistory(stored, [...seen.values()], assessed) };
+  const judged = { ...health, ...withHistory(stored, [...seen.values()], assessed, nextRun?.doubts) };
   // The history may just have worked out that a deleted run failed.
   if (isSecondPass || !stored || !hasNewFailure(stored, judged.history)) return judged;
   const again = diagnose(schedule, { ...input, storedHistory: () => judged.history }, true);

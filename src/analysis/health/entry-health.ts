@@ -9,7 +9,6 @@ import { workloadName } from '#core/kind/workload.ts';
 import { typeId } from '#core/model/observed.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
-import { type StartProblem, startProblemText } from '#core/run/start-problem.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, later, latestOf } from '#core/time/instant.ts';
@@ -21,11 +20,11 @@ import {
   type HealthContext,
   isUnhealthyReason,
   type RunFacts,
-  STATE_BY_REASON,
   SUSPENDED,
   withProblem,
 } from './health.ts';
 import { diagnoseSeries, runFactsOf } from './judge.ts';
+import { type NextRunFacts, withBlockedStart, withUncertainStart } from './next-run-health.ts';
 import { type RunSeries, START_FIELDS } from './track.ts';
 
 const MIN_TTL_SECONDS = 300;
@@ -158,38 +157,12 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
   return message === undefined ? undefined : { reason: 'Misconfigured', message };
 }
 
-function textOf(problems: readonly StartProblem[], ...effects: StartProblem['effect'][]): string {
-  return startProblemText(problems.filter(({ effect }) => effects.includes(effect)));
-}
-
-/** Earlier successes do not make a schedule healthy if its next run cannot start. */
-function blockedStart(problems: readonly StartProblem[]): Diagnosis | undefined {
-  const message = textOf(problems, 'fails', 'ignored');
-  return message ? { reason: 'Misconfigured', message } : undefined;
-}
-
-/** Adds stopped ticks, and the doubts that no success has settled. */
-function withUncertainStart(
-  health: Diagnosis & RunFacts,
-  problems: readonly StartProblem[],
-): Diagnosis & RunFacts {
-  if (problems.length === 0) return health;
-  const row = { ...health, unscheduled: textOf(problems, 'ignored', 'stopped') || undefined };
-  if (STATE_BY_REASON[health.reason] === 'suspended') return row;
-  const isBroken = isUnhealthyReason(health);
-  const idle = textOf(problems, 'stopped', 'late');
-  const doubts = (health.lastSuccess === undefined || isBroken) && textOf(problems, 'doubt');
-  const keepsReason = isBroken || !idle;
-  const message = [keepsReason && health.message, idle, doubts].filter(Boolean).join('; ');
-  return { ...row, message, reason: keepsReason ? health.reason : 'NoScheduler' };
-}
-
 const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
 
 export function entryHealth(
   entry: Entry,
   context: HealthContext,
-  startProblems: readonly StartProblem[] = [],
+  nextRun?: NextRunFacts,
 ): Diagnosis & RunFacts {
   const { kind, schedule, runs } = entry;
   const isListed = kind.healthTypes?.every((type) => context.observed.has(typeId(type)));
@@ -202,12 +175,15 @@ export function entryHealth(
   }) ?? { warnings: [] };
   const doubt = evidence.warnings.length > 0 ? HAS_WARNINGS : undefined;
   const typo = mistypedHandover(kind, schedule.object, schedule.findings);
-  const all = [
-    ...(typo === undefined ? [] : [{ reason: 'Misconfigured', message: typo } as const]),
-    ...(isPaused(entry) ? [] : [misconfiguration(entry), blockedStart(startProblems), ...problems, doubt]),
-  ];
-  return withUncertainStart(
-    { ...own, ...evidence, ...all.reduce<Diagnosis>(withProblem, own) },
-    startProblems,
+  const mistyped = withProblem(
+    own,
+    typo === undefined ? undefined : { reason: 'Misconfigured', message: typo },
   );
+  let health = { ...own, ...evidence, ...mistyped };
+  if (!isPaused(entry)) {
+    health = { ...health, ...withProblem(health, misconfiguration(entry)) };
+    if (nextRun) health = { ...health, ...withBlockedStart(health, nextRun) };
+    health = { ...health, ...[...problems, doubt].reduce<Diagnosis>(withProblem, health) };
+  }
+  return nextRun ? withUncertainStart(health, nextRun) : health;
 }

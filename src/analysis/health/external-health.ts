@@ -21,6 +21,7 @@ import {
   withProblem,
 } from './health.ts';
 import { diagnoseSeries, runFactsOf } from './judge.ts';
+import { type NextRunFacts, withBlockedStart, withUncertainStart } from './next-run-health.ts';
 import type { RunSeries } from './track.ts';
 
 type Health = Diagnosis & RunFacts;
@@ -173,7 +174,7 @@ function withDelegate(own: Health, cronJob: Health): Health {
   return { ...own, ...cronJob, ...facts, cause };
 }
 
-export function externalHealth(entry: ForecastEntry, context: HealthContext): Health {
+function recordedHealth(entry: ForecastEntry, context: HealthContext): Health {
   const { schedule, delegate } = entry;
   const own = worstSeries(entry, context);
   if (schedule.suspended) return own ?? suspension(entry);
@@ -193,4 +194,10 @@ export function externalHealth(entry: ForecastEntry, context: HealthContext): He
     };
   }
   return delegate ? withDelegate(own, entryHealth(delegate, context)) : own;
+}
+
+export function externalHealth(entry: ForecastEntry, context: HealthContext, nextRun: NextRunFacts): Health {
+  const health = recordedHealth(entry, context);
+  if (STATE_BY_REASON[health.reason] === 'suspended') return health;
+  return withUncertainStart(withBlockedStart(health, nextRun), nextRun);
 }

@@ -45,6 +45,7 @@ export const STATE_BY_REASON = {
   RestoreFailed: 'failing',
   RunNotReady: 'unknown',
   Held: 'unknown',
+  NextRunUncertain: 'unknown',
   NotVerified: 'unknown',
   BackupWarning: 'unknown',
   Unreadable: 'unknown',
@@ -156,6 +157,13 @@ export function withProblem(diagnosis: Diagnosis, problem: Diagnosis | undefined
   }
   if (!isUnhealthyReason(diagnosis)) return replaced;
   return { ...diagnosis, message: `${diagnosis.message}; ${message}`, cause: diagnosis.cause ?? cause };
+}
+
+/** Like `withProblem`, but keeps the causes of both if both are unhealthy. */
+export function withProblemAndCause(diagnosis: Diagnosis, problem: Diagnosis): Diagnosis {
+  const merged = withProblem(diagnosis, problem);
+  const causes = [merged.cause, isUnhealthyReason(problem) && problem.cause];
+  return { ...merged, cause: [...new Set(causes.filter(Boolean))].join('; ') || undefined };
 }
 
 export function futureAnchor(anchor: Instant): Diagnosis {

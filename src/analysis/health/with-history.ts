@@ -100,6 +100,7 @@ export function withHistory(
   stored: ScheduleHistory | undefined,
   seen: readonly RunSeries[],
   assessed: Assessed,
+  doubts: ScheduleHistory['doubts'],
 ): Partial<Diagnosis> & HistoryFacts {
   const { entry, context } = assessed;
   const isMain = ({ name }: RunSeries): number => Number(name === entry.kind.backups?.trigger);
@@ -119,12 +120,15 @@ export function withHistory(
   const isSame =
     stored?.version === version &&
     stored.unknownSince === unknownSince &&
+    stored.doubts === doubts &&
     stored.series.length === series.length &&
     series.every((one, index) => one === stored.series[index]);
   return {
     ...diagnosis,
     ...(problem && { ...problem, logs: undefined }),
-    history: isSame ? stored : { uid: shortUid(uid), version, unknownSince, series },
+    history: isSame
+      ? stored
+      : { uid: shortUid(uid), version, unknownSince, series, ...(doubts && { doubts }) },
     isHistoryNew: !isSame,
     historyStaleSince: stored && staleSince(stored, tracks, assessed),
     isLongUnknown: unknownSince && tracks.some(({ next }) => isLongUnknown(unknownSince, next, context.now)),

@@ -2,7 +2,13 @@
 
 import type { LogTail } from '#core/model/container-log.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { type ScheduleHistory, type SeriesHistory, SLOT_OUTCOMES, type SlotRecord } from './records.ts';
+import {
+  type DoubtRecord,
+  type ScheduleHistory,
+  type SeriesHistory,
+  SLOT_OUTCOMES,
+  type SlotRecord,
+} from './records.ts';
 
 /** Added to the outcome's position for a manual run. */
 const MANUAL = 100;
@@ -47,10 +53,12 @@ function packLogs(series: readonly SeriesHistory[]): readonly unknown[] | undefi
   return logs.length === 0 ? undefined : logs;
 }
 
-export function packHistory({ uid, version, unknownSince, series }: ScheduleHistory): readonly unknown[] {
+export function packHistory(history: ScheduleHistory): readonly unknown[] {
+  const { uid, version, unknownSince, series } = history;
+  const doubts = history.doubts?.map(({ id, seenAt, isNew }) => [id, seenAt, Number(isNew)]);
   const causes: string[] = [];
   const packed = series.map((one) => packSeries(one, causes));
-  return withoutTrailingNulls([uid, version, packed, causes, unknownSince, packLogs(series)]);
+  return withoutTrailingNulls([uid, version, packed, causes, unknownSince, packLogs(series), doubts]);
 }
 
 class Damaged extends Error {}
@@ -125,15 +133,21 @@ function withLogs(series: readonly SeriesHistory[], packed: unknown): readonly S
   return series.map((one) => ({ ...one, records: one.records.map(withLog) }));
 }
 
+function unpackDoubt(packed: unknown): DoubtRecord {
+  const [id, seenAt, isNew] = list(packed);
+  return { id: whole(id, 0), seenAt: instant(whole(seenAt, 0)), isNew: isNew === 1 };
+}
+
 /** Returns undefined if the value is damaged. zod would take several times as long for a large cluster. */
 export function unpackHistory(packed: unknown): ScheduleHistory | undefined {
   try {
-    const [uid, version, series, causes, unknownSince, logs] = list(packed);
+    const [uid, version, series, causes, unknownSince, logs, doubts] = list(packed);
     const texts = list(causes).map(text);
     return {
       uid: text(uid),
       version: text(version),
       unknownSince: timeAfter(0, unknownSince),
+      ...(doubts !== undefined && { doubts: list(doubts).map(unpackDoubt) }),
       series: withLogs(
         list(series).map((one) => unpackSeries(one, texts)),
         logs,

@@ -47,6 +47,15 @@ export interface SeriesHistory {
   readonly totals: RunTotals | undefined;
 }
 
+/** A doubt about the next run that ticks have seen. */
+export interface DoubtRecord {
+  /** The hash of its text. */
+  readonly id: number;
+  readonly seenAt: Instant;
+  /** An earlier check did not find it. */
+  readonly isNew: boolean;
+}
+
 export interface ScheduleHistory {
   /** The start of the schedule's uid. */
   readonly uid: string;
@@ -54,6 +63,8 @@ export interface ScheduleHistory {
   readonly version: string;
   /** The time since which its health has been `unknown`. */
   readonly unknownSince: Instant | undefined;
+  /** Undefined until a tick has checked the next run of a backup in full. */
+  readonly doubts?: readonly DoubtRecord[] | undefined;
   /** The first is the one that summaries describe. */
   readonly series: readonly SeriesHistory[];
 }

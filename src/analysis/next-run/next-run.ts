@@ -6,10 +6,12 @@ import type { Driver, Live, OrderInput } from '#core/kind/driver.ts';
 import type { Finding, ScheduleKind } from '#core/kind/kind.ts';
 import { writerOf } from '#core/kind/writer.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
+import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
+import { textAt, valueAt } from '#core/object/value-at.ts';
 import type { RunPlan } from '#core/run/plan.ts';
-import { isCertainProblem, type Need, type StartProblem, startProblemText } from '#core/run/start-problem.ts';
+import { isCertainProblem, type StartProblem, startProblemText } from '#core/run/start-problem.ts';
+import { type Lookup, unmetNeeds } from './needs.ts';
+import { podNeeds } from './pod-needs.ts';
 import { bindingNeeds, exclusionOf, outageOf, type Scheduler, schedulerFor } from './scheduler.ts';
 
 export interface NextRunInput extends OrderInput {
@@ -19,7 +21,9 @@ export interface NextRunInput extends OrderInput {
   /** Whether an object that was not found is known not to exist. Manifests may leave it out. */
   readonly isAbsent: (key: ObjectKey) => boolean;
   /** Looks up the objects that runs need. Without it, they are not checked. */
-  readonly findNeeded?: Live['object'] | undefined;
+  readonly findNeeded?: Lookup | undefined;
+  /** Checks a pod against the rules of its namespace. */
+  readonly admit?: (pod: Json, namespace: string, live: Live) => readonly StartProblem[];
 }
 
 export interface NextRun {
@@ -45,57 +49,13 @@ export function mayRun(
   return !!rehearsingDriver(kind, drivers) || writerOf(kind, schedule.object, settings).state === 'ours';
 }
 
-/** Where a volume, a variable or an `envFrom` item names an object: its kind, the path, and the field with the name. */
-const REFERENCES = [
-  ['Secret', ['secret'], 'secretName'],
-  ['Secret', ['secretRef'], 'name'],
-  ['Secret', ['valueFrom', 'secretKeyRef'], 'name'],
-  ['ConfigMap', ['configMap'], 'name'],
-  ['ConfigMap', ['configMapRef'], 'name'],
-  ['ConfigMap', ['valueFrom', 'configMapKeyRef'], 'name'],
-  ['PersistentVolumeClaim', ['persistentVolumeClaim'], 'claimName'],
-] as const;
+/** Kueue runs such a Job in another cluster, which has the objects that it names. */
+const REMOTE_MANAGER = 'kueue.x-k8s.io/multikueue';
 
-/** The objects without which a Job's pod does not start. */
-function podNeeds({ spec = {} }: KubeObject): readonly Need[] {
-  const pod = valueAt(spec, ['template', 'spec']);
-  const containers = [...itemsAt(pod, 'initContainers'), ...itemsAt(pod, 'containers')];
-  const items = [
-    ...itemsAt(pod, 'volumes'),
-    ...containers.flatMap((one) => [...itemsAt(one, 'envFrom'), ...itemsAt(one, 'env')]),
-  ];
-  const fix = 'the pod cannot start without it';
-  const needs = items.flatMap((item) =>
-    REFERENCES.flatMap(([kind, path, field]) => {
-      const name = textAt(item, ...path, field);
-      return name && !valueAt(item, [...path, 'optional']) ? { kind, names: [name], fix } : [];
-    }),
-  );
-  const classes = items.flatMap(
-    (one) => textAt(one, 'ephemeral', 'volumeClaimTemplate', 'spec', 'storageClassName') || [],
-  );
-  const account = textAt(pod, 'serviceAccountName') || 'default';
-  const priority = textAt(pod, 'priorityClassName');
-  return [
-    ...needs,
-    ...classes.map((name) => ({ group: 'storage.k8s.io', kind: 'StorageClass', names: [name], fix })),
-    ...(account === 'default' ? [] : [{ kind: 'ServiceAccount', names: [account], fix }]),
-    ...(priority ? [{ group: 'scheduling.k8s.io', kind: 'PriorityClass', names: [priority], fix }] : []),
-  ];
-}
-
-function unmetNeeds(
-  needs: readonly Need[],
-  namespace: string,
-  find: Live['object'],
-): readonly StartProblem[] {
-  const distinct = new Map(needs.map((one) => [`${one.kind} ${one.names}`, one]));
-  return [...distinct.values()].flatMap(({ group = '', kind, names, effect = 'fails', fix }) => {
-    const keys = names.map((name) => ({ group, kind, namespace, name }));
-    if (!keys.map((key) => find({ ...key, isMetadataOnly: true })).every(({ state }) => state === 'missing'))
-      return [];
-    return { effect, what: `there is no ${kind} ${names.join(' or ')}`, fix, missing: keys[0] };
-  });
+/** The spec of the pod, if the object is a Job that runs here. */
+function podOf({ spec }: KubeObject): Json | [] {
+  if (textAt(spec, 'managedBy') === REMOTE_MANAGER) return [];
+  return valueAt(spec, ['template', 'spec']) ?? [];
 }
 
 /** Explains a schedule that has no target. The targets are other objects, so it counts as one that is missing. */
@@ -107,33 +67,45 @@ function withoutTargets(
   const [absent] = schedule.absent();
   const [reason] = absent ? blocked : omitted;
   const missing = { ...keyOf(schedule.object), name: '' };
-  return reason ? [{ effect: absent ? 'fails' : 'doubt', what: reason.what, fix: absent?.fix, missing }] : [];
+  if (reason === undefined) return [];
+  if (absent) return [{ effect: 'fails', what: reason.what, fix: absent.fix, missing }];
+  return [{ effect: 'doubt', isLikely: true, what: reason.what, missing }];
 }
 
-/** Plans the next run of a schedule for which `mayRun` holds, with the code of its kind and its driver. */
+/** Plans the next run of a schedule with the code of its kind and its driver. */
 export function nextRun(open: OpenSchedule, input: NextRunInput): NextRun {
   const { kind, schedule } = open;
   const { object } = schedule;
-  const { findNeeded, isAbsent } = input;
+  const { findNeeded, admit, isAbsent } = input;
+  const { namespace = '' } = object.metadata;
   const scheduler = schedulerFor(input.scheduler, object);
   const plan = schedule.manualRuns(input.now);
   const candidate = rehearsingDriver(kind, input.drivers);
   const run = candidate || findNeeded ? plan.runs[0]?.build() : undefined;
-  const { job, problems = [], needs = [], assignedBy } = (run && candidate?.rehearse?.(run, input)) ?? {};
+  const {
+    job,
+    problems = [],
+    needs = [],
+    podFix,
+    assignedBy,
+  } = (run && candidate?.rehearse?.(run, input)) ?? {};
   const scheduled = { kind, object, driver: assignedBy && candidate };
   const isOurs = assignedBy !== undefined || writerOf(kind, object, input.settings).state === 'ours';
   const objects = [run, job].filter((one) => one !== undefined);
+  const pods = objects.flatMap(podOf);
+  const rejections = pods.flatMap((pod) => admit?.(pod, namespace, input.live) ?? []);
   const needed = [
     ...needs,
     ...(schedule.needs ?? []),
-    ...objects.flatMap(podNeeds),
-    ...bindingNeeds(scheduled, scheduler),
+    ...pods.flatMap(podNeeds),
+    ...(mayRun(open, input) ? bindingNeeds(scheduled, scheduler) : []),
   ];
   const all = [
     ...(isOurs ? [exclusionOf(scheduled, scheduler), outageOf(scheduled, scheduler, assignedBy)] : []),
     ...withoutTargets(open, plan),
     ...problems,
-    ...(findNeeded ? unmetNeeds(needed, object.metadata.namespace ?? '', findNeeded) : []),
+    ...rejections.map((one) => ({ ...one, fix: podFix ?? one.fix })),
+    ...(findNeeded ? unmetNeeds(needed, namespace, findNeeded) : []),
   ];
   const isKnown = ({ missing, what, fix = '' }: StartProblem): boolean =>
     // A variable in a manifest is substituted before the object reaches a cluster.
@@ -143,7 +115,8 @@ export function nextRun(open: OpenSchedule, input: NextRunInput): NextRun {
 
 /** Why a schedule certainly makes no backup. */
 export function startObstacle(problems: StartProblems | undefined, schedule: ObjectKey): string | undefined {
-  return startProblemText(problems?.get(keyId(schedule))?.filter(isCertainProblem) ?? []) || undefined;
+  const certain = problems?.get(keyId(schedule))?.filter((one) => isCertainProblem(one) && !one.isPartial);
+  return startProblemText(certain ?? []) || undefined;
 }
 
 export function startFinding(problem: StartProblem): Finding {

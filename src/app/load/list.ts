@@ -85,3 +85,12 @@ export function objectsIn(listing: Listing): readonly KubeObject[] {
 export function hasGaps(listing: Listing): boolean {
   return listing.state === 'read' && Boolean(listing.incomplete?.size || listing.unreadable?.length);
 }
+
+/** With more namespaces than this, one cluster-wide list is cheaper. */
+export const MAX_NAMESPACES = 8;
+
+/** The options for an optional list that these schedules need. */
+export function inNamespacesOf(users: readonly { readonly namespace: string }[]): ListOptions {
+  const namespaces = [...new Set(users.map(({ namespace }) => namespace))];
+  return { optional: true, records: 'none', ...(namespaces.length <= MAX_NAMESPACES && { namespaces }) };
+}

@@ -3,6 +3,7 @@
 import type { NextRunInput, OpenSchedule, StartProblems } from '#analysis/next-run/next-run.ts';
 import { mayRun, nextRun, startFinding } from '#analysis/next-run/next-run.ts';
 import { schedulerFor } from '#analysis/next-run/scheduler.ts';
+import { admissionProblems } from '#api/pod-admission.ts';
 import { APPLICATION_GROUP, applicationGroup } from '#backups/reference.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
 import { isChart } from '#core/kind/backup-rules.ts';
@@ -14,7 +15,7 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
-import type { StartProblem } from '#core/run/start-problem.ts';
+import { isCertainProblem, type StartProblem } from '#core/run/start-problem.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { secretProviders } from '#operators/references/providers.ts';
 import { loadTemplatesFor } from './read-next-runs.ts';
@@ -80,6 +81,8 @@ export async function declaredNextRuns(
     referents: referentsOf(observed),
     live: { object: find, labelled },
     findNeeded: find,
+    // Defaults and exemptions may be outside the manifests.
+    admit: (...pod) => admissionProblems(...pod).filter(isCertainProblem),
     isAbsent: () => true,
   };
   const withEvidence = (problem: StartProblem, schedule: KubeObject): StartProblem | [] => {
@@ -100,7 +103,9 @@ export async function declaredNextRuns(
   return new Map(
     open.map((one) => {
       const { object } = one.schedule;
-      const problems = nextRun(one, input).problems.flatMap((problem) => withEvidence(problem, object));
+      // A manifest may be a patch, which has only some of the keys.
+      const found = nextRun(one, input).problems.filter(({ missingKey }) => missingKey === undefined);
+      const problems = found.flatMap((problem) => withEvidence(problem, object));
       return [keyId(keyOf(object)), problems];
     }),
   );

@@ -1,124 +1,156 @@
-/** Reads what `nextRun` asks for from a store. */
+/** Reads what the checks of the next runs ask for from a store. `status`, `coverage` and ticks share the result. */
 
+import { referenceChecker } from '#analysis/coverage/reference-problems.ts';
+import { type Lookup, unmetNeeds } from '#analysis/next-run/needs.ts';
 import type { NextRunInput, OpenSchedule, StartProblems } from '#analysis/next-run/next-run.ts';
 import { mayRun, nextRun, rehearsingDriver } from '#analysis/next-run/next-run.ts';
 import type { Scheduler } from '#analysis/next-run/scheduler.ts';
+import { admissionProblems } from '#api/pod-admission.ts';
+import { inNamespacesOf, listTypes } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
-import { referred } from '#app/tick/read-for-drivers.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
-import type { Driver, Live, LiveObject, LiveReference } from '#core/kind/driver.ts';
+import type { AnyEntry } from '#core/forecast/entries.ts';
+import type { Driver } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { objectsOf, typeId } from '#core/model/observed.ts';
+import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
-import { builtInResource } from '#core/object/built-in-resources.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
-import { mapLimited } from '#store/map-concurrently.ts';
-import type { Store } from '#store/port.ts';
+import { type LiveReader, liveReader } from './live-reader.ts';
 import { readScheduler } from './read-scheduler.ts';
 
-const AT_ONCE = 8;
+/** How far to follow a schedule: through the lists that were read, to the objects that it names, or to its Job. */
+export type CheckDepth = 'lists' | 'objects' | 'job';
 
 export interface NextRunOptions {
-  /** Set by a tick. Its account cannot get Secrets and the like, so it does not ask for them. */
+  /** Set by a tick. Its account cannot get Secrets, so it does not ask for them. */
   readonly ownScheduler?: Scheduler;
-  /** How far to follow a schedule: through the lists that were read, to its application, or to its Job (default). */
-  readonly depthOf?: (schedule: KubeObject) => 'lists' | 'application' | 'job';
+  /** Default: `job`. */
+  readonly depthOf?: (schedule: KubeObject) => CheckDepth;
+  /** Shares the reads of several calls. */
+  readonly reader?: LiveReader;
 }
 
 export interface NextRunReading {
   readonly problems: StartProblems;
+  /** The `keyId`s of the schedules that were checked in full. */
+  readonly complete: ReadonlySet<string>;
+  /** The lists of storage that were read for the checks. */
+  readonly storage: Observed;
   /** Names the kinds that could not be read. */
   readonly diagnostics: readonly Diagnostic[];
 }
 
-const CLUSTER_SCOPED = [
-  resourceType('scheduling.k8s.io', 'v1', 'PriorityClass', 'priorityclasses', { namespaced: false }),
-  resourceType('storage.k8s.io', 'v1', 'StorageClass', 'storageclasses', { namespaced: false }),
-];
-
-async function readObject(store: Store, reference: LiveReference): Promise<LiveObject> {
-  const type = CLUSTER_SCOPED.find((one) => typeId(one) === typeId(reference));
-  const found = await (type ? store.get(type, { ...reference, namespace: '' }) : store.find(reference));
-  // Every cluster has the built-in kinds, even if a proxy hides their discovery.
-  const isHidden = found.state === 'unserved' && builtInResource(reference.group, reference.kind);
-  return found.state === 'failed' || isHidden ? NO_LIVE_READS.object(reference) : found;
+function listStorage(session: Session, observed: Observed, entries: readonly AnyEntry[]): Promise<Observed> {
+  const wanted = entries.flatMap(({ kind, schedule }) => {
+    const unread = kind.backups?.storage?.types.filter((type) => !observed.has(typeId(type))) ?? [];
+    return unread.map((type) => ({ type, namespace: schedule.object.metadata.namespace ?? '' }));
+  });
+  const types = wanted.map(({ type }) => type);
+  return listTypes(session, types, (type) => inNamespacesOf(wanted.filter((one) => one.type === type)));
 }
 
-/** Collects the lookups of one pass, to read them before the next. */
-function liveReader(store: Store) {
-  const wanted: (readonly [id: string, read: () => Promise<unknown>])[] = [];
-  const unreadKinds = new Set<string>();
-  function deferred<Reference, Value>(
-    unread: (one: Reference) => Value,
-    read: (one: Reference) => Promise<Value>,
-  ) {
-    const known = new Map<string, Value>();
-    return (reference: Reference): Value => {
-      const id = JSON.stringify(reference);
-      if (!known.has(id)) wanted.push([id, async () => known.set(id, await read(reference))]);
-      return known.get(id) ?? unread(reference);
-    };
-  }
-  const live: Live = {
-    object: deferred(NO_LIVE_READS.object, async (one) => {
-      const found = await readObject(store, one);
-      if (found.state === 'failed') unreadKinds.add(one.kind);
-      return found;
-    }),
-    labelled: deferred(NO_LIVE_READS.labelled, async (one) => referred(await store.listLabelled(one), one)),
+/** Answers from the lists that were read, if they have the object's type and namespace. */
+function withListed(observed: Observed, otherwise: Lookup): Lookup {
+  const referents = referentsOf(observed);
+  return (reference) => {
+    if (!observed.has(typeId(reference))) return otherwise(reference);
+    const found = referents.find(typeForLookup(reference), reference.namespace, reference.name);
+    return found.state === 'unreadable' ? otherwise(reference) : found;
   };
-  const read = () => mapLimited([...new Map(wanted.splice(0)).values()], AT_ONCE, (one) => one());
-  return { live, read, wanted, unreadKinds };
+}
+
+function withoutSecrets(lookUp: Lookup): Lookup {
+  return (reference) => (reference.kind === 'Secret' ? NO_LIVE_READS.object : lookUp)(reference);
+}
+
+function unreadNotes({ unreadKinds }: LiveReader): readonly Diagnostic[] {
+  if (unreadKinds.size === 0) return [];
+  const kinds = [...unreadKinds].sort().join(', ');
+  const what = `the next runs were checked without the objects of these kinds, which could not be read: ${kinds}`;
+  return [{ code: 'EvidenceUnreadable', severity: 'note', what }];
 }
 
 export async function readNextRuns(
   session: Session,
-  { observed, settings }: Tick,
-  entries: readonly OpenSchedule[],
-  { ownScheduler, depthOf }: NextRunOptions = {},
+  { observed: given, settings }: Pick<Tick, 'observed' | 'settings'>,
+  entries: readonly AnyEntry[],
+  { ownScheduler, depthOf, reader = liveReader(session.store) }: NextRunOptions = {},
 ): Promise<NextRunReading> {
-  const { store, now, origin, ref } = session;
+  const { now, origin, ref } = session;
   const { drivers } = session.ports;
-  const problems = new Map<string, readonly StartProblem[]>();
-  let open = entries.filter((entry) => mayRun(entry, { drivers, settings }));
-  if (open.length === 0) return { problems, diagnostics: [] };
-  const reader = liveReader(store);
-  const input: NextRunInput = {
+  const isCluster = ref.kind === 'cluster';
+  const active = entries.filter(({ schedule }) => !schedule.suspended);
+  const storage = await listStorage(session, given, active);
+  const observed = new Map([...given, ...storage]);
+  const isOwn = (entry: AnyEntry): boolean => !!entry.decision && mayRun(entry, { drivers, settings });
+  const quick: NextRunInput = {
     ...{ observed, settings, now, drivers },
     referents: referentsOf(observed),
-    scheduler: ownScheduler ?? (await readScheduler(session)),
+    scheduler: ownScheduler ?? (entries.some(isOwn) ? await readScheduler(session) : {}),
     live: NO_LIVE_READS,
     // Files that have some classes or strategies are taken to have all.
     isAbsent: (key) =>
       origin === 'cluster'
         ? key.namespace !== '' || observed.has(typeId(key))
         : key.namespace === '' && objectsOf(observed, typeForLookup(key)).length > 0,
-    findNeeded: ref.kind === 'cluster' && !ownScheduler ? reader.live.object : undefined,
   };
-  const live = input.findNeeded ? reader.live : { ...NO_LIVE_READS, object: reader.live.object };
-  const withApplication = { ...input, live };
-  const inputs = { lists: input, application: withApplication, job: withApplication };
-  const depth = ({ schedule }: OpenSchedule) => depthOf?.(schedule.object) ?? 'job';
-  while (open.length > 0) {
-    open = open.filter((entry) => {
-      const asked = reader.wanted.length;
-      problems.set(keyId(keyOf(entry.schedule.object)), nextRun(entry, inputs[depth(entry)]).problems);
-      return reader.wanted.length > asked;
+  const findNeeded = withListed(
+    observed,
+    ownScheduler ? withoutSecrets(reader.live.object) : reader.live.object,
+  );
+  const findListed = origin === 'manifests' ? undefined : withListed(observed, NO_LIVE_READS.object);
+  const thorough: NextRunInput = isCluster
+    ? { ...quick, live: reader.live, findNeeded, admit: admissionProblems }
+    : { ...quick, live: { ...NO_LIVE_READS, object: reader.live.object } };
+  const inputs = { lists: quick, objects: thorough, job: thorough };
+  const checkReferences = referenceChecker(observed);
+
+  const problemsOf = (entry: AnyEntry, depth: CheckDepth): readonly StartProblem[] => {
+    const input = inputs[depth];
+    const { schedule } = entry;
+    const isPlanned = entry.decision && (input.findNeeded || isOwn(entry));
+    const planned = isPlanned ? nextRun(entry, input).problems : [];
+    // A rehearsal has followed all references of its schedule.
+    if (schedule.suspended || (entry.decision && rehearsingDriver(entry.kind, drivers))) return planned;
+    const lookUp = input.findNeeded ?? findListed;
+    const needs = entry.decision ? [] : (schedule.needs ?? []);
+    const referenced = checkReferences(entry, { lookUp, isQuick: depth === 'lists' });
+    // A certain problem already explains why the schedule has no target.
+    const isExplained = referenced.some(({ effect }) => effect === 'fails');
+    return [
+      ...planned.filter(({ isLikely }) => !(isExplained && isLikely)),
+      ...(lookUp ? unmetNeeds(needs, schedule.object.metadata.namespace ?? '', lookUp) : []),
+      ...referenced,
+    ];
+  };
+
+  const checks = entries
+    .filter((entry) => !entry.schedule.suspended || isOwn(entry))
+    .map((entry) => {
+      const { object } = entry.schedule;
+      return { entry, id: keyId(keyOf(object)), depth: depthOf?.(object) ?? 'job' };
+    });
+  const problems = new Map<string, readonly StartProblem[]>();
+  for (let open = checks; open.length > 0; ) {
+    open = open.filter(({ entry, id, depth }) => {
+      const asked = reader.pending();
+      problems.set(id, problemsOf(entry, depth));
+      return reader.pending() > asked;
     });
     await reader.read();
-    const rendered = open.filter((one) => depth(one) === 'job');
-    inputs.job = { ...withApplication, ...(await loadTemplatesFor(rendered, drivers)) };
+    const rendered = open.flatMap(({ entry, depth }) => (depth === 'job' && entry.decision ? entry : []));
+    inputs.job = { ...thorough, ...(await loadTemplatesFor(rendered, drivers)) };
   }
-  const kinds = input.findNeeded ? [...reader.unreadKinds].sort() : [];
-  const what = `the next runs were checked without the objects of these kinds, which could not be read: ${kinds.join(', ')}`;
+  const complete = reader.isExhausted() ? [] : checks.filter(({ depth }) => depth === 'job');
   return {
     problems,
-    diagnostics: kinds.length === 0 ? [] : [{ code: 'EvidenceUnreadable', severity: 'note', what }],
+    complete: new Set(complete.map(({ id }) => id)),
+    storage,
+    diagnostics: isCluster && !ownScheduler ? unreadNotes(reader) : [],
   };
 }
 

@@ -139,5 +139,7 @@ export async function readOwnScheduler({ store, config, origin }: Session): Prom
   const { lease, modes } = config;
   if (origin !== 'cluster' || lease === undefined) return {};
   const read = await store.get(CONFIG_MAP, keyIn(CONFIG_MAP, lease.namespace, lease.name));
-  return read.state === 'found' ? { modes, permissions: permissionsOf(read.object['data'] as Json) } : {};
+  return read.state === 'found'
+    ? { namespace: lease.namespace, modes, permissions: permissionsOf(read.object['data'] as Json) }
+    : {};
 }

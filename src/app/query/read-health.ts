@@ -1,10 +1,17 @@
-import { mayAwaitStaging, storageJudge } from '#analysis/coverage/storage-problems.ts';
 import { assessSchedule, type HealthInput, worstFirst } from '#analysis/health/assess.ts';
 import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
+import { mayAwaitStaging, withStagingProblem } from '#analysis/health/staging.ts';
 import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import { type EventIndex, indexEvents } from '#analysis/past/events.ts';
 import { POD } from '#api/resources.ts';
-import { listType, listTypes, objectsIn, type Reader } from '#app/load/list.ts';
+import {
+  inNamespacesOf,
+  listType,
+  listTypes,
+  MAX_NAMESPACES,
+  objectsIn,
+  type Reader,
+} from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import { type NextRunOptions, readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Evaluation, Tick } from '#app/tick/tick.ts';
@@ -14,6 +21,7 @@ import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { incompleteReason, type Listing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
+import { referentsOf } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -25,8 +33,6 @@ import type { ListOptions } from '#store/port.ts';
 import { type LogOptions, withLogs } from './read-logs.ts';
 
 const LISTS_AT_ONCE = 8;
-/** With more namespaces than this, one cluster-wide list is cheaper. */
-const MAX_NAMESPACES = 8;
 /** Label values per list request, limited to keep the URL short. */
 const VALUES_PER_LIST = 60;
 const LABEL_VALUE = /^\w([\w.-]{0,61}\w)?$/;
@@ -84,11 +90,6 @@ async function readUnnamedWorkloads(
   const types = wanted.map(({ type }) => type);
   const listed = await listTypes(reader, types, () => ({ ...inNamespacesOf(wanted), reduce }));
   return reduce([...listed.values()].flatMap(objectsIn));
-}
-
-function inNamespacesOf(users: readonly { readonly namespace: string }[]): ListOptions {
-  const namespaces = [...new Set(users.map(({ namespace }) => namespace))];
-  return { optional: true, records: 'none', ...(namespaces.length <= MAX_NAMESPACES && { namespaces }) };
 }
 
 function completeObjects(listing: Listing, namespace: string): readonly KubeObject[] | undefined {
@@ -206,7 +207,6 @@ export async function readHealth(
 ): Promise<HealthReadResult> {
   const { origin, history } = session;
   const entries = changeSet.schedules.flatMap(({ key }) => decidedEntry(tick.reconciliation, key) ?? []);
-  const { problems: startProblems, ...next } = await readNextRuns(session, tick, entries, options);
   const unread = new Map<string, string>();
   const onUnread = (what: string, listing: Listing): void => {
     if (listing.state === 'unreadable') unread.set(what, listing.fault?.reason ?? listing.reason);
@@ -215,12 +215,15 @@ export async function readHealth(
   for (const [id, listing] of runs) onUnread(id, listing);
   const hasAllRuns = unread.size === 0;
   const observed = new Map([...tick.observed, ...runs]);
+  const all = changeSet.schedules.flatMap(({ key }) => tick.reconciliation.entries.get(keyId(key)) ?? []);
+  const { problems: startProblems, ...next } = await readNextRuns(session, { ...tick, observed }, all, options);
   const input = {
     ...tick.reconciliation,
     ...options,
     changeSet,
     observed,
     startProblems,
+    fullyChecked: options.ownScheduler && next.complete,
     storedHistory: history?.get,
     isExcerpt: origin === 'manifests',
   };
@@ -239,8 +242,8 @@ export async function readHealth(
     assessSchedule(schedule, { ...input, evidence: { ...found, logTail } }),
   );
   const assessed = first.map(({ schedule, row }) => informed.results.get(schedule) ?? row);
-  const { rows, observed: storage } = await withStorageProblems(session, input, assessed);
-  for (const [id, listing] of storage) onUnread(id, listing);
+  const { rows, observed: staging } = await withStagingProblems(session, input, assessed);
+  for (const [id, listing] of [...next.storage, ...staging]) onUnread(id, listing);
   const diagnostics = [...unread].map(
     ([what, reason]): Diagnostic => ({
       code: 'EvidenceUnreadable',
@@ -253,30 +256,25 @@ export async function readHealth(
   return { rows: worstFirst(rows), hasAllRuns, startProblems, diagnostics };
 }
 
-/** Reads the storage of the backup schedules, and adds its problems to the rows. Also returns the new lists. */
-async function withStorageProblems(
+/** Reads the staging objects that runs may be waiting for, and adds their errors. Also returns the new lists. */
+async function withStagingProblems(
   reader: Reader,
-  { entries, observed = new Map(), changeSet: { now }, isExcerpt = false }: HealthInput,
+  { entries }: HealthInput,
   rows: readonly ScheduleHealth[],
 ): Promise<{ readonly rows: readonly ScheduleHealth[]; readonly observed: Observed }> {
-  const entryOf = ({ key, state }: ScheduleHealth) =>
-    state === 'suspended' ? undefined : entries.get(keyId(key));
-  const wanted = rows.flatMap((row) => {
-    const { types = [], staging } = entryOf(row)?.kind.backups?.storage ?? {};
-    return [...types, ...(staging && mayAwaitStaging(row) ? [staging.type] : [])]
-      .filter((type) => !observed.has(typeId(type)))
-      .map((type) => ({ type, namespace: row.key.namespace }));
+  const wanted = rows.filter(mayAwaitStaging).flatMap(({ key }) => {
+    const staging = entries.get(keyId(key))?.kind.backups?.storage?.staging;
+    return staging ? { type: staging.type, namespace: key.namespace } : [];
   });
-  const unread = wanted.map(({ type }) => type);
-  const listed = await listTypes(reader, unread, (type) =>
+  const types = wanted.map(({ type }) => type);
+  const observed = await listTypes(reader, types, (type) =>
     inNamespacesOf(wanted.filter((one) => one.type === type)),
   );
-  const judge = storageJudge({ observed: new Map([...observed, ...listed]), now, isExcerpt });
-  return {
-    rows: rows.map((row) => {
-      const entry = entryOf(row);
-      return entry ? judge(row, entry) : row;
-    }),
-    observed: listed,
+  if (observed.size === 0) return { rows, observed };
+  const referents = referentsOf(observed);
+  const explain = (row: ScheduleHealth): ScheduleHealth => {
+    const entry = entries.get(keyId(row.key));
+    return entry ? withStagingProblem(row, entry, referents) : row;
   };
+  return { rows: rows.map(explain), observed };
 }

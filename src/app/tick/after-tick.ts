@@ -1,7 +1,5 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { AppliedVerdict } from '#analysis/health/series-view.ts';
-import { mayRun, type OpenSchedule, rehearsingDriver } from '#analysis/next-run/next-run.ts';
-import { exclusionOf } from '#analysis/next-run/scheduler.ts';
 import { keyOfId } from '#analysis/notify/alerts.ts';
 import type { TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
@@ -10,22 +8,20 @@ import { type HistoryUpdates, saveHistory } from '#app/history/save-history.ts';
 import { copyHistory } from '#app/history/tenant-history.ts';
 import { NO_INPUT } from '#app/load/input.ts';
 import type { Session } from '#app/load/session.ts';
-import type { NextRunOptions } from '#app/next-run/read-next-runs.ts';
-import { readOwnScheduler } from '#app/next-run/read-scheduler.ts';
+import { planTickChecks } from '#app/next-run/tick-checks.ts';
 import type { NotifyRequest, NotifyResult } from '#app/notify/notify.ts';
 import { scheduleOnlyTickOptions } from '#app/query/find-schedule.ts';
 import { readHealth } from '#app/query/read-health.ts';
 import { decidedEntries, decidedEntry } from '#core/forecast/entries.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
 import { incompleteReason, objectsOf, typeId } from '#core/model/observed.ts';
-import { fnv1a64 } from '#core/object/hash.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
 import { type AfterTick, LATER_TICK } from './read-for-health.ts';
-import { findStillHealthy } from './still-healthy.ts';
+import { dependsOnlyOnRuns, findStillHealthy } from './still-healthy.ts';
 import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
 import type { TickResult } from './tick-result.ts';
 
@@ -190,47 +186,6 @@ function postponedNote(rows: readonly ScheduleHealth[]): readonly Diagnostic[] {
   return count === 0 ? [] : [{ code: 'BudgetExhausted', severity: 'warning', what }];
 }
 
-/** Every schedule's Job is rendered once in this many minutes. */
-const ROUND_MINUTES = 15;
-/** Few slots are due in this minute of a round. */
-const QUIET_MINUTE = 13;
-const JOBS_PER_TURN = 50;
-/** Up to this many applications are read in every tick. */
-const FEW_APPLICATIONS = 10;
-
-/** Limits what a tick spends on checking the next runs. */
-async function nextRunChecks(
-  session: Session,
-  { reconciliation }: TickResult,
-): Promise<NextRunOptions & { readonly isExcluded: (entry: OpenSchedule) => boolean }> {
-  const { history, now, settings } = session;
-  const { drivers } = session.ports;
-  const isOwn = (entry: OpenSchedule): boolean => mayRun(entry, { drivers, settings });
-  const entries = decidedEntries(reconciliation);
-  const ownScheduler = entries.some(isOwn) ? await readOwnScheduler(session) : {};
-  const applications = entries.filter(({ kind }) => rehearsingDriver(kind, drivers)).length;
-  // Few Plans share one turn, so that the other ticks do not load the template language.
-  const turns = Math.ceil(applications / JOBS_PER_TURN);
-  const isTurn = (id: string): boolean =>
-    ((Number.parseInt(fnv1a64(id).slice(-4), 16) % turns) + Math.floor(now / 60)) % ROUND_MINUTES ===
-    QUIET_MINUTE;
-  return {
-    ownScheduler,
-    isExcluded: (entry) =>
-      !!ownScheduler.permissions &&
-      !!exclusionOf({ kind: entry.kind, object: entry.schedule.object }, ownScheduler) &&
-      isOwn(entry),
-    depthOf: (schedule) => {
-      if (applications === 0) return 'lists';
-      const id = keyId(keyOf(schedule));
-      const stored = history?.get(id, schedule.metadata.uid);
-      // A new or unhealthy schedule is checked in full, so that an alert ends only when its cause does.
-      if (!(stored?.version || stored?.unknownSince) || isTurn(id)) return 'job';
-      return applications <= FEW_APPLICATIONS ? 'application' : 'lists';
-    },
-  };
-}
-
 /** Reads the health for a tick's metrics, notifications and run history. A list that cannot be read is only a warning. */
 async function healthAfterTick(
   session: Session,
@@ -244,7 +199,7 @@ async function healthAfterTick(
   const forecasts = session.origin === 'cluster' && !shard?.index ? session.forecastKinds : [];
   const { history } = session;
   const startsHistory = history?.pages !== undefined;
-  const checks = await nextRunChecks(session, result);
+  const checks = await planTickChecks(session, decidedEntries(result.reconciliation), dependsOnlyOnRuns);
   let healthy: ReturnType<typeof findStillHealthy> = new Map();
   const tick = await decideTick(session.store, {
     ...session,
@@ -253,16 +208,17 @@ async function healthAfterTick(
     afterTick: { finishedRuns: finishedRunsOf(result), isShortOfTime },
     skip: (observed) => {
       if (history && session.origin === 'cluster')
-        healthy = findStillHealthy(result, history, observed, checks.isExcluded);
+        healthy = findStillHealthy(result, history, observed, checks.hasProblem);
       return healthy;
     },
   });
   const changeSet = wholeChangeSet(tick, NO_INPUT);
   const applied = appliedVerdicts(result);
+  const options = checks.optionsFor([...tick.reconciliation.entries.values()]);
   // A node that does not answer must leave time for the rest of the reading.
   const logOptions = { isConfigured: true, leftMs: () => readingMs() / 2 };
   const logs = session.config.telemetry?.podLogs ? logOptions : undefined;
-  const reading = await readHealth(session, tick, changeSet, { startsHistory, applied, logs, ...checks });
+  const reading = await readHealth(session, tick, changeSet, { startsHistory, applied, logs, ...options });
   const warnings = [
     ...changeSet.diagnostics
       .filter(({ code }) => code === 'ListUnreadable' || code === 'ForecastUnreadable')

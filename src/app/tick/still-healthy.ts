@@ -23,6 +23,11 @@ function runlessTest(
     listing.state === 'read' && !incompleteReason(listing, namespace) && !keys.some((key) => used.has(key));
 }
 
+/** Whether the health of the kind needs no list but that of its runs. */
+export function dependsOnlyOnRuns({ referents, healthTypes, backups }: ScheduleKind): boolean {
+  return referents.length === 0 && !healthTypes && !backups?.storage;
+}
+
 /**
  * Finds the schedules that an earlier tick judged healthy, that are unchanged and not due, and of which no run was
  * read. Kinds whose health depends on other objects are left out.
@@ -32,18 +37,18 @@ export function findStillHealthy(
   { reconciliation }: TickResult,
   history: StoredHistory,
   observed: Observed,
-  isExcluded: (entry: OpenSchedule) => boolean,
+  hasProblem: (entry: OpenSchedule) => boolean,
 ): ReadonlyMap<KubeObject, ScheduleHealth> {
   const rows = new Map<KubeObject, ScheduleHealth>();
   for (const [kind, entries] of Map.groupBy(decidedEntries(reconciliation), (entry) => entry.kind)) {
-    if (kind.referents.length > 0 || kind.healthTypes || kind.backups?.storage) continue;
+    if (!dependsOnlyOnRuns(kind)) continue;
     const isRunless = runlessTest(kind, observed);
     const current = new Map(
       objectsOf(observed, kind.resource).map(({ object }) => [object.metadata.uid, object]),
     );
     for (const { schedule, decision } of entries) {
       const object = current.get(schedule.object.metadata.uid);
-      if (object === undefined || decision.state !== 'waiting' || isExcluded({ kind, schedule })) continue;
+      if (object === undefined || decision.state !== 'waiting' || hasProblem({ kind, schedule })) continue;
       const key = keyOf(object);
       const stored = history.get(keyId(key), object.metadata.uid);
       const { next } = decision;

@@ -59,3 +59,15 @@ export function editedAt(
     .map(({ time }) => timeOf(readTimeValue(time)));
   return latestOf(times.filter((at) => at !== undefined && at <= now));
 }
+
+/**
+ * The last time at which anything but the status was written, as far as the object records it.
+ * @param label if set, only the writers of this label count
+ */
+export function lastWrittenAt({ metadata }: KubeObject, label?: string): Instant | undefined {
+  const counts = ({ subresource, fieldsV1 }: ManagedFieldsEntry): boolean =>
+    !subresource && (!label || valueAt(fieldsV1, ['f:metadata', 'f:labels', `f:${label}`]) !== undefined);
+  const writes = (metadata.managedFields ?? []).filter(counts);
+  const times = [metadata.creationTimestamp, ...writes.map(({ time }) => time)];
+  return latestOf(times.map((time) => timeOf(readTimeValue(time))));
+}

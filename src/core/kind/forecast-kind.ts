@@ -3,6 +3,7 @@ import type { TimingSource } from '#core/model/timing-source.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PodSelector, Run } from '#core/run/phase.ts';
+import type { Need } from '#core/run/start-problem.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { BaseKind, BaseSchedule } from './kind.ts';
 import type { EditTimer } from './kind-rules.ts';
@@ -111,6 +112,8 @@ export interface ForecastSchedule extends Omit<BaseSchedule, 'timing'> {
   /** Set if the status reports a warning about a successful run. */
   readonly warning?: StatusMessage | undefined;
   readonly gaps?: GapCheck;
+  /** The objects that its runs need, besides the references of a backup. */
+  readonly needs?: readonly Need[];
   /** The operator may skip slots by a rule that Minutehand does not evaluate. */
   readonly conditional?: boolean;
   /** An object whose own triggers this schedule overrides. */

@@ -1,5 +1,6 @@
 import { readPath } from '#operators/forecast/paths.ts';
 import type { ForecastRecord } from '#operators/forecast/record.ts';
+import { workflowNeeds } from './argo.ts';
 import { CLOUD_NATIVE_PG_BACKUP } from './backups/cloud-native-pg.ts';
 import { K8UP_BACKUP } from './backups/k8up.ts';
 import { LONGHORN_BACKUP } from './backups/longhorn.ts';
@@ -100,6 +101,7 @@ export const FORECAST_RECORDS: readonly ForecastRecord[] = [
     refine: (schedule) => ({
       ...schedule,
       conditional: readPath(schedule.object, 'spec.when') !== undefined,
+      needs: workflowNeeds(schedule.object),
     }),
   },
   {

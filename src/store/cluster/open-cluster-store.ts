@@ -69,6 +69,8 @@ export interface ClusterStore extends Store {
 /** The default timeout of one request. */
 const TIMEOUT_MS = 10_000;
 const RETRY_BUDGET_MS = 20_000;
+/** A type that is not served is not asked for again for this long, which covers one tick. */
+const ABSENCE_MS = 60_000;
 
 function pause(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
@@ -161,13 +163,21 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
     statusSchemas: new Map(),
   };
   const common = { server: connection.server, onLargeList, lastResort };
-  const list: Store['list'] = async (type, narrowing) => {
+  const ask: Store['list'] = async (type, narrowing) => {
     const listing = await listType(client, { ...common, type, reach, narrowing });
     if (listing.state !== 'unreadable' || listing.fault?.denied !== true) return listing;
     const isAbsent = narrowing?.optional
       ? await isTypeAbsent(session, type)
       : options.contextFallback === true && (await isGroupAbsent(session, type));
     return isAbsent ? { state: 'absent' } : listing;
+  };
+  const absentSince = new Map<string, number>();
+  const list: Store['list'] = async (type, narrowing) => {
+    const since = absentSince.get(typeId(type));
+    if (since !== undefined && clock() - since < ABSENCE_MS) return { state: 'absent' };
+    const listing = await ask(type, narrowing);
+    if (listing.state === 'absent') absentSince.set(typeId(type), clock());
+    return listing;
   };
   return {
     description: connection.description,

@@ -86,7 +86,7 @@ test.each([
     const conditions = [{ type: 'ContinuousArchiving', status: 'False', lastTransitionTime: time(since) }];
     const objects = [
       ...postgres({ phase: 'completed' }, { method }),
-      object(CNPG, 'Cluster', { status: { conditions } }),
+      object(CNPG, 'Cluster', { spec: { backup: { [method]: {} } }, status: { conditions } }),
     ];
     expect(await healthAt('10:00', objects)).toMatchObject({ reason });
   },

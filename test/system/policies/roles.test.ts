@@ -65,9 +65,10 @@ const OPTIONAL = KINDS.filter(({ rules }) => rules.writer === 'observe');
 const MANAGED = KINDS.filter(({ rules }) => rules.writer === 'manage');
 
 describe('the RBAC roles', () => {
-  test('are the nine expected ClusterRoles', () => {
+  test('are the ten expected ClusterRoles', () => {
     expect([...ROLES.values()].map((one) => objectAt(one, 'metadata')['name'])).toEqual([
       'minutehand-applications',
+      'minutehand-config-maps',
       'minutehand-coverage',
       'minutehand-cron-jobs',
       'minutehand-handover',
@@ -100,6 +101,22 @@ describe('the RBAC roles', () => {
       'barmancloud.cnpg.io': ['objectstores'],
       'snapshot.storage.k8s.io': ['volumesnapshots'],
     }).flatMap(([group, plurals]) => plurals.map((plural) => `list ${group}/${plural}`));
+    const NEXT_RUN_READS = [
+      'get /namespaces',
+      'get /serviceaccounts',
+      'get argoproj.io/clusterworkflowtemplates',
+      'get argoproj.io/workflowtemplates',
+      'get etcd-operator.cozystack.io/etcdclusters',
+      'get node.k8s.io/runtimeclasses',
+      'get scheduling.k8s.io/priorityclasses',
+      'get snapshot.storage.k8s.io/volumesnapshotclasses',
+      'get storage.k8s.io/storageclasses',
+      'get velero.io/volumesnapshotlocations',
+      'list /limitranges',
+      'list /resourcequotas',
+      'list networking.k8s.io/networkpolicies',
+    ];
+    expect(rightsOf('config-maps')).toEqual(['get /configmaps']);
     expect(sorted(rightsOf('read'))).toEqual(
       sorted([
         ...LISTS,
@@ -107,6 +124,7 @@ describe('the RBAC roles', () => {
         ...runs,
         right('list', POD),
         right('list', SERVICE),
+        ...NEXT_RUN_READS,
         'list coordination.k8s.io/leases',
       ]),
     );

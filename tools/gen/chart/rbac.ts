@@ -6,6 +6,9 @@ import { objectAt, objects, policyFiles, texts } from '#test/system/policies/rea
 export const KIND_SETTINGS = ['etcdDefragPolicy', 'snapshotSchedule', 'backupPlan', 'cronJob'];
 export const MODE_SETTINGS = [...KIND_SETTINGS, 'jobDriver', 'managedJobs'];
 
+/** Of the resources without a bundled CRD. A RoleBinding can grant `get` on its own namespace. */
+const CLUSTER_SCOPED = /^(priority|runtime|storage|volumesnapshot)classes$|^clusterworkflowtemplates$/;
+
 /** The settings that use each "GROUP RESOURCE VERB" of minutehand-reconcile. The first match applies. */
 const USERS: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^etcd-operator\./, ['etcdDefragPolicy']],
@@ -37,6 +40,7 @@ function modesFor(role: unknown, permission: string): readonly string[] {
     'minutehand-managed-jobs': modes('managedJobs'),
     'minutehand-plan': [],
     'minutehand-coverage': [],
+    'minutehand-config-maps': ['health=true'],
     // The chart grants Leases only in its own namespace.
     'minutehand-read': permission.includes(' leases ') ? [] : ['health=true'],
   }[String(role)];
@@ -66,6 +70,7 @@ export function chartRbac(): object {
       verbs: verbs.filter((verb) => modes(verb) === when),
       scope:
         crd?.['scope'] ??
+        (CLUSTER_SCOPED.test(resource) ? 'Cluster' : undefined) ??
         (isWorkload(
           role,
           group,

@@ -5,6 +5,7 @@ import { engineOf, STANDARD_PORTS } from '#backups/target/engine.ts';
 import { isHeadless, podLabels, reachOf, servicePorts, serviceSelector } from '#backups/target/routes.ts';
 import type { Connection, TargetSource } from '#backups/target/target.ts';
 import type { Live } from '#core/kind/driver.ts';
+import { lastWrittenAt } from '#core/kind/edited-at.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
@@ -12,6 +13,7 @@ import { resourceType } from '#core/object/resource.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 import { listed } from '#core/text/plural.ts';
+import { latestOf } from '#core/time/instant.ts';
 import type { StartableOrder } from '#drivers/job/start.ts';
 import { ANNOTATION, NAME_THE_SERVICE, usesScripts } from './script-rules.ts';
 
@@ -38,14 +40,19 @@ function selectorDoubt(
     selecting.length > 0
       ? `unless it is a proxy, set ${ANNOTATION}service to one that does: ${namesOf(selecting)}`
       : `unless it is a proxy, correct its selector or ${ANNOTATION}service`;
-  return { effect: 'doubt', what, fix };
+  return { effect: 'doubt', isLikely: true, what, fix };
 }
 
 function portDoubt(service: KubeObject, port: number): StartProblem | undefined {
   const ports = servicePorts(service);
   if (ports.length === 0 || ports.includes(port) || isHeadless(service)) return undefined;
   const fix = `unless the Secret has the port, set ${ANNOTATION}port to ${ports.join(' or ')}`;
-  return { effect: 'doubt', what: `Service ${service.metadata.name} has no port ${port}`, fix };
+  return {
+    effect: 'doubt',
+    isLikely: true,
+    what: `Service ${service.metadata.name} has no port ${port}`,
+    fix,
+  };
 }
 
 function addressDoubt(
@@ -55,13 +62,19 @@ function addressDoubt(
 ): StartProblem | undefined {
   if (address.candidates) {
     const what = `the Services ${listed(address.candidates, 8)} select the pods of ${application.kind} ${application.metadata.name}, but may lead to different servers`;
-    return { effect: 'doubt', what, fix: `unless the Secret has the host, ${NAME_THE_SERVICE}` };
+    return {
+      effect: 'doubt',
+      isLikely: true,
+      what,
+      fix: `unless the Secret has the host, ${NAME_THE_SERVICE}`,
+    };
   }
   const name = parameters['service'] || address.service;
   const service = services.find(({ metadata }) => metadata.name === name);
   if (service === undefined) return undefined;
   const port = Number(parameters['port'] || address.port || STANDARD_PORTS[protocol]);
-  return selectorDoubt(service, application, services) ?? portDoubt(service, port);
+  const doubt = selectorDoubt(service, application, services) ?? portDoubt(service, port);
+  return doubt && { ...doubt, since: lastWrittenAt(service), editedAt: lastWrittenAt(application) };
 }
 
 function selects(holder: Json | undefined, workload: KubeObject): boolean {
@@ -86,6 +99,8 @@ function policyDoubt(
     return undefined;
   return {
     effect: 'doubt',
+    isLikely: true,
+    since: latestOf(isolating.map((one) => lastWrittenAt(one))),
     what: `NetworkPolicy ${isolating[0].metadata.name} blocks the backup's connection to the server`,
     fix: `add an ${field} rule; the chart's value backups.pods.labels labels the backup's pods`,
   };

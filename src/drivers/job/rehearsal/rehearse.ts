@@ -2,7 +2,6 @@
 
 import { pathText } from '#api/issue.ts';
 import { checkJobSpec } from '#api/job-template.ts';
-import { exceededLimit } from '#api/namespace-limits.ts';
 import {
   BackupJobSpec,
   mistypedParameters,
@@ -12,23 +11,22 @@ import {
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import { connectionOf } from '#backups/target/target.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
-import type { Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
+import type { OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY, PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
 import type { Rehearsal, StartProblem } from '#core/run/start-problem.ts';
 import { nearestOfSameVersion } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
-import { containersOf } from '#drivers/job/pod-settings.ts';
 import { applicationReference, planStart, type StartableOrder } from '#drivers/job/start.ts';
 import { targetSourceOf } from '#drivers/job/target-reads.ts';
 import { networkDoubts } from './network.ts';
 import { BAD_PARAMETER, scriptNeeds, scriptProblems } from './script-rules.ts';
 
+const POD_FIX = "the chart's value backups.pods has the settings of the pod";
 const SAMPLE_UID = '00000000-0000-4000-8000-000000000000';
 
 /** Today's Jobs, Backups and restores will be different ones at the slot. */
@@ -58,14 +56,11 @@ function problemsOf({ state, detail = state }: OrderPlan, more: Partial<StartPro
   return state === 'unreadable' || state === 'started' ? [] : [{ effect: 'fails', what: detail, ...more }];
 }
 
-function rejectionsOf({ metadata, spec }: KubeObject, live: Live): readonly StartProblem[] {
+function rejectionsOf({ spec }: KubeObject): readonly StartProblem[] {
   const [issue] = checkJobSpec(spec, ['spec'], {});
-  const what = issue
-    ? `its Job would be rejected: ${pathText(issue.path)}: ${issue.message}`
-    : exceededLimit(containersOf(memberAt(spec, 'template') ?? null), metadata.namespace ?? '', live);
-  return what
-    ? [{ effect: 'fails', what, fix: "the chart's value backups.pods has the settings of the pod" }]
-    : [];
+  if (issue === undefined) return [];
+  const what = `its Job would be rejected: ${pathText(issue.path)}: ${issue.message}`;
+  return [{ effect: 'fails', what, fix: POD_FIX }];
 }
 
 function misplacedSettings({ kind, metadata }: KubeObject): readonly StartProblem[] {
@@ -99,7 +94,7 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     ...scriptProblems(start, application),
     ...(isUnknown ? [] : problemsOf(work, application ? {} : absent)),
   ];
-  if (job && problems.length === 0) problems.push(...rejectionsOf(job, input.live));
+  if (job && problems.length === 0) problems.push(...rejectionsOf(job));
   if (application === undefined) return { job, problems, needs: [] };
   const target = targetSourceOf(start, application, input.live);
   const connection = connectionOf(target);
@@ -126,7 +121,7 @@ export function rehearseBackup(object: KubeObject, given: OrderInput): Rehearsal
   );
   const found = referents.find(BACKUP_CLASS, '', spec.backupClassName);
   const assignedBy = found.state === 'found' ? found.object : undefined;
-  if (work.state === 'startable') return { ...rehearseStart(work, input), assignedBy };
+  if (work.state === 'startable') return { ...rehearseStart(work, input), podFix: POD_FIX, assignedBy };
   if (work.state === 'hasJob' || work.state === 'foreign') return undefined;
   const entry = resolveBackupClass(found, spec.applicationRef);
   const path = ['spec', 'backupClassName'];

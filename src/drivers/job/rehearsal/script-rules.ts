@@ -22,6 +22,7 @@ export const BAD_PARAMETER = {
   path: ['metadata', 'annotations'],
 } as const;
 
+const HIBERNATION = 'cnpg.io/hibernation';
 const OBJECT_NAME = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;
 const SYNTAX: Readonly<Record<string, readonly [RegExp, string]>> = {
   service: [/^[-a-z0-9]+$/, 'the name of a Service in this namespace, without a domain or a port'],
@@ -69,6 +70,15 @@ function fileProblems(
   return [{ ...BAD_PARAMETER, effect: 'doubt', what, fix: `did you mean ${path.slice(mount.length)}?` }];
 }
 
+/** An autoscaler may start the server again before the slot, so this is only a doubt. */
+function stoppedServer(application: KubeObject): readonly StartProblem[] {
+  const { kind, metadata, spec } = application;
+  const isHibernated = metadata.annotations?.[HIBERNATION] === 'on';
+  if (!isHibernated && memberAt(spec, 'replicas') !== 0) return [];
+  const what = `${kind} ${metadata.name} ${isHibernated ? 'is hibernated' : 'has 0 replicas'}`;
+  return [{ effect: 'doubt', isLikely: true, what }];
+}
+
 export function scriptProblems(
   start: StartableOrder,
   application: KubeObject | undefined,
@@ -84,12 +94,7 @@ export function scriptProblems(
   if (!isShipped || engine === undefined) return problems;
   if (engine === 'sqlite') return [...problems, ...fileProblems(parameters, application)];
   if (application === undefined) return problems;
-  if (memberAt(application.spec, 'replicas') === 0)
-    problems.push({
-      effect: 'doubt',
-      what: `${application.kind} ${application.metadata.name} has 0 replicas`,
-    });
-  return [...problems, ...imageProblems(start, engine, application)];
+  return [...problems, ...stoppedServer(application), ...imageProblems(start, engine, application)];
 }
 
 /** The Secrets of which one must exist. Empty if the workload itself has a login, or if none is needed. */
@@ -147,6 +152,7 @@ export function scriptNeeds(
       kind: 'Service',
       names,
       effect: 'doubt',
+      isLikely: true,
       fix: `unless the Secret has the host, ${NAME_THE_SERVICE}`,
     });
   }

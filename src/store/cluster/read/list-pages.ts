@@ -67,7 +67,7 @@ const NOT_AN_API_SERVER: PagedListResult = {
 };
 
 /** If a built-in type is not served, the address is not an API server. */
-function isBuiltIn({ group }: ResourceType): boolean {
+export function isBuiltIn({ group }: ResourceType): boolean {
   // Volume snapshots are CRDs, despite their group.
   return !group.includes('.') || (group.endsWith('.k8s.io') && group !== 'snapshot.storage.k8s.io');
 }

@@ -14,7 +14,7 @@ import type { NamespaceScope } from '#store/cluster/http/session.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
 import { clusterListForbiddenError, deniedIn, noResponseError } from './list-errors.ts';
-import { listPages, type PagedListRequest, type PagedListResult } from './list-pages.ts';
+import { isBuiltIn, listPages, type PagedListRequest, type PagedListResult } from './list-pages.ts';
 
 function readOf(objects: readonly KubeObject[], scope?: ListingScope): Extract<Listing, { state: 'read' }> {
   const sourced = objects.map((object) => ({ object })).sort(compareSources);
@@ -70,7 +70,10 @@ function pagesRequest(request: PartRequest, namespace: string): PagedListRequest
   return { ...narrowing, type, namespace, labels, without, allowance, onLargeList };
 }
 
-/** Lists one namespace first, to learn whether the server supports the field selector and how long the lists are. */
+/**
+ * Lists one namespace first, to learn whether the server has the type, whether it supports the field selector, and
+ * how long the lists are.
+ */
 async function listEach(
   client: ApiClient,
   request: PartRequest,
@@ -80,9 +83,12 @@ async function listEach(
     listPages(client, pagesRequest(asked, namespace));
   const [first, ...others] = namespaces;
   const atOnce = request.narrowing?.reduce ? LONG_LISTS_AT_ONCE : LISTS_AT_ONCE;
-  if (first === undefined || (request.without ?? request.allowance) === undefined)
+  const isPlain = (request.without ?? request.allowance) === undefined;
+  if (first === undefined || (isPlain && isBuiltIn(request.type)))
     return mapLimited(namespaces, atOnce, list(request));
   const pages = await list(request)(first);
+  if (pages.state === 'absent') return namespaces.map(() => pages);
+  if (isPlain) return [pages, ...(await mapLimited(others, atOnce, list(request)))];
   const isRejected = pages.state === 'read' && pages.without === undefined;
   const asked = isRejected ? { ...request, without: undefined } : request;
   const expected = pages.state === 'read' ? pages.objects.length * others.length : 0;

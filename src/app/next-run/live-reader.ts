@@ -1,0 +1,120 @@
+/** Collects the lookups of one pass over the schedules, and reads each of them once before the next pass. */
+
+import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
+import { referred } from '#app/tick/read-for-drivers.ts';
+import { SERVICE } from '#backups/target/address.ts';
+import type { LabelledReference, Live, LiveObject, LiveReference } from '#core/kind/driver.ts';
+import { typeId } from '#core/model/observed.ts';
+import type { ReferentList } from '#core/model/referents.ts';
+import { builtInResource } from '#core/object/built-in-resources.ts';
+import { memoized } from '#core/object/memoized.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { asObject } from '#core/object/value-at.ts';
+import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { Store } from '#store/port.ts';
+
+const AT_ONCE = 8;
+
+function clusterScoped(group: string, version: string, kind: string, plural: string): ResourceType {
+  return resourceType(group, version, kind, plural, { namespaced: false });
+}
+
+const NAMESPACE = clusterScoped('', 'v1', 'Namespace', 'namespaces');
+/** `Store.find` stays within a namespace, so these are read by their type. */
+const CLUSTER_SCOPED = [
+  NAMESPACE,
+  clusterScoped('scheduling.k8s.io', 'v1', 'PriorityClass', 'priorityclasses'),
+  clusterScoped('node.k8s.io', 'v1', 'RuntimeClass', 'runtimeclasses'),
+  clusterScoped('storage.k8s.io', 'v1', 'StorageClass', 'storageclasses'),
+  clusterScoped('snapshot.storage.k8s.io', 'v1', 'VolumeSnapshotClass', 'volumesnapshotclasses'),
+  clusterScoped('argoproj.io', 'v1alpha1', 'ClusterWorkflowTemplate', 'clusterworkflowtemplates'),
+];
+/** The roles allow only lists of these, and one list serves all schedules of a namespace. */
+const LISTED = [PERSISTENT_VOLUME_CLAIM, SERVICE];
+
+export interface LiveReader {
+  /** Answers from what has been read, and notes the rest. */
+  readonly live: Live;
+  /** The number of lookups that `read` has yet to make. */
+  readonly pending: () => number;
+  readonly read: () => Promise<void>;
+  /** The kinds of the needed objects that could not be read. */
+  readonly unreadKinds: ReadonlySet<string>;
+  /** Whether the limit has left lookups unread. */
+  readonly isExhausted: () => boolean;
+}
+
+/** Drops the values of a ConfigMap, and all of a Secret that a server sends beyond its metadata. */
+function withoutValues(object: KubeObject): KubeObject {
+  const { apiVersion, kind, metadata } = object;
+  if (apiVersion !== 'v1') return object;
+  if (kind === 'Secret') return { apiVersion, kind, metadata };
+  if (kind !== 'ConfigMap') return object;
+  const keys = [object['data'], object['binaryData']].flatMap((one) => Object.keys(asObject(one as Json)));
+  return { apiVersion, kind, metadata, data: Object.fromEntries(keys.map((key) => [key, ''])) };
+}
+
+type List = (reference: LabelledReference) => Promise<ReferentList>;
+
+async function readObject(store: Store, list: List, reference: LiveReference): Promise<LiveObject> {
+  const { group, kind, namespace, name } = reference;
+  const isWanted = (type: ResourceType): boolean => typeId(type) === typeId(reference);
+  const listed = LISTED.find(isWanted);
+  const all = listed && (await list({ type: listed, namespace, labels: {} }));
+  if (all?.state === 'read') {
+    const object = all.objects.find(({ metadata }) => metadata.name === name);
+    return object ? { state: 'found', object } : { state: 'missing' };
+  }
+  const type = CLUSTER_SCOPED.find(isWanted);
+  const found = await (type ? store.get(type, { ...reference, namespace: '' }) : store.find(reference));
+  if (found.state === 'found') return { state: 'found', object: withoutValues(found.object) };
+  // Every cluster has the built-in kinds, even if a proxy hides their discovery.
+  const isHidden = found.state === 'unserved' && builtInResource(group, kind);
+  return found.state === 'failed' || isHidden ? NO_LIVE_READS.object(reference) : found;
+}
+
+/** @param limit the number of lookups after which the rest count as unreadable */
+export function liveReader(store: Store, limit = Number.POSITIVE_INFINITY): LiveReader {
+  const wanted: (readonly [id: string, read: () => Promise<unknown>])[] = [];
+  const unreadKinds = new Set<string>();
+  let left = limit;
+  function deferred<Reference, Value>(
+    idOf: (one: Reference) => string,
+    unread: (one: Reference) => Value,
+    read: (one: Reference) => Promise<Value>,
+  ): (one: Reference) => Value {
+    const known = new Map<string, Value>();
+    return (reference) => {
+      const id = idOf(reference);
+      const value = known.get(id);
+      if (value !== undefined) return value;
+      if (left >= 0) wanted.push([id, async () => known.set(id, await read(reference))]);
+      return unread(reference);
+    };
+  }
+  const listId = ({ type, namespace, labels }: LabelledReference): string =>
+    `list ${typeId(type)} ${namespace} ${JSON.stringify(labels)}`;
+  const lists = new Map<string, Promise<ReferentList>>();
+  const list: List = (one) =>
+    memoized(lists, listId(one), async () => referred(await store.listLabelled(one), one));
+  const objectId = (one: LiveReference): string =>
+    `${typeId(one)} ${one.namespace}/${one.name} ${one.isMetadataOnly === true}`;
+  const live: Live = {
+    object: deferred(objectId, NO_LIVE_READS.object, async (one) => {
+      const found = await readObject(store, list, one);
+      // A namespace only adds a rule, as a quota does. No run names it.
+      if (found.state === 'failed' && one.kind !== NAMESPACE.kind) unreadKinds.add(one.kind);
+      return found;
+    }),
+    labelled: deferred(listId, NO_LIVE_READS.labelled, list),
+  };
+  const read = async (): Promise<void> => {
+    const all = [...new Map(wanted.splice(0)).values()];
+    const allowed = all.slice(0, Math.max(0, left));
+    left -= all.length;
+    await mapLimited(allowed, AT_ONCE, (one) => one());
+  };
+  return { live, pending: () => wanted.length, read, unreadKinds, isExhausted: () => left < 0 };
+}
