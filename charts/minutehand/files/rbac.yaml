@@ -17,6 +17,15 @@ rules:
     when:
       - jobDriver=manage
   - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - get
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
       - batch
     resources:
       - cronjobs
@@ -413,6 +422,123 @@ rules:
       - events
     verbs:
       - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - ""
+    resources:
+      - namespaces
+    verbs:
+      - get
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - ""
+    resources:
+      - serviceaccounts
+    verbs:
+      - get
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - ""
+    resources:
+      - limitranges
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - ""
+    resources:
+      - resourcequotas
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - networking.k8s.io
+    resources:
+      - networkpolicies
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - scheduling.k8s.io
+    resources:
+      - priorityclasses
+    verbs:
+      - get
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - node.k8s.io
+    resources:
+      - runtimeclasses
+    verbs:
+      - get
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - storage.k8s.io
+    resources:
+      - storageclasses
+    verbs:
+      - get
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - snapshot.storage.k8s.io
+    resources:
+      - volumesnapshotclasses
+    verbs:
+      - get
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - etcd-operator.cozystack.io
+    resources:
+      - etcdclusters
+    verbs:
+      - get
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - argoproj.io
+    resources:
+      - clusterworkflowtemplates
+    verbs:
+      - get
+    scope: Cluster
+    when:
+      - health=true
+  - apiGroups:
+      - argoproj.io
+    resources:
+      - workflowtemplates
+    verbs:
+      - get
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
+      - velero.io
+    resources:
+      - volumesnapshotlocations
+    verbs:
+      - get
     scope: Namespaced
     when:
       - health=true
