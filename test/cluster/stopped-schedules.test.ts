@@ -72,7 +72,8 @@ function define() {
 
     await send('delete --wait=false', objects('before'));
     await send('apply', [...objects('after'), ...ALL.map(([name, { level }]) => namespaceOf(name, level))]);
-    for (let minute = 1; minute <= 15; minute++) await tick(minute);
+    // One tick of each quarter of an hour checks these schedules.
+    await tick(15 - ((START + 2) % 15));
     const sent = received.map(({ body }) => String(body)).join();
     const { stdout } = await runInProcess([
       'status',

@@ -106,6 +106,7 @@ async function plantOutages(): Promise<void> {
     conditions: [condition(ENDED, 'Unavailable', 'True', 'Unavailable', 'cannot mount')],
   });
 
+  await plant('staging', claim(), BOUND);
   const owned = await plant('staging', volsync(), { lastSyncStartTime: STARTED });
   await plant('staging', manifest(SNAPSHOTS, 'VolumeSnapshot', 'src', {}, owned), {
     error: { message: 'pool is full' },

@@ -216,7 +216,12 @@ export async function readHealth(
   const hasAllRuns = unread.size === 0;
   const observed = new Map([...tick.observed, ...runs]);
   const all = changeSet.schedules.flatMap(({ key }) => tick.reconciliation.entries.get(keyId(key)) ?? []);
-  const { problems: startProblems, ...next } = await readNextRuns(session, { ...tick, observed }, all, options);
+  const { problems: startProblems, ...next } = await readNextRuns(
+    session,
+    { ...tick, observed },
+    all,
+    options,
+  );
   const input = {
     ...tick.reconciliation,
     ...options,
