@@ -169,7 +169,8 @@ describeOnServer('storage and records of backups', () => {
     };
   }
 
-  const unread = (stderr: string) => [...new Set(stderr.match(/\S+(?= could not be read)/g))].sort();
+  /** The lists that the notes name. */
+  const unread = (stderr: string) => [...new Set(stderr.match(/\S+\/\S+(?= could not be read)/g))].sort();
 
   beforeAll(async () => {
     const server = await sharedServer();
@@ -243,6 +244,7 @@ describeOnServer('storage and records of backups', () => {
       'archiving/pg': expect.stringContaining('cannot archive its WAL'),
     });
     expect(unread(stderr)).toEqual([]);
+    expect(stderr).toMatch(/could not be read:\s+Secret\n/);
   });
 
   const NEW_LISTS = [
