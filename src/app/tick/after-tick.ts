@@ -20,6 +20,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { plural } from '#core/text/plural.ts';
+import { type ConditionUpdate, conditionUpdates, writeConditions } from './health-conditions.ts';
 import { type AfterTick, LATER_TICK } from './read-for-health.ts';
 import { dependsOnlyOnRuns, findStillHealthy } from './still-healthy.ts';
 import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
@@ -100,6 +101,7 @@ export async function afterTick(
   const reads = { isCancelled: () => readingMs() <= 0, known: applied.keptSchedules?.() };
   let read: TickHealth = { health: [], complete: false, warnings: [OUT_OF_TIME], updates: new Map() };
   let recording: Promise<readonly Diagnostic[]> = Promise.resolve(lease ? [] : [NO_LEASE]);
+  let publishing: Promise<readonly Diagnostic[]> = Promise.resolve([]);
   const readHealth = async (): Promise<TickHealth> => {
     const half = readingMs() / 2;
     let history: StoredHistory | undefined;
@@ -118,8 +120,11 @@ export async function afterTick(
     const [opened, health] = [history, read];
     if (opened)
       recording = within(leftMs(), () => record(request, opened, health), [{ ...OUT_OF_TIME, what }]);
-    // It is awaited after the notifications, which must not wait for it.
+    // A later tick writes the conditions for which no time is left.
+    publishing = within(leftMs(), () => writeConditions(session, health.conditions ?? []), []);
+    // Both are awaited after the notifications, which must not wait for them.
     recording.catch(() => undefined);
+    publishing.catch(() => undefined);
     return read;
   };
   let notified: NotifyResult | undefined;
@@ -136,7 +141,7 @@ export async function afterTick(
     result: {
       ...applied,
       status: applied.status === 'complete' && diagnostics.some(isError) ? 'partial' : applied.status,
-      diagnostics: [...applied.diagnostics, ...read.warnings, ...(await recording), ...diagnostics],
+      diagnostics: [...applied.diagnostics, ...read.warnings, ...(await recording), ...(await publishing), ...diagnostics],
     },
     facts: { health: read.health, healthComplete: read.complete, ...(sinks && { notifications: sinks }) },
   };
@@ -148,6 +153,7 @@ interface TickHealth {
   readonly complete: boolean;
   readonly warnings: readonly Diagnostic[];
   readonly updates: HistoryUpdates;
+  readonly conditions?: readonly ConditionUpdate[];
 }
 
 function finishedRunsOf({ reconciliation }: TickResult): AfterTick['finishedRuns'] {
@@ -241,6 +247,7 @@ async function healthAfterTick(
     ],
     complete: reading.hasAllRuns && warnings.length === 0 && !result.failedReads,
     warnings: [...warnings, ...reading.diagnostics],
+    conditions: conditionUpdates(session, tick, reading.rows),
     updates: new Map([
       ...stored.filter((id) => isDeleted(id, tick, metadata)).map((id) => [id, undefined] as const),
       ...newHistories(reading.rows.filter(({ isHistoryNew }) => isHistoryNew)),

@@ -70,13 +70,14 @@ async function reconcileSession(
   const coversAll = session.saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
   const wantsMetrics = observer !== undefined && (options.health || session.config.telemetry?.health);
   const readsHealth = (wantsMetrics || notifies) && !dryRun;
+  const isHealthOff = !options.health && !session.config.telemetry?.health && !notifies;
   observer?.onStore(session.store);
   const keepsSchedules = readsHealth && session.ref.kind === 'cluster';
   const applied = await withLease(session, { lease, shard, coversAll }, async (held) => {
     observer?.onFacts({ lag: held?.lag });
     const { onProgress } = options;
     const request = { ...evaluateOptionsOf(session, options), onPhaseEnd: observer?.onPhaseEnd };
-    const run = { lease: held, startedMs, onProgress, toleratesRejections, keepsSchedules };
+    const run = { lease: held, startedMs, onProgress, toleratesRejections, keepsSchedules, isHealthOff };
     const result = await runTick(session, request, run);
     observer?.onFacts({ outcome: result.outcome });
     return result;

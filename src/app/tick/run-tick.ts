@@ -9,6 +9,7 @@ import { followingDrivers } from '#core/reconcile/follow-up.ts';
 import type { Store } from '#store/port.ts';
 import { trackCreatedOrders } from './created-orders.ts';
 import { decideFollowUp } from './follow-up.ts';
+import { conditionRemovals, writeConditions } from './health-conditions.ts';
 import type { HeldLease } from './lease.ts';
 import { assertPlanIsCurrent } from './plan.ts';
 import { keepSchedules } from './reuse-schedules.ts';
@@ -23,6 +24,8 @@ type RunOptions = Optional<{
   onProgress: (done: number, total: number) => void;
   /** Keeps the long lists of schedules in the result, for the health check. */
   keepsSchedules: boolean;
+  /** Removes the health conditions that earlier ticks wrote. */
+  isHealthOff: boolean;
 }>;
 
 /** The whole tick: read, decide, check, apply, follow up, sweep and report. */
@@ -85,7 +88,10 @@ export async function runTick(
       return limits.isOutOfTime() ? undefined : swept;
     });
   }
-  return { ...buildTickResult(slots, later, isWhole, lease?.lag), keptSchedules: kept?.lists };
+  const result = buildTickResult(slots, later, isWhole, lease?.lag);
+  const mayRemove = options.isHealthOff && !limits.isStopped() && !limits.isOutOfTime();
+  const unremoved = mayRemove ? await writeConditions(session, conditionRemovals(session, decided.tick)) : [];
+  return { ...result, diagnostics: [...result.diagnostics, ...unremoved], keptSchedules: kept?.lists };
 }
 
 type Limits = Readonly<Record<'isStopped' | 'isOutOfTime', () => boolean>>;

@@ -45,6 +45,8 @@ export interface KindRules {
   readonly maxRunName: number;
   /** The only status fields that Minutehand writes. */
   readonly statusFields: readonly string[];
+  /** Ticks that read health publish it in the condition `Healthy`. */
+  readonly hasHealthCondition?: true;
   /** Set if single schedules can be handed over. Lists what the native controller writes while suspended. */
   readonly handover?: {
     /** The status field that a scheduler writes when it starts or skips a slot. */

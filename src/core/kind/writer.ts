@@ -1,5 +1,5 @@
 import { isObject } from '#core/object/canonical.ts';
-import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
 import { withoutAnnotatedAnchor } from './annotated-anchor.ts';
 import { isHandedOver } from './handover.ts';
 import type { ScheduleKind, Settings } from './kind.ts';
@@ -51,6 +51,23 @@ function foreignManager(object: KubeObject, fields: readonly string[]): string |
   const isMarked = (field: string): boolean => ours.some((marks) => hasMark(marks, field));
   const ownerless = fields.some((field) => status[field] !== undefined && !isMarked(field));
   return ownerless ? 'an unrecorded manager' : undefined;
+}
+
+/** Returns the status fields that Minutehand has applied, without the conditions of other managers. */
+export function ownedStatus({ metadata, status }: KubeObject): JsonObject {
+  if (!isObject(status)) return {};
+  const { managedFields = [] } = metadata;
+  if (managedFields.length === 0) return status;
+  const entry = managedFields.find(isMinutehandStatusEntry);
+  const marks = entry && statusMarks(entry);
+  if (marks === undefined) return {};
+  const owned = Object.fromEntries(Object.entries(status).filter(([field]) => hasMark(marks, field)));
+  const { conditions } = owned;
+  const items = marks['f:conditions'];
+  // An atomic list has one owner, and no marks for its items.
+  if (!Array.isArray(conditions) || !isObject(items) || Object.keys(items).length === 0) return owned;
+  const isOwn = (one: Json): boolean => isObject(one) && `k:${JSON.stringify({ type: one.type })}` in items;
+  return { ...owned, conditions: conditions.filter(isOwn) };
 }
 
 /** Returns another manager that owns any part of the status. */

@@ -58,6 +58,7 @@ export const DIAGNOSTIC_HELP = {
     'Runs, pods, events or logs could not be read, so a health check may miss a problem or its cause.',
   HistoryUnavailable:
     'The run history could not be read or stored, so health is judged by the objects alone.',
+  ConditionNotWritten: 'The condition Healthy of a schedule could not be updated, so it may be outdated.',
   FiresOften: 'The schedule fires more often than recommended for its kind.',
   RuleBroken: 'An object violates a CRD validation rule or an admission policy.',
   PolicyNotBound: 'An admission policy has no binding, so it has no effect.',

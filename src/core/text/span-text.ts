@@ -32,3 +32,11 @@ export function distanceText(seconds: number): string {
   if (seconds === 0) return 'now';
   return seconds > 0 ? `in ${spanText(seconds)}` : `${spanText(seconds)} ago`;
 }
+
+const SPAN = /\d[\d,]* (?:d|h|min|s)(?: \d+ (?:h|min|s))?\b/.source;
+const AGE = new RegExp(`(?<=\\bfor )${SPAN}|\\b${SPAN}(?= ago\\b)`, 'g');
+
+/** Replaces the spans in `for 5 min` and `5 min ago`, so that a stored text does not change as time passes. */
+export function withoutAges(text: string): string {
+  return text.replace(AGE, 'some time');
+}

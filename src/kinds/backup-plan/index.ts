@@ -196,6 +196,7 @@ export const backupPlan: ScheduleKind = {
     otherWriterDeadlineSeconds: COZYSTACK_WINDOW_SECONDS,
     maxRunName: MAX_BACKUP_JOB_NAME,
     statusFields: STATUS_FIELDS,
+    hasHealthCondition: true,
     anchorAnnotation: { field: 'lastScheduleTime', annotation: LAST_SCHEDULE_ANNOTATION },
     statusAnnotations: RESULT_ANNOTATIONS,
     ownedBy: 'controller',

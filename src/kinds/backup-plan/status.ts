@@ -130,7 +130,7 @@ function problemText({ spec }: KubeObject, problem: TimingProblem | { readonly w
   return `the schedule is invalid: ${problem.what}, and ${problem.why}${unread}`;
 }
 
-/** A Plan that never had an error has no condition. */
+/** A Plan that never had an error has no Error condition. */
 function conditionsOf(plan: KubeObject, { decision, now }: SettleInput, outcome: PlanOutcome): JsonObject {
   const { problem, isUndecided } = outcome;
   const before = conditionOf(plan.status, CONDITION);
