@@ -128,7 +128,7 @@ spec:
                   minimum: 0
                   format: int64
                 conditions:
-                  description: The Error condition reports why backups cannot start.
+                  description: Error reports why backups cannot start. Healthy reports the health, if ticks read it.
                   type: array
                   items:
                     description: One aspect of the current state.

@@ -53,5 +53,6 @@ export function statusWithHealth(
   const { conditions, ...others } = ownedStatus(object);
   if (!Array.isArray(conditions) || !conditions.includes(stored)) return undefined;
   const kept = conditions.filter((one) => !isObject(one) || one.type !== TYPE);
-  return kept.length === 0 ? others : { ...others, conditions: kept };
+  // An empty list stays, because the API server rejects an apply that removes the last field of the status.
+  return { ...others, conditions: kept };
 }

@@ -141,7 +141,13 @@ export async function afterTick(
     result: {
       ...applied,
       status: applied.status === 'complete' && diagnostics.some(isError) ? 'partial' : applied.status,
-      diagnostics: [...applied.diagnostics, ...read.warnings, ...(await recording), ...(await publishing), ...diagnostics],
+      diagnostics: [
+        ...applied.diagnostics,
+        ...read.warnings,
+        ...(await recording),
+        ...(await publishing),
+        ...diagnostics,
+      ],
     },
     facts: { health: read.health, healthComplete: read.complete, ...(sinks && { notifications: sinks }) },
   };

@@ -60,7 +60,8 @@ export function conditionUpdates(
   const healthById = new Map(rows.map((row) => [keyId(row.key), row]));
   const updates = schedules.flatMap(({ kind, object }): readonly ConditionUpdate[] => {
     // A write would make Minutehand the owner of a status that another controller maintains.
-    if (writerOf(kind, object, session.settings).state !== 'ours') return [{ kind, object, wanted: undefined }];
+    if (writerOf(kind, object, session.settings).state !== 'ours')
+      return [{ kind, object, wanted: undefined }];
     const health = healthById.get(keyId(keyOf(object)));
     if (health === undefined || health.reason === 'Unreadable') return [];
     if (kind.healthTypes?.some((type) => listingOf(tick.observed, type).state === 'unreadable')) return [];
@@ -71,7 +72,10 @@ export function conditionUpdates(
 }
 
 /** @returns the error, unless the schedule only changed in the meantime, which the next tick handles */
-async function write(session: Session, { kind, object, wanted }: ConditionUpdate): Promise<string | undefined> {
+async function write(
+  session: Session,
+  { kind, object, wanted }: ConditionUpdate,
+): Promise<string | undefined> {
   const { store, settings, now, ports } = session;
   if (ports.isStopped()) return undefined;
   const key = keyOf(object);

@@ -21,7 +21,8 @@ let bundled: Definition;
 const where = () => ({ type: PLAN, namespace: tenant.namespace, name: PLAN_NAME });
 const plan = () => read(tenant.server, where());
 const edit = (patch: object) => mustRequest(tenant.server, 'PATCH', pathOf(where()), patch, MERGE);
-const conditionOf = async (type: string) => (await plan()).status?.conditions?.find((one) => one.type === type);
+const conditionOf = async (type: string) =>
+  (await plan()).status?.conditions?.find((one) => one.type === type);
 
 async function run(command: string, minute: number, ...flags: string[]) {
   const { server, namespace, now } = tenant;
@@ -32,12 +33,12 @@ async function run(command: string, minute: number, ...flags: string[]) {
   const result = await runInProcess([...argv, ...config], ({ key }) => {
     if (key.kind === 'Plan') writes.push(key.name);
   });
+  expect(result.code, result.stdout + result.stderr).toBe(0);
   expect(result.stdout + result.stderr).not.toContain('ConditionNotWritten');
   return { ...result, writes };
 }
 
-const tick = (minute: number) =>
-  run('reconcile', minute, '--health', '--metrics-file', join(tenant.server.folder, 'metrics'));
+const tick = (minute: number) => run('reconcile', minute, '--health');
 
 /** A Plan whose next slot is half a day away. */
 async function startTenant(name: string) {
@@ -75,7 +76,7 @@ function defineLife(name: string) {
       observedGeneration: (await plan()).metadata.generation,
     });
     expect(holdsFlux(await plan())).toBe(false);
-    await edit({ spec: { backupClassName: 'pods-succeeded' } });
+    await edit({ spec: { backupClassName: 'another-typo' } });
     expect(holdsFlux(await plan())).toBe(false);
   });
 
@@ -85,18 +86,18 @@ function defineLife(name: string) {
     await tick(1);
     const anchorOf = ({ status, metadata }) =>
       status.lastScheduleTime ?? metadata.annotations['minutehand.dev/last-schedule-time'];
-    // No Job controller runs, so the backup gets no pod.
-    await tick(20);
-    expect(await conditionOf('Healthy')).toMatchObject({ status: 'False' });
+    // The class is missing, so the BackupJob stays pending.
+    await tick(40);
+    expect((await conditionOf('Healthy')).message).toMatch(/^stuck: .* for some time/);
     expect(anchorOf(await plan())).toBe(formatInstant(instant(tenant.now - 20)));
-    expect((await tick(25)).writes).toEqual([]);
+    expect((await tick(45)).writes).toEqual([]);
   });
 
   test('an invalid schedule gets both conditions, and keeps Error when health is switched off', async () => {
     await edit({ spec: { schedule: { cron: '0 3 * * 7' } } });
-    await tick(26);
+    await tick(46);
     expect(await conditionOf('Healthy')).toMatchObject({ status: 'False', reason: 'Invalid' });
-    await run('reconcile', 27);
+    await run('reconcile', 47);
     expect((await plan()).status.conditions).toMatchObject([{ type: 'Error', status: 'True' }]);
   });
 }
@@ -118,7 +119,13 @@ describeOnServer('the condition Healthy of a Plan', () => {
       const status = { conditions: [{ ...theirs, lastTransitionTime: formatInstant(tenant.now) }] };
       const { apiVersion, kind } = await plan();
       const path = `${pathOf(where(), 'status')}?fieldManager=auditor`;
-      await mustRequest(tenant.server, 'PATCH', path, { apiVersion, kind, metadata: { name: PLAN_NAME }, status }, APPLY);
+      await mustRequest(
+        tenant.server,
+        'PATCH',
+        path,
+        { apiVersion, kind, metadata: { name: PLAN_NAME }, status },
+        APPLY,
+      );
       await tick(1);
       const after = await plan();
       expect(after.status.conditions).toMatchObject([theirs]);

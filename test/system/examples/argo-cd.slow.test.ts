@@ -56,7 +56,10 @@ describe.skipIf(!LUA)("Argo CD's health check for Plans (needs lua5.1)", () => {
     ['Healthy', UNREPORTED, '{}'],
     ['Healthy', UNREPORTED, 'nil'],
   ])('is %s (%s) in generation 2 with the status %s', async (status, message, stored) => {
-    expect(await healthOf(PLAN, `{metadata = {generation = 2}, status = ${stored}}`)).toEqual({ status, message });
+    expect(await healthOf(PLAN, `{metadata = {generation = 2}, status = ${stored}}`)).toEqual({
+      status,
+      message,
+    });
   });
 
   test('a failing Plan is Healthy once it is suspended', async () => {

@@ -46,7 +46,9 @@ const planStatusNotes: Notes<typeof PlanStatus> = {
     lastSuccessfulTime: time('When the latest successful BackupJob ended.'),
     lastFailureTime: time('When the latest failed BackupJob ended.'),
     consecutiveFailures: { description: 'Failed BackupJobs since the last success.', more: INT64 },
-    conditions: conditionNotes('Error reports why backups cannot start. Healthy reports the health, if ticks read it.'),
+    conditions: conditionNotes(
+      'Error reports why backups cannot start. Healthy reports the health, if ticks read it.',
+    ),
   },
 };
 
