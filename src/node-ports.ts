@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { Ports } from '#app/ports.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { DRIVERS } from '#drivers/index.ts';
+import { renderJson } from '#drivers/job/templates/render-template.ts';
 import { KINDS } from '#kinds/index.ts';
 import { readBytes } from '#source/files/read-bytes.ts';
 import { FORECAST_RECORDS } from './kinds/forecast-only/index.ts';
@@ -56,6 +57,7 @@ export function nodePorts({ cwd, ...host }: NodePortsOptions): Omit<Ports, 'read
     isStopped: () => host.stop.aborted,
     readText: (path) => readText(resolve(cwd, path)),
     isDirectory: (path) => isDirectory(resolve(cwd, path)),
+    renderJson,
     holder: newHolder,
     env: host.env,
     push: async (request) => (await import('#net/push.ts')).sendPush(request, host.stop, host.env),

@@ -48,8 +48,10 @@ tenants:
 # Reports schedules that break and recover (docs/guides/notifications.md). Set url or existingSecret.
 # For several sinks, routing and reminders, see config.notifications.
 notifications:
-  # slack, ntfy, alertmanager or webhook.
+  # slack, teams, telegram, discord, ntfy, alertmanager or webhook.
   type: slack
+  # Replaces the JSON body of the type webhook. Each string in it is a Liquid template.
+  body: {}
   # The chart stores it in the Secret minutehand-notifications.
   url: ""
   # A Secret in the release's namespace, with the URL in the key url. It is mounted at /notifications.

@@ -1,9 +1,17 @@
-import type { Driver } from '#core/kind/driver.ts';
+import type { Driver, RenderedValue } from '#core/kind/driver.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { Precondition } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Requests } from '#core/model/requests.ts';
-import type { KubeObject, ObjectKey, SourcedObject, UnusableObject } from '#core/object/object.ts';
+import type {
+  FieldPath,
+  Json,
+  JsonObject,
+  KubeObject,
+  ObjectKey,
+  SourcedObject,
+  UnusableObject,
+} from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { ForecastRecord } from '#operators/forecast/record.ts';
@@ -130,6 +138,8 @@ export interface Ports extends Registry {
   readonly readStdin: () => Promise<Uint8Array>;
   readonly readText: (path: string) => Promise<string>;
   readonly isDirectory: (path: string) => Promise<boolean>;
+  /** Renders each string of a value as a Liquid template. `path` locates the value in errors. */
+  readonly renderJson: (value: Json, path: FieldPath, variables: JsonObject) => Promise<RenderedValue>;
   /** A unique identity for locks and Leases. */
   readonly holder: () => Promise<string>;
   readonly openStore: (request: StoreRequest) => Promise<OpenedStore>;

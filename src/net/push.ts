@@ -44,24 +44,30 @@ function readPartialSuccess({ contentType, body }: SingleResponse): { rejected: 
 const MAX_TEXT = 4096;
 const REJECTED_CONTENT = [400, 413, 422];
 
-/** Reads the error of a JSON response: `error.message` of Google Chat, or `message` of Discord. */
+/** Reads the error of a JSON response: `error.message` of Google Chat, `message` of Discord or Telegram's `description`. */
 function jsonError(body: Buffer): string {
   const json = parseJson(body.toString());
   const error = isObject(json) && isObject(json.error) ? json.error : json;
-  return textAt(error, 'message') ?? '';
+  return textAt(error, 'message') ?? textAt(error, 'description') ?? '';
+}
+
+/** Discord and Telegram also give the delay in the body. */
+function retrySeconds({ retryAfter, body }: SingleResponse): number {
+  if (retryAfter)
+    return /^\d+$/.test(retryAfter) ? Number(retryAfter) : (Date.parse(retryAfter) - Date.now()) / 1000;
+  const json = parseJson(body.toString());
+  return Number(memberAt(memberAt(json, 'parameters') ?? json, 'retry_after'));
 }
 
 function replyOf(response: SingleResponse, request: PushRequest): PushReply {
-  const { status, contentType, body, retryAfter = '' } = response;
+  const { status, contentType, body } = response;
   const quote = (text: string): string =>
     text.trim() === '' ? '' : `: ${redact(text.slice(0, MAX_TEXT).trim(), request)}`;
   if (status < 200 || status >= 300) {
     // Slack answers with a bare code, such as channel_not_found.
     const isText = contentType.startsWith('text/plain') || /^[a-z_]{1,60}$/.test(body.toString());
     const reason = `the response was ${status}${isText ? quote(body.toString()) : quote(jsonError(body))}`;
-    const seconds = /^\d+$/.test(retryAfter)
-      ? Number(retryAfter)
-      : (Date.parse(retryAfter) - Date.now()) / 1000;
+    const seconds = retrySeconds(response);
     return {
       state: 'refused',
       reason,
@@ -120,7 +126,9 @@ function urlTexts(url: URL): readonly string[] {
   const { pathname, search, searchParams } = url;
   const path = pathname === '/' ? '' : pathname;
   const segments = path.split('/').filter((segment) => !PLAIN_WORD.test(segment));
-  return [...userTexts(url), path, ...segments, search.slice(1), ...searchParams.values()];
+  // A Telegram token is `ID:SECRET`, and follows `bot` in the path.
+  const parts = segments.flatMap((segment) => segment.split(':').slice(1));
+  return [...userTexts(url), path, ...segments, ...parts, search.slice(1), ...searchParams.values()];
 }
 
 function headerTexts(headers: PushRequest['headers']): readonly string[] {

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Io } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
+import { renderJson } from '#drivers/job/templates/render-template.ts';
 import { sendPush } from '#net/push.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
 import { newLockHolderId } from '#store/directory/files/holder.ts';
@@ -55,6 +56,7 @@ export async function runMinutehand(argv: readonly string[], world: CliOverrides
     writeText: (path, text) => writeFileAtomically(resolve(cwd, path), text),
     isDirectory: async (path) =>
       statSync(resolve(cwd, path), { throwIfNoEntry: false })?.isDirectory() === true,
+    renderJson,
     holder: async () => newLockHolderId(),
     openCluster: (request) => openCluster(request, { env: given.env ?? {}, clock: Date.now }),
     openStore: (request) =>
@@ -66,7 +68,7 @@ export async function runMinutehand(argv: readonly string[], world: CliOverrides
   return { code, ...text };
 }
 
-/** Removes the note that names the source of the configuration, which every command on a cluster prints. */
+/** Removes the note that names the source of the configuration, which commands on a cluster print. */
 export function withoutSource(stderr: string): string {
   return stderr.replace(/^note: using the (default )?configuration.*\n/m, '');
 }

@@ -69,7 +69,14 @@ metadata:
 {{- $sinks := ($config.notifications).sinks | default list }}
 {{- if or (.Values.notifications).url (and (include "minutehand.secret" .) (not $sinks)) }}
 {{- $sink := dict "name" "default" "type" (.Values.notifications.type | default "slack") "urlFile" "/notifications/url" }}
+{{- with .Values.notifications.body }}
+{{- if ne $sink.type "webhook" }}{{ fail "notifications.body needs notifications.type: webhook" }}{{ end }}
+{{- $_ := set $sink "body" . }}
+{{- end }}
 {{- $_ := set $config "notifications" (set ($config.notifications | default dict) "sinks" (prepend $sinks $sink)) }}
+{{- end }}
+{{- range $sinks }}
+{{- if and .body (ne .type "webhook") }}{{ fail (printf "the sink %s has a body, so it needs type: webhook" .name) }}{{ end }}
 {{- end }}
 {{- if include "minutehand.health" . }}
 {{- /* healthTime leaves two seconds for metrics and pings before the pod's deadline of 50s. */}}

@@ -225,6 +225,7 @@ function notificationFields() {
     namespaces: z.optional(namespaces('Send only schedules in these namespaces')),
     selector: z.optional(text(problemOf(readSelector), selector)),
     remindAfter: remindAfter('Overrides notifications.remindAfter'),
+    body: described(z.looseObject({}), 'JSON body of a webhook. Each string in it is a Liquid template.'),
   });
   type Sink = z.infer<typeof sink>;
   const hasNoSource = rule<Sink>(
@@ -234,6 +235,10 @@ function notificationFields() {
       fix: 'set urlEnv or urlFile, and fill it from a Secret',
     },
   );
+  const hasUnusedBody = rule<Sink>(({ type, body }) => body !== undefined && type !== 'webhook', {
+    what: ' has a body, which only the type webhook uses',
+    fix: 'set type: webhook, or remove the body',
+  });
   const hasDuplicate = rule<Sink[]>((sinks) => new Set(sinks.map(({ name }) => name)).size < sinks.length, {
     what: ' has two sinks with the same name',
     fix: 'rename one of them',
@@ -242,7 +247,7 @@ function notificationFields() {
     cluster: z.optional(matching(/^\w[-\w.]{0,62}$/, 'Name of the cluster in notifications', 'prod-eu')),
     remindAfter: remindAfter('Time between reminders of unhealthy schedules, or never (default: 24h)'),
     sinks: described(
-      z.array(sink.check(hasNoSource)).check(z.maxLength(MAX_SINKS), hasDuplicate),
+      z.array(sink.check(hasNoSource, hasUnusedBody)).check(z.maxLength(MAX_SINKS), hasDuplicate),
       'Destinations for changes in health',
     ),
   };

@@ -139,7 +139,15 @@ export function readReminder(text: string): number {
 /** The Lease of a default installation. In a state directory, it only names the stored state. */
 export const DEFAULT_LEASE: LeaseName = { namespace: 'minutehand', name: 'minutehand' };
 
-export const SINK_TYPES = ['alertmanager', 'slack', 'ntfy', 'webhook'] as const;
+export const SINK_TYPES = [
+  'alertmanager',
+  'slack',
+  'ntfy',
+  'webhook',
+  'teams',
+  'telegram',
+  'discord',
+] as const;
 export const REJECTED_WRITES = ['fail', 'report'] as const;
 export const LOG_FORMATS = ['auto', 'text', 'json'] as const;
 

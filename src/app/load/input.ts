@@ -136,12 +136,28 @@ export async function readInput(
     enabled,
     options,
   );
+  const candidates = await candidatesAmong(ports, input.objects);
   return {
     ...input,
     paths,
-    installations: await candidatesAmong(ports, input.objects),
+    installations: await Promise.all(candidates.map((one) => withTemplateErrors(ports, one))),
     diagnostics: [...input.diagnostics, ...(paths.length > 0 ? repositoryHint(manifests) : [])],
   };
+}
+
+/** A broken template of a notification fails `validate` and `diff`, but leaves the installation usable. */
+async function withTemplateErrors(ports: Ports, candidate: Candidate): Promise<Candidate> {
+  const { installation, configMap } = candidate;
+  if (installation.state !== 'found') return candidate;
+  const { templateErrors } = await import('#app/notify/templated-body.ts');
+  const place = configMap.placeOf?.(['data']);
+  const errors = await templateErrors(ports, installation.config);
+  const located = errors.map((error) => ({
+    ...error,
+    object: keyOf(configMap.object),
+    ...(place && { place }),
+  }));
+  return { ...candidate, errors: [...candidate.errors, ...located] };
 }
 
 /** Fills in missing namespaces, as kubectl apply -n does. */

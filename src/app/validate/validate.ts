@@ -9,6 +9,7 @@ import { distinctDiagnostics, loadRepository, toSource } from '#app/load/reposit
 import { loadCall } from '#app/load/session.ts';
 import { declaredNextRuns, withStartDiagnostics } from '#app/next-run/declared-next-runs.ts';
 import { schedulerOf } from '#app/next-run/read-scheduler.ts';
+import { templateErrors } from '#app/notify/templated-body.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { distinctNotices, type UseCaseResult } from '#app/result.ts';
@@ -232,6 +233,7 @@ async function validateManifests(
   const diagnostics = [
     ...withObsoleteAsErrors(input.diagnostics),
     ...input.installations.flatMap(({ errors }) => errors),
+    ...(await templateErrors(ports, loaded.config)),
     ...policies.diagnostics,
     ...withStartDiagnostics(findings, problems, objects),
     ...objects.flatMap((object) => admission.check(object, reported)),

@@ -9,7 +9,7 @@ import type { Observed } from '#core/model/observed.ts';
 import type { ReferentList, Referents } from '#core/model/referents.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import { compareText } from '#core/object/key.ts';
-import type { JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
+import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { PartPlay } from '#core/run/pod-simulator.ts';
 import type { Rehearsal } from '#core/run/start-problem.ts';
@@ -315,3 +315,8 @@ export function labelledId(search: Omit<LiveReference, 'name'> & Pick<LabelledRe
   const pairs = Object.entries(search.labels).sort(([a], [b]) => compareText(a, b));
   return JSON.stringify([search.group, search.kind, search.namespace, pairs]);
 }
+
+export type RenderedValue =
+  | { readonly ok: true; readonly value: Json }
+  /** `problem` includes the field path. */
+  | { readonly ok: false; readonly problem: string };

@@ -2,7 +2,7 @@ import { JOB } from '#api/resources.ts';
 import { withoutJobSettings } from '#backups/parameters.ts';
 import type { TypedReference } from '#backups/reference.ts';
 import type { StrategyMode, TEMPLATE_FIELDS } from '#backups/resources.ts';
-import type { RenderTemplate } from '#core/kind/driver.ts';
+import type { RenderedValue, RenderTemplate } from '#core/kind/driver.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { canonicalJson, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
@@ -15,7 +15,7 @@ import type { Order } from './order.ts';
 import { containersOf, jobSettingsOf, withScripts, withSettings } from './pod-settings.ts';
 import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
 import { DEFAULT_BACKOFF_LIMIT, type JobBackupStrategySpec } from './strategy.ts';
-import { type RenderedValue, renderValue } from './templates/render-template.ts';
+import { renderValue } from './templates/render-template.ts';
 
 interface JobBuildInput {
   readonly order: Order;

@@ -100,6 +100,12 @@ function bodyLines(
   return lines;
 }
 
+/** @param maxLength the limit of the whole message, with its summary */
+export function plainLines(notification: Notification, maxLength = Infinity): readonly string[] {
+  const bytes = Math.min(EVENTS_BYTES, maxLength - FOOTER_LENGTH - summaryOf(notification).length);
+  return bodyLines(notification, (text) => text, bytes);
+}
+
 /** Slack requires these three entities. A code span also disables formatting and Markdown links. */
 function slackQuote(text: string): string {
   return `\`${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('`', "'")}\``;
@@ -124,5 +130,5 @@ export function ntfyRequest(notification: Notification, url: string): SinkReques
     Title: summaryOf(notification),
     ...(isBad && { Priority: 'high', Tags: 'warning' }),
   };
-  return { url, headers, body: bodyLines(notification, (text) => text).join('\n') || headers.Title };
+  return { url, headers, body: plainLines(notification).join('\n') || headers.Title };
 }

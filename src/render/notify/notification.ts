@@ -86,9 +86,9 @@ export function summaryOf({ events, untracked, cluster, isTest }: Notification):
   return `Minutehand${cluster === undefined ? '' : ` (${cluster})`}: ${text}`;
 }
 
-export function webhookRequest(notification: Notification, url: string): SinkRequest {
+export function notificationDocument(notification: Notification) {
   const { now, cluster = null, shard = null, isTest = false, events, untracked } = notification;
-  return jsonRequest(url, {
+  return {
     formatVersion: 1,
     time: formatInstant(now),
     cluster,
@@ -97,5 +97,9 @@ export function webhookRequest(notification: Notification, url: string): SinkReq
     summary: summaryOf(notification),
     untracked,
     events: notification.isBrief ? [] : events.map(eventDocument),
-  });
+  };
+}
+
+export function webhookRequest(notification: Notification, url: string): SinkRequest {
+  return jsonRequest(url, notificationDocument(notification));
 }

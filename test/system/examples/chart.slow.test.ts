@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import type { JsonObject } from '#core/object/object.ts';
 import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
 import { objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
 const documentsOf = (text: string) => parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
@@ -58,6 +59,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['notifications: {url: "https://a.example", existingSecret: b}', /keep one/],
     ['notifications: {url: a.example/hook}', /notifications.url is not valid/],
     ['notifications: {type: mail}', /type/],
+    ['notifications: {existingSecret: a, body: {text: b}}', /needs notifications.type: webhook/],
     ['config: {cronJob: on}', /cronJob/],
     ['config: {budgets: {maxCreate: 1}}', /maxCreate/],
     ['{config: {cronJob: off}, handover: [cronJob]}', /config.cronJob/],
@@ -103,6 +105,17 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     expect((await configOf(values)).notifications.sinks).toEqual([
       { name: 'default', type: 'ntfy', urlFile: '/notifications/url' },
     ]);
+  });
+
+  test("passes the guide's body to the sink, and validate finds a mistake in it", async () => {
+    const guide = readFileSync('docs/guides/notifications.md', 'utf8');
+    const [values = ''] = /^notifications:\n {2}type: webhook\n[^`]+/m.exec(guide) ?? [];
+    expect((await configOf(values)).notifications.sinks[0].body).toEqual(parse(values).notifications.body);
+    const validate = async (text: string) =>
+      runMinutehand(['validate', '-f', '-'], { stdin: await helmChart(['template'], text) });
+    expect((await validate(values)).code).toBe(0);
+    const mistaken = await validate(values.replace('{{ summary }}', '{{ sumary }}'));
+    expect(mistaken).toMatchObject({ code: 3, stdout: expect.stringContaining('sumary') });
   });
 
   test('matches the kustomize overlay for notifications', async () => {

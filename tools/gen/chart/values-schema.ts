@@ -104,6 +104,7 @@ export function valuesSchema(): object {
         tenants: fields({ enabled: boolean }),
         notifications: fields({
           type: { enum: SINK_TYPES },
+          body: { type: 'object' },
           // A pattern would make Helm print a mistyped URL.
           url: string,
           existingSecret: { ...string, pattern: '^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$' },

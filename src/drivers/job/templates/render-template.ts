@@ -1,7 +1,7 @@
 import { pathText } from '#api/issue.ts';
-import type { RenderTemplate } from '#core/kind/driver.ts';
+import type { RenderedValue, RenderTemplate } from '#core/kind/driver.ts';
 import { isObject, textMember } from '#core/object/canonical.ts';
-import type { FieldPath, Json } from '#core/object/object.ts';
+import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 
 /** Maximum characters in a rendered value, so that the Job stays within the API's size limit. */
@@ -9,11 +9,6 @@ const MAX_TOTAL = 256 * 1024;
 /** Limits the parsing cost of many small templates. */
 export const MAX_TEMPLATES = 500;
 export const MAX_DEPTH = 64;
-
-export type RenderedValue =
-  | { readonly ok: true; readonly value: Json }
-  /** `problem` includes the field path. */
-  | { readonly ok: false; readonly problem: string };
 
 interface Rendering {
   readonly render: ReturnType<RenderTemplate>;
@@ -89,4 +84,14 @@ export function renderValue(value: Json, path: FieldPath, render: ReturnType<Ren
   const made = walk(value, path, rendering) ?? null;
   const { problem } = rendering;
   return problem === undefined ? { ok: true, value: made } : { ok: false, problem };
+}
+
+/** Like `renderValue`, and loads the template language on first use. */
+export async function renderJson(
+  value: Json,
+  path: FieldPath,
+  variables: JsonObject,
+): Promise<RenderedValue> {
+  const { renderTemplate } = await import('./template.ts');
+  return renderValue(value, path, renderTemplate(variables));
 }
