@@ -127,7 +127,16 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'detailed-exitcode',
   ],
   'Telemetry flags': ['log-format', 'pushgateway', 'health', 'ping', 'ping-fail'],
-  'Output flags': ['output', 'report', 'comment-id', 'comment-limit', 'full-report', 'no-color', 'help'],
+  'Output flags': [
+    'output',
+    'report',
+    'comment-id',
+    'comment-limit',
+    'full-report',
+    'no-headers',
+    'no-color',
+    'help',
+  ],
 };
 
 /** Groups a command's flags, starting with its own. */

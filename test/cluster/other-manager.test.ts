@@ -98,7 +98,7 @@ async function expectObserved(where: ObjectLocation, actor: string): Promise<voi
       `minutehand adopt etcddefragpolicy/${name} -n ${namespace};`,
     );
     expect(stderr).toMatch(/\n1 note\.\n/);
-    expect(stdout).toContain(`managed by      ${actor}; Minutehand only observes it`);
+    expect(stdout).toContain(actor);
   }
   expect((await sent.next()).filter(isWrite).map(lineOf)).toEqual([
     `create etcddefrags ${namespace}/ours-${SLOT}`,

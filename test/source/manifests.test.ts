@@ -66,14 +66,14 @@ describe('a manifest directory', () => {
     expect(await shown(join(cwd, 'm'))).toEqual([join(cwd, 'm/a.yaml'), join(cwd, 'm/sub/b.yaml')]);
   });
 
-  it('without manifests gets a warning, which suggests -R if it has subdirectories', async () => {
+  it('without manifests gets a warning, or an error that names -R if its subdirectories have some', async () => {
     await lay({ 'm/sub/a.yaml': cronJob('a'), 'empty/README.md': '' });
     const { diagnostics, complete } = await readAll(['m', 'empty']);
-    expect(complete).toBe(true);
+    expect(complete).toBe(false);
     expect(diagnostics).toMatchObject([
       {
         code: 'EmptyFolder',
-        severity: 'warning',
+        severity: 'error',
         what: 'm contains no *.yaml, *.yml or *.json',
         fix: 'add -R to read its subdirectories',
       },

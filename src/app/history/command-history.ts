@@ -4,7 +4,7 @@ import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
 import { DEFAULT_LEASE } from '#app/config/parsers.ts';
 import { foundIn } from '#app/load/releases.ts';
-import type { Session } from '#app/load/session.ts';
+import { type Session, seemsUninstalled } from '#app/load/session.ts';
 import { keyId } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { openHistory, type StoredHistory } from './open-history.ts';
@@ -60,4 +60,9 @@ export function historyState(
 ): HistoryState | undefined {
   if (history === undefined || rows.length === 0) return undefined;
   return history.problem ?? problemOf(history, rows) ?? { state: 'current' };
+}
+
+/** Whether a reader needs to know that the run history is missing or unreadable. */
+export function expectsHistory(session: Session): boolean {
+  return Boolean(session.history?.pages?.size) || !seemsUninstalled(session);
 }

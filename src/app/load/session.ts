@@ -56,6 +56,8 @@ export interface Call<Options = WriteOptions, Host = Ports> {
   readonly scope?: Scope | undefined;
   /** The call starts runs or takes over schedules, so it must not guess the configuration. */
   readonly startsRuns?: boolean;
+  /** The call is about an object that only an installation executes, so its absence is worth a note. */
+  readonly needsInstallation?: boolean;
   /** The name of the object that the call is about. It selects among the targets of a repository. */
   readonly focus?: string | undefined;
   /** Runs before the store is opened, and so before a cluster's configuration is known. */
@@ -171,6 +173,15 @@ export async function installationOf(session: Session): Promise<Installation> {
     : installation;
 }
 
+/**
+ * Whether the caller sees no sign of an installation. A report then says nothing about its configuration and run
+ * history, unless it is verbose.
+ */
+export function seemsUninstalled({ ref, hasConfig, installation, options }: Loaded): boolean {
+  if (ref.kind !== 'cluster' || hasConfig || options.verbose) return false;
+  return installation.state === 'none' || installation.state === 'unknown';
+}
+
 /** Throws if the caller has to choose among several installations. */
 export function assertOneInstallation({ hasConfig, installation }: Loaded): void {
   if (hasConfig || installation.state !== 'several') return;
@@ -231,7 +242,8 @@ export async function withSession<R extends UseCaseResult>(
     const session = await withClusterInstallation({ ...loaded, store, notices });
     // A script that is a cluster's only scheduler stays quiet.
     const isOnlyScheduler = call.startsRuns && session.installation.state === 'none';
-    if (!session.hasConfig && !isOnlyScheduler)
+    const isReport = !call.startsRuns && !call.needsInstallation && call.scope !== 'tick';
+    if (!session.hasConfig && !isOnlyScheduler && !(isReport && seemsUninstalled(session)))
       source = sourceNotices(session.installation, call.scope ?? 'all');
     const result = await use(session);
     const diagnostics = [...warningsFor(result.diagnostics), ...result.diagnostics];

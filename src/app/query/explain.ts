@@ -14,7 +14,7 @@ import type { HistoryDocument } from '#analysis/history/history-schema.ts';
 import type { HistoryState } from '#analysis/history/records.ts';
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
-import { historyState, withStoredHistory } from '#app/history/command-history.ts';
+import { expectsHistory, historyState, withStoredHistory } from '#app/history/command-history.ts';
 import { listTypes, objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Call, Loaded, Session } from '#app/load/session.ts';
@@ -109,7 +109,7 @@ export async function explainObject(call: Call, name: string): Promise<ExplainRe
   const refIn = ({ forecastKinds }: Loaded): ObjectRef =>
     order ?? parseScheduleRef({ ...ports, forecastKinds }, name, true);
   return withEvaluation(
-    { ...call, focus: name.split('/')[1] },
+    { ...call, focus: name.split('/')[1], needsInstallation: order !== undefined },
     (evaluation) => (order ? explainOrder : explainSchedule)(evaluation, refIn(evaluation)),
     async (session) => [
       await narrowSessionToBackupObject(order ? session : await withStoredHistory(session), refIn(session)),
@@ -198,7 +198,8 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
     ...(state && { historyState: state }),
   };
   const diagnostics = [...diagnosticsForObject(evaluation.diagnostics, key), ...reading.diagnostics];
-  const result = { status: resultStatusOfReads(evaluation), diagnostics, health, historyState: state };
+  const shownState = expectsHistory(evaluation) ? state : undefined;
+  const result = { status: resultStatusOfReads(evaluation), diagnostics, health, historyState: shownState };
   if (entry?.decision === undefined) {
     const document = {
       formatVersion: 1,

@@ -5,7 +5,7 @@ import { type Call, resolveNow } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import { distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { resultStatusOfReads } from '#app/tick/tick.ts';
-import { forecastSchedules } from '#core/forecast/forecast.ts';
+import { type ForecastWindow, forecastSchedules } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
 import { keyOf } from '#core/object/key.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
@@ -27,6 +27,11 @@ export type NextOptions = CommonOptions &
 export interface NextResult extends UseCaseResult<ReturnType<typeof toForecastDocument>> {
   readonly forecasts: ReturnType<typeof forecastSchedules>;
   readonly now: Instant;
+}
+
+export function windowOf({ count, windowSeconds }: NextOptions, now: Instant): ForecastWindow {
+  if (windowSeconds === undefined) return { count: count ?? 5 };
+  return { count: count ?? MAX_SLOTS_IN_WINDOW, upTo: instant(now + windowSeconds) };
 }
 
 /** Forecasts each cluster or overlay by itself, and lists them together. */
@@ -69,13 +74,11 @@ async function nextInRepository(
 /** Forecasts upcoming slots. */
 export async function next(call: Call<NextOptions>): Promise<NextResult> {
   const { ref: store, options } = call;
-  const { windowSeconds, count = windowSeconds === undefined ? 5 : MAX_SLOTS_IN_WINDOW } = options;
   if (store.kind === 'directory' && store.manifests.kind === 'repository' && store.state === undefined)
     return nextInRepository(call, store.manifests);
   return withAllSchedules({ ...call, overrides: scheduleOnlyTickOptions }, (evaluation, changeSet) => {
     const { tick, now } = evaluation;
-    const window = windowSeconds === undefined ? { count } : { count, upTo: instant(now + windowSeconds) };
-    const forecasts = forecastSchedules({ ...tick.reconciliation, changeSet }, window);
+    const forecasts = forecastSchedules({ ...tick.reconciliation, changeSet }, windowOf(options, now));
     return {
       status: resultStatusOfReads(evaluation),
       diagnostics: changeSet.diagnostics,

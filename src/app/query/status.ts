@@ -1,6 +1,6 @@
 import { type HealthReport, toStatusDocument } from '#analysis/health/status-document.ts';
 import type { StatusDocument } from '#analysis/health/status-schema.ts';
-import { historyState } from '#app/history/command-history.ts';
+import { expectsHistory, historyState } from '#app/history/command-history.ts';
 import type { Call, Loaded } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { UseCaseResult } from '#app/result.ts';
@@ -18,7 +18,9 @@ export type StatusOptions = CommonOptions &
     history: boolean;
   }>;
 
-export interface StatusResult extends UseCaseResult<StatusDocument>, HealthReport {}
+export interface StatusResult extends UseCaseResult<StatusDocument>, HealthReport {
+  readonly expectsHistory: boolean;
+}
 
 /** Reports the health of every schedule, worst first. */
 export function status(call: Call<StatusOptions>): Promise<StatusResult> {
@@ -57,6 +59,7 @@ export function status(call: Call<StatusOptions>): Promise<StatusResult> {
       };
       return {
         ...health,
+        expectsHistory: expectsHistory(evaluation),
         status: resultStatusOfReads(evaluation),
         diagnostics: [...diagnostics, ...reading.diagnostics],
         document: () => toStatusDocument(health),

@@ -50,6 +50,7 @@ export const SWITCHES: ReadonlySet<string> = new Set([
   'all-namespaces',
   'help',
   'no-color',
+  'no-headers',
   'verbose',
 ]);
 

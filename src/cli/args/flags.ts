@@ -146,6 +146,13 @@ export const outputFlags = {
   'no-color': switchFlag('Disable colored output'),
 } as const;
 
+/** The output flags of a command that lists objects. */
+export const listFlags = {
+  ...outputFlags,
+  output: defaultChoiceFlag(['text', 'json', 'yaml', 'name'], 'Output format'),
+  'no-headers': switchFlag('Print one line for each row of the table, and nothing else'),
+} as const;
+
 export const dryRunFlag = choiceFlag(
   ['client', 'server'],
   'Preview the change (client), or have the API server validate it without storing it (server)',

@@ -5,14 +5,14 @@ import {
   clusterFlags,
   decisionFlags,
   inputFlags,
-  outputFlags,
+  listFlags,
   repositoryFlags,
   selectionFlags,
 } from '#cli/args/flags.ts';
 import { optionsOf, storeOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { present, printList } from '#cli/output/present.ts';
 import { coverageMarkdown, coverageText } from '#render/coverage/coverage-table.ts';
 
 const FLAGS = {
@@ -27,15 +27,15 @@ const FLAGS = {
   selector: { ...selectionFlags.selector, brief: 'Label selector for claims, StatefulSets and databases' },
   now: decisionFlags.now,
   config: decisionFlags.config,
-  ...outputFlags,
-  output: { ...outputFlags.output, values: ['text', 'json', 'yaml', 'markdown'] },
+  ...listFlags,
+  output: { ...listFlags.output, values: ['text', 'json', 'yaml', 'markdown', 'name'] },
   'fail-on': {
     kind: 'enum',
     values: ['unprotected', 'unknown', 'missing-source'],
     variadic: ',',
     optional: true,
     brief:
-      'Exit 3 if data is unprotected, if a row is unknown or the list is incomplete, or if a backup has no source',
+      'Exit 3 if data is unprotected or only mounted by a CronJob that is not marked as a backup, if a row is unknown or the list is incomplete, or if a backup has no source',
   },
 } as const;
 
@@ -65,7 +65,10 @@ function run(flags: Flags, io: Io): Promise<ExitCode> {
     async (result) => {
       const { output, 'fail-on': failOn = [] } = flags;
       if (output === 'markdown') io.stdout.write(coverageMarkdown(result));
-      else await printResult(io, { ...flags, output }, result, (style) => coverageText(result, style));
+      else
+        await printList(io, { ...flags, output }, result, result.rows, (style) =>
+          coverageText(result, style),
+        );
       const found = [
         ...result.rows.map(({ state }) => state),
         // The job may as well be a cleanup, so it must not silence this guard.

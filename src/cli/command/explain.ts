@@ -1,3 +1,4 @@
+import { isUnhealthy } from '#analysis/health/health.ts';
 import { type ExplainResult, explainObject } from '#app/query/explain.ts';
 import { inspectionFlags, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
@@ -16,9 +17,9 @@ import type { TextOptions } from '#render/text/palette.ts';
 
 export const command = defineCommand({
   brief: 'Explain a schedule, BackupJob, RestoreJob or managed Job',
-  description: `For a schedule, shows which slot is due and why, the last run, the decision of a tick at this
-time, the next slots, its health with the cause of a problem, and the recorded outcomes of past slots.
-For a Plan, first shows what is backed up, where to, what is kept and the latest Backups.
+  description: `For a schedule, starts with its problem and the cause, if it has one. It then shows its rules,
+the last run, which slot is due and why, and the previous and next slots.
+For a Plan, also shows what is backed up, where to, what is kept and the latest Backups.
 For a BackupJob or RestoreJob, shows its class, strategy, application and Job, and what it is waiting for.
 For a managed Job, shows the deciding rule and the next pod. Nothing is written.
 
@@ -55,10 +56,15 @@ function text(
   style: TextOptions,
 ): string {
   const history = slotHistoryText(health?.history, historyState, isWhole, style);
-  const assessed = (now: Instant): readonly string[] =>
-    health ? [healthSectionText(health, now, style), ...history] : [];
+  const withHealth = (sections: readonly string[], now: Instant): string => {
+    if (health === undefined) return sections.join('\n');
+    // If another controller runs the schedule, there is no decision of a tick to open with.
+    const isFirst = isUnhealthy(health.state) || explanation?.verdict.code === 'observed';
+    const assessed = healthSectionText(health, now, style, isFirst);
+    return [...(isFirst ? [assessed, ...sections] : [...sections, assessed]), ...history].join('\n');
+  };
   if (external !== undefined)
-    return [externalText(external.schedule, external.now, style), ...assessed(external.now)].join('\n');
+    return withHealth([externalText(external.schedule, external.now, style)], external.now);
   if (undecided !== undefined) {
     const { key, verdict } = undecided;
     const detail = verdict.detail === undefined ? '' : `: ${escapeText(verdict.detail.replace(/\.$/, ''))}`;
@@ -67,5 +73,5 @@ function text(
   }
   const sections = orders.map((order) => `${orderText(order, style, logTail)}\n`);
   if (explanation === undefined) return sections.join('\n');
-  return [explainText(explanation, style), ...sections, ...assessed(explanation.now)].join('\n');
+  return withHealth([explainText(explanation, style), ...sections], explanation.now);
 }

@@ -8,8 +8,8 @@ import { BACKUP } from '#backups/resources.ts';
 import {
   clusterFlags,
   inputFlags,
+  listFlags,
   optionalFlag,
-  outputFlags,
   selectionFlags,
   sessionFlags,
   switchFlag,
@@ -19,7 +19,7 @@ import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { followUp } from '#cli/output/follow-up.ts';
-import { present, presentResult, printResult } from '#cli/output/present.ts';
+import { present, printList } from '#cli/output/present.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { resourceOf } from '#operators/forecast/open-record.ts';
 import { backupsText } from '#render/explain/backups-text.ts';
@@ -41,7 +41,7 @@ const FLAGS = {
     brief: 'List objects in all namespaces (default)',
   },
   ...sessionFlags,
-  ...outputFlags,
+  ...listFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
 
@@ -61,7 +61,8 @@ get handovers lists the handed-over schedules, which would stay suspended withou
   },
   exitCodes: {
     0: 'success, even if there are no backups',
-    1: 'the backups could not be read',
+    1: 'the backups or schedules could not be read',
+    2: 'with --detailed-exitcode, a schedule is handed over',
     3: 'some files or lists could not be read',
   },
   flags: FLAGS,
@@ -81,8 +82,8 @@ get handovers lists the handed-over schedules, which would stay suspended withou
     if (flags['detailed-exitcode']) throw invalidOptions('--detailed-exitcode applies only to get handovers');
     const listing = listBackups(callOf(io, flags, { application: flags.application, plan: flags.plan }));
     // A missing CRD explains an empty list.
-    return presentResult(io, { ...flags, verbose: true }, listing, (result, style) =>
-      backupsText(result.backups, result.now, style),
+    return present(io, { ...flags, verbose: true }, listing, (result) =>
+      printList(io, flags, result, result.backups, (style) => backupsText(result.backups, result.now, style)),
     );
   },
 });
@@ -91,10 +92,9 @@ function getHandovers(flags: Flags, io: Io): Promise<ExitCode> {
   if ((flags.application ?? flags.plan) !== undefined)
     throw invalidOptions('--application and --plan apply only to get backups');
   return present(io, flags, listHandovers(callOf(io, flags)), async (result) => {
-    const code = await printResult(io, flags, result, (style) => handoversText(result.handovers, style));
-    return code === EXIT.done && flags['detailed-exitcode'] && result.handovers.length > 0
-      ? EXIT.changes
-      : code;
+    const { handovers } = result;
+    const code = await printList(io, flags, result, handovers, (style) => handoversText(handovers, style));
+    return code === EXIT.done && flags['detailed-exitcode'] && handovers.length > 0 ? EXIT.changes : code;
   });
 }
 

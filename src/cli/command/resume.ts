@@ -15,7 +15,8 @@ export const command = defineCommand({
 field to false. The update fails if the schedule changed after it was read. --dry-run shows only the
 preview. For a Plan or a handed-over schedule, it removes the annotation minutehand.dev/suspend.
 
-On a cluster, you need permission to patch the schedule. The roles in policies/rbac do not grant it.
+On a cluster, you need permission to patch the schedule. The roles in policies/rbac grant it
+only for Plans.
 
 With -f, a schedule that has a manifest is not changed, because the next tick would undo the change. The
 command shows where to edit the manifest, and --dry-run=client still shows the preview. A schedule that

@@ -7,14 +7,14 @@ import {
   defaultChoiceFlag,
   inputFlags,
   inspectionFlags,
-  outputFlags,
+  listFlags,
   tickFlags,
 } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { present, printResult } from '#cli/output/present.ts';
+import { present, printList } from '#cli/output/present.ts';
 import { statusMarkdown, statusText } from '#render/status/status-table.ts';
 import { jsonPieces } from '#render/text/json.ts';
 
@@ -45,9 +45,9 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
     ...inputFlags,
     from: inspectionFlags.from,
     ...tickFlags,
-    ...outputFlags,
+    ...listFlags,
     output: defaultChoiceFlag(
-      ['text', 'json', 'yaml', 'markdown', 'html'],
+      ['text', 'json', 'yaml', 'markdown', 'html', 'name'],
       'Output format; html is a self-contained page',
     ),
     history: {
@@ -68,11 +68,13 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
     };
     return present(io, flags, status(callOf(io, flags, options)), async (result) => {
       const { output, 'fail-on': failOn = [] } = flags;
-      if (output === 'markdown') io.stdout.write(statusMarkdown(result));
+      const shown = result.expectsHistory ? result : { ...result, history: undefined };
+      if (output === 'markdown') io.stdout.write(statusMarkdown(shown));
       else if (output === 'html')
-        io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(result));
+        io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(shown));
       else if (output === 'json') await printJson(io, result);
-      else await printResult(io, { ...flags, output }, result, (style) => statusText(result, style));
+      else
+        await printList(io, { ...flags, output }, result, result.rows, (style) => statusText(shown, style));
       const fails = result.rows.some(({ state }) =>
         failOn.some((word) => word === (isUnhealthy(state) ? 'unhealthy' : state)),
       );

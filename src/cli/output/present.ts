@@ -1,11 +1,13 @@
 import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import { notice, type UseCaseResult } from '#app/result.ts';
-import type { CommonFlags, OutputFormat, outputFlags } from '#cli/args/flags.ts';
+import type { CommonFlags, listFlags, OutputFormat, outputFlags } from '#cli/args/flags.ts';
 import { DEFAULT_STATE, manifestsOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { isError } from '#core/model/diagnostic.ts';
+import type { ObjectKey } from '#core/object/object.ts';
 import { toJson } from '#render/text/json.ts';
+import { namesText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { followUp } from './follow-up.ts';
 import type { Renderers } from './reports.ts';
@@ -38,6 +40,21 @@ export async function printResult(
   const text = (): string => render({ ...textOptions(io.stdout, io, flags), failedReads });
   io.stdout.write(await documentRenderers({ document, text })[flags.output]());
   return EXIT_BY_STATUS[status];
+}
+
+/** Like `printResult`, for a list of objects. It adds `-o name` and `--no-headers`. */
+export async function printList(
+  io: Io,
+  flags: FlagValues<typeof listFlags>,
+  result: UseCaseResult,
+  rows: readonly { readonly key: ObjectKey }[],
+  render: TextRenderer,
+): Promise<ExitCode> {
+  const { output, 'no-headers': rowsOnly } = flags;
+  if (output !== 'name')
+    return printResult(io, { ...flags, output }, result, (style) => render({ ...style, rowsOnly }));
+  io.stdout.write(namesText(rows.map(({ key }) => key)));
+  return EXIT_BY_STATUS[result.status];
 }
 
 /** Points out a state directory that is missing, or that exists but was not named. */

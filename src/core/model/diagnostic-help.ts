@@ -4,7 +4,7 @@ export const DIAGNOSTIC_HELP = {
   RevisionUnreadable: 'A revision of the repository could not be read.',
   FileUnreadable: 'A file could not be read.',
   PathAbsent: 'A path exists on only one side of the comparison.',
-  EmptyFolder: 'A directory contains no manifests.',
+  EmptyFolder: 'A directory contains no manifests. It is an error if its subdirectories do, which need -R.',
   FoldersPassed: 'Subdirectories with manifests were not read.',
   FileSkipped: 'A file or document that holds no schedule and no run was skipped.',
   Unresolved: 'A file or object that can affect schedules was not evaluated.',

@@ -15,7 +15,7 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
-import { table } from '#render/text/table.ts';
+import { rowsText, table } from '#render/text/table.ts';
 import { hanging } from '#render/text/wrap.ts';
 
 /** If less width than this remains, the last column is printed below its row. */
@@ -94,7 +94,12 @@ function fitted(
   });
 }
 
-export function coverageText(report: CoverageReport, { palette, width }: TextOptions): string {
+export function coverageText(report: CoverageReport, { palette, width, rowsOnly }: TextOptions): string {
+  if (rowsOnly) {
+    const targetOf = ({ target }: CoverageRow): readonly string[] =>
+      target === undefined ? [] : [escapeText(target)];
+    return rowsText(report.rows.map((row) => [...cells(row, report), ...targetOf(row)]));
+  }
   const tables = [
     ...Map.groupBy(report.rows.map(targetShortener(report.rows)), ({ target }) => target),
   ].flatMap(([target, rows]) => {

@@ -7,7 +7,7 @@ import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { headedTable } from '#render/text/table.ts';
+import { headedTable, rowsText } from '#render/text/table.ts';
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
 
@@ -55,9 +55,14 @@ const COLUMNS: Readonly<Record<string, (backup: BackupRow, now: Instant) => stri
 };
 
 /** Renders one row per Backup, in the given order. */
-export function backupsText(backups: readonly BackupRow[], now: Instant, { palette }: TextOptions): string {
-  if (backups.length === 0) return 'No backups were found.\n';
+export function backupsText(
+  backups: readonly BackupRow[],
+  now: Instant,
+  { palette, rowsOnly }: TextOptions,
+): string {
   const rows = backups.map((backup) => Object.values(COLUMNS).map((cell) => escapeText(cell(backup, now))));
+  if (rowsOnly) return rowsText(rows);
+  if (rows.length === 0) return 'No backups were found.\n';
   return `${headedTable(Object.keys(COLUMNS), rows, palette).join('\n')}\n`;
 }
 

@@ -10,6 +10,7 @@ import { distanceText, spanText } from '#core/text/span-text.ts';
 import { labelled } from '#render/plan/schedule-text.ts';
 import { type Fact, listFacts, verdictFacts, verdictWord } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { maskedText } from '#render/text/masked-text.ts';
 import { clockText, momentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -70,8 +71,8 @@ function dueFacts(explanation: Explanation): readonly Fact[] {
 
 /** Omits the facts that the list of due slots already shows. */
 function withoutSlot(verdict: Verdict): Verdict {
-  const { slot: _slot, superseded: _superseded, expired: _expired, runs: _runs, foreseen, ...rest } = verdict;
-  return foreseen === undefined ? rest : { ...rest, foreseen: withoutSlot(foreseen) };
+  const { slot: _slot, superseded: _superseded, expired: _expired, runs: _runs, ...rest } = verdict;
+  return rest;
 }
 
 function tickFacts(explanation: Explanation): readonly Fact[] {
@@ -87,6 +88,23 @@ function tickFacts(explanation: Explanation): readonly Fact[] {
     ...remedyFacts(explanation),
     ...(removed.length === 0 ? [] : [{ label: 'would delete', text: listed(removed.map(escapeText)) }]),
   ];
+}
+
+/** The due slots of a schedule that another controller runs, and the reason if one will not start. */
+function foreseenFacts(explanation: Explanation): readonly Fact[] {
+  const { verdict, owed, suspended } = explanation;
+  const detail = verdict.foreseen?.detail;
+  return [
+    ...(suspended ? [{ label: 'suspended', text: 'yes, no runs start' }] : []),
+    ...(owed === undefined ? [] : dueFacts(explanation)),
+    ...(detail === undefined ? [] : [{ label: 'because', text: maskedText(detail) }]),
+  ];
+}
+
+function schedulerFacts({ handedOverFrom, verdict }: Explanation): readonly Fact[] {
+  if (handedOverFrom) return [{ label: 'scheduler', text: `Minutehand, handed over from ${handedOverFrom}` }];
+  if (verdict.code !== 'observed') return [];
+  return [{ label: 'scheduler', text: escapeText(verdict.actor ?? 'another controller') }];
 }
 
 /** Lists the events. Slots are not printed separately, because each note contains its slot. */
@@ -173,18 +191,19 @@ function unscheduledFacts({ unscheduled, handedOverFrom }: Explanation): readonl
 }
 
 export function explainText(explanation: Explanation, options: TextOptions): string {
-  const { key, now, verdict, timing, handedOverFrom, backup } = explanation;
+  const { key, now, verdict, timing, backup } = explanation;
   const { palette } = options;
-  const scheduler = handedOverFrom
-    ? [{ label: 'scheduler', text: `Minutehand, handed over from ${handedOverFrom}` }]
-    : [];
+  const scheduler = schedulerFacts(explanation);
+  const isOwn = verdict.code !== 'observed';
   const section = (title: string, facts: readonly Fact[]): readonly string[] => {
     const lines = facts.map(({ label, text }) => labelled(label, text, options));
     return lines.length === 0 ? [] : [[palette.strong(title), ...lines].join('\n')];
   };
   const parts = [
     // The state is hypothetical, because explain writes nothing.
-    `${palette.strong(objectText(key))}, if a tick ran now: ${verdictWord(verdict.code, palette)}`,
+    ...(isOwn
+      ? [`${palette.strong(objectText(key))}, if a tick ran now: ${verdictWord(verdict.code, palette)}`]
+      : []),
     ...section('Nothing is scheduling it', unscheduledFacts(explanation)),
     ...section('Backup', backup ? backupFacts(backup) : []),
     ...section('Latest Backups', backup ? latestBackupFacts(backup, now) : []),
@@ -192,7 +211,9 @@ export function explainText(explanation: Explanation, options: TextOptions): str
     ...section('Rules', [...scheduler, ...ruleFacts(explanation), ...retentionFacts(explanation.retention)]),
     ...section('So far', runHistoryFacts(explanation)),
     ...section('Latest events', eventFacts(explanation)),
-    ...section(`What a tick would do now, ${utcText(now)}`, tickFacts(explanation)),
+    ...(isOwn
+      ? section(`What a tick would do now, ${utcText(now)}`, tickFacts(explanation))
+      : section(`Now, ${utcText(now)}`, foreseenFacts(explanation))),
     ...section('Previous slots', previousFacts(explanation)),
     ...section('Next slots', nextFacts(explanation)),
     ...section('Possible differences from this forecast', differences(explanation)),

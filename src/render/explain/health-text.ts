@@ -4,15 +4,29 @@ import type { Instant } from '#core/time/instant.ts';
 import { LABELLED_INDENT, labelled } from '#render/plan/schedule-text.ts';
 import { quotedLogLines } from '#render/text/log-lines.ts';
 import { maskedText } from '#render/text/masked-text.ts';
+import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
+import { hanging } from '#render/text/wrap.ts';
 
-export function healthSectionText(health: ScheduleHealth, now: Instant, options: TextOptions): string {
+function headline({ key, state, reason, message }: ScheduleHealth, { palette, width }: TextOptions): string {
+  const subject = objectText(key);
+  const claim = state === 'unknown' ? 'has unknown health' : `is ${state}`;
+  const detail = reason === 'Suspended' ? '' : `: ${maskedText(message)}`;
+  return hanging('', `${subject} ${claim}${detail}`, width).replace(subject, () => palette.strong(subject));
+}
+
+/** @param isFirst the section opens the output, so it names the schedule */
+export function healthSectionText(
+  health: ScheduleHealth,
+  now: Instant,
+  options: TextOptions,
+  isFirst: boolean,
+): string {
   const { state, message, cause, logs, verification, warnings = [] } = health;
   const line = (label: string, text: string | undefined, width = options.width): readonly string[] =>
     text ? [labelled(label, maskedText(text), { ...options, width })] : [];
   return [
-    options.palette.strong('Health'),
-    ...line(state, message),
+    ...(isFirst ? [headline(health, options)] : [options.palette.strong('Health'), ...line(state, message)]),
     ...line('cause', cause),
     ...quotedLogLines(health.logTail, LABELLED_INDENT, options.width),
     // A command must stay on one line.

@@ -3,11 +3,12 @@ import { compareKeys } from '#core/object/key.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import { targetShortener } from '#core/text/target-name.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { localText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { headedTable } from '#render/text/table.ts';
+import { headedTable, rowsText } from '#render/text/table.ts';
 import { incompleteLines, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
 
 interface Row {
@@ -18,7 +19,6 @@ interface Row {
 function noteOf({ schedule, slot }: Row): string {
   const notes = [
     ...(schedule.suspended ? ['suspended'] : []),
-    ...(schedule.observed ? ['observed'] : []),
     ...(slot.expressions ?? []).map(escapeText),
     ...(slot.until === undefined ? [] : ['determined once the object has a uid']),
     ...(slot.note === undefined ? [] : [escapeText(slot.note)]),
@@ -34,19 +34,25 @@ function spanned({ slot, until }: ForecastSlot, text: (at: Instant) => string): 
   return `${start} to ${text(until).replace(day, '')}`;
 }
 
-function localZone({ zone }: ScheduleForecast): ScheduleForecast['zone'] {
+function localZone({ zone }: Pick<ScheduleForecast, 'zone'>): ScheduleForecast['zone'] {
   return /^(Etc\/)?UTC$/.test(zone?.name ?? '') ? undefined : zone;
+}
+
+function timeCells(
+  slot: ForecastSlot,
+  zone: Zone | undefined,
+  now: Instant,
+  hasZones: boolean,
+): readonly string[] {
+  const inUtc = (at: Instant): string => utcText(at).replace(/ UTC$/, '');
+  const local = zone && `${spanned(slot, (at) => localText(at, zone))} ${escapeText(zone.name)}`;
+  return [spanned(slot, inUtc), ...(hasZones ? [local ?? '-'] : []), distanceText(slot.slot - now)];
 }
 
 function cells(row: Row, now: Instant, hasTargets: boolean, hasZones: boolean): readonly string[] {
   const { schedule, slot } = row;
-  const zone = localZone(schedule);
-  const inUtc = (at: Instant): string => utcText(at).replace(/ UTC$/, '');
-  const local = zone && `${spanned(slot, (at) => localText(at, zone))} ${escapeText(zone.name)}`;
   return [
-    spanned(slot, inUtc),
-    ...(hasZones ? [local ?? '-'] : []),
-    distanceText(slot.slot - now),
+    ...timeCells(slot, localZone(schedule), now, hasZones),
     objectText(schedule.key),
     ...(hasTargets ? [escapeText(schedule.target ?? '')] : []),
     noteOf(row),
@@ -59,7 +65,6 @@ export function nextSlotsText(
   now: Instant,
   options: TextOptions & UnreadOptions,
 ): string {
-  if (schedules.length === 0) return `${noneText(options)}\n`;
   const hasTargets = new Set(schedules.map(({ target }) => target)).size > 1;
   const hasZones = schedules.some(localZone);
   const rows = schedules
@@ -75,10 +80,27 @@ export function nextSlotsText(
     'NOTE',
   ];
   const lines = rows.map((row) => cells(row, now, hasTargets, hasZones));
+  if (options.rowsOnly) return rowsText(lines);
+  if (schedules.length === 0) return `${noneText(options)}\n`;
   const listed = rows.length === 0 ? [] : headedTable(head, lines, options.palette);
   const none = schedules
     .filter(({ slots }) => slots.length === 0)
     .map(({ key, why = '' }) => `No next slot for ${objectText(key)}: ${escapeText(why)}.`);
   const gap = listed.length > 0 && none.length > 0 ? [''] : [];
   return `${[...listed, ...gap, ...none, ...incompleteLines(options)].join('\n')}\n`;
+}
+
+/** Lists the slots of an expression that belongs to no object. */
+export function expressionSlotsText(
+  slots: readonly ForecastSlot[],
+  zone: Zone,
+  now: Instant,
+  { palette, rowsOnly }: TextOptions,
+): string {
+  const local = localZone({ zone });
+  const rows = slots.map((slot) => [...timeCells(slot, local, now, !!local), escapeText(slot.note ?? '')]);
+  if (rowsOnly) return rowsText(rows);
+  if (rows.length === 0) return 'The expression has no next slot.\n';
+  const head = ['UTC', ...(local ? ['LOCAL'] : []), 'IN', 'NOTE'];
+  return `${headedTable(head, rows, palette).join('\n')}\n`;
 }

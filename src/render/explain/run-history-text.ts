@@ -64,6 +64,7 @@ function anchorFact({ at, from }: Explanation['anchor'], { timing }: Explanation
 export function runHistoryFacts(explanation: Explanation): readonly Fact[] {
   const { anchor, proved, lastRun, byHand, lastSuccess, failures, timing, now } = explanation;
   const moment = (at: Instant): string => momentText(at, timing.zone);
+  const showsAnchor = explanation.verdict.code !== 'observed' && (!explanation.backup || explanation.owed);
   const noRun = byHand.length === 0 ? 'none found' : 'no scheduled run found';
   const manual = byHand.map((run) => manualRunText(run, explanation));
   const unrecorded = 'its run exists but is not recorded in the status';
@@ -72,7 +73,7 @@ export function runHistoryFacts(explanation: Explanation): readonly Fact[] {
       ? 'none is known'
       : `${moment(lastSuccess)}, ${distanceText(lastSuccess - now)}`;
   return [
-    ...(explanation.backup && !explanation.owed ? [] : [anchorFact(anchor, explanation)]),
+    ...(showsAnchor ? [anchorFact(anchor, explanation)] : []),
     ...(proved === undefined ? [] : [{ label: 'unrecorded', text: `${moment(proved)}, ${unrecorded}` }]),
     { label: 'last run', text: lastRun === undefined ? noRun : lastRunText(lastRun, explanation) },
     ...listFacts('manual', manual, MAX_MANUAL_RUNS, (count) => plural(count, 'older one')),

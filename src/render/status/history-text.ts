@@ -14,7 +14,7 @@ export const OUTCOME_SYMBOLS: Readonly<Record<SlotOutcome, string>> = {
 };
 
 export function outcomeName(outcome: SlotOutcome): string {
-  return outcome === 'unknown' ? 'not observed' : outcome;
+  return outcome === 'unknown' ? 'not recorded' : outcome;
 }
 
 /** For example `95% of 20`. Only a record without a failure shows 100%. */

@@ -16,7 +16,7 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
-import { table } from '#render/text/table.ts';
+import { rowsText, table } from '#render/text/table.ts';
 import { hanging } from '#render/text/wrap.ts';
 import { historyStateText, OUTCOME_SYMBOLS, outcomeName, successRateText } from './history-text.ts';
 
@@ -114,9 +114,10 @@ export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): st
   return complete ? summary : `${summary} Some input could not be read, so schedules may be missing.`;
 }
 
-export function statusText(report: HealthReport, { palette, width }: TextOptions): string {
+export function statusText(report: HealthReport, { palette, width, rowsOnly }: TextOptions): string {
   const { rows } = report;
   const { columns, cells } = statusTable(report);
+  if (rowsOnly) return rowsText(cells);
   const titles = columns.map((title) => title.toUpperCase());
   const [head = '', ...lines] = table(titles, cells);
   const colored = rows.flatMap((row, index) => {

@@ -33,6 +33,8 @@ export interface TextOptions {
   readonly palette: Palette;
   /** The line width. It is fixed if the output is not a terminal. */
   readonly width: number;
+  /** A list prints one line for each row, without its heading, details or summary. */
+  readonly rowsOnly?: boolean;
 }
 
 export const DEFAULT_TEXT: TextOptions = { palette: PLAIN_PALETTE, width: 100 };

@@ -21,3 +21,9 @@ export function headedTable(
 ): readonly string[] {
   return table(head, rows).map((line, index) => (index === 0 ? palette.faint(line) : line));
 }
+
+/** The rows alone, for scripts. It is empty without rows. */
+export function rowsText(rows: readonly (readonly string[])[]): string {
+  const [first, ...rest] = rows;
+  return first === undefined ? '' : `${table(first, rest).join('\n')}\n`;
+}

@@ -34,7 +34,6 @@ export const SUSPENDED_SLOTS = {
 export function scheduleNotes(row: TimelineRow): readonly string[] {
   return [
     ...(row.suspended ? [['suspended', SUSPENDED_SLOTS[row.suspendedSlots]].filter(Boolean).join(': ')] : []),
-    ...(row.observed ? ['observed: managed by another controller'] : []),
     ...row.notes.map(escapeText),
   ];
 }

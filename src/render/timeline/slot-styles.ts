@@ -23,7 +23,7 @@ const STYLES = {
     id: 'observed',
     letter: 'b',
     symbol: '',
-    label: 'upcoming, managed by another controller',
+    label: 'upcoming, run by its own controller',
     tone: 'accent',
     weight: 1,
   },

@@ -23,8 +23,8 @@ function dayHead(day: CalendarDay, today: number): string {
 }
 
 function rowHead(row: TimelineRow): string {
-  const { key, health, observed } = row;
-  const badges = ` ${health.state === 'unknown' && health.reason !== 'Unreadable' ? '' : healthBadge(health)}${observed ? ' <span class="badge">observed</span>' : ''}`;
+  const { key, health } = row;
+  const badges = ` ${health.state === 'unknown' && health.reason !== 'Unreadable' ? '' : healthBadge(health)}`;
   const timing = timingText(row);
   const when = timing === '' ? '' : `<span class="when">${encodeEntities(timing)}</span>`;
   const notes = row.why === undefined ? row.notes : [];

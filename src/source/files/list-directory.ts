@@ -178,7 +178,9 @@ export function listDirectory(request: DirectoryRequest): Pick<Walk, 'files' | '
     const fix = walk.skippedDirectories.some((directory) => mayHoldManifests(directory, tree))
       ? 'add -R to read its subdirectories'
       : 'specify a directory with manifests';
-    walk.diagnostics.push({ code: 'EmptyFolder', severity: 'warning', what, fix });
+    // A check that has read nothing must not pass. A directory without any manifests may be empty on purpose.
+    const isMissed = skippedDirectoriesNote(shown, walk.skippedDirectories, walk) !== undefined;
+    walk.diagnostics.push({ code: 'EmptyFolder', severity: isMissed ? 'error' : 'warning', what, fix });
   }
   const start = joinPath(tree, path, '').length;
   const files = [...walk.files, ...walk.rendererInputs].map((file) => ({

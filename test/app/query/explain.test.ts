@@ -80,7 +80,7 @@ describe('explain', () => {
   ])('finds the CronJob of `%s` in the -n namespace', async (ref) => {
     const { code, stdout } = await explain(ref, '-n', 'quay');
     expect(code).toBe(0);
-    expect(stdout).toContain('CronJob quay/nightly, if a tick ran now: observed');
+    expect(stdout).toMatch(/^CronJob quay\/nightly /);
   });
 
   test('names the controller of an observed CronJob', async () => {

@@ -9,7 +9,7 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 /** The arguments before any pipe or redirection. */
 function argvOf(line: string): readonly string[] {
   const [own = ''] = line.split(/ (?:>>?|\|) /);
-  return own.split(' ');
+  return (own.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replace(/^'|'$/g, ''));
 }
 
 const HELP = await Promise.all(

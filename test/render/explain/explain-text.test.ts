@@ -230,12 +230,8 @@ Previous slots
 test('explain names the controller and the forecast of an observed schedule', () => {
   const given = [cronJobNamed('dump', {}, { lastScheduleTime: '2026-11-28T03:00:00Z' })];
   const text = explained(given, { writers: {} });
-  expect(text).toContain(`
-    verdict         observed
-    managed by      the built-in CronJob controller; Minutehand only observes it
-    forecast        fired
-
-`);
+  expect(text).toContain('    scheduler       the built-in CronJob controller\n');
+  expect(text).not.toMatch(/tick|anchor|observe/);
   expect(text).toContain('Sun 2026-11-29 03:00 UTC: forecast as fired, run dump-29932020\n');
   expect(text).not.toContain('differently');
 });
