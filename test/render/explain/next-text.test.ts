@@ -33,7 +33,7 @@ Mon 2026-11-30 03:15  -                                             in 1 d     C
   );
 });
 
-test('next marks observed schedules in text and JSON', () => {
+test('next marks observed schedules only in JSON', () => {
   const now = '2026-11-29T02:40:00Z';
   const given = [
     cronJobNamed('dump', {}),
@@ -44,7 +44,7 @@ test('next marks observed schedules in text and JSON', () => {
     .split('\n')
     .slice(1, -1)
     .map((line) => line.replace(/.* (?:CronJob|EtcdDefragPolicy) harbor\//, '').replace(/ +/, ' '));
-  expect(notes).toEqual(['dump observed', 'off suspended; observed', 'ours']);
+  expect(notes).toEqual(['dump', 'off suspended', 'ours']);
   const { schedules } = toForecastDocument(
     forecastSchedules(tick(now, given, { writers: {} }), { count: 1 }),
     at(now),
