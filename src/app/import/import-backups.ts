@@ -208,25 +208,28 @@ export async function importBackups(
 ): Promise<UseCaseResult<ImportDocument>> {
   const { ports, ref, options } = call;
   if (ref.kind !== 'cluster') throw invalidOptions('Backups can only be imported into a cluster');
-  return withSession(call, async (session): Promise<UseCaseResult<ImportDocument>> => {
-    const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
-    const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));
-    if (groups.length === 0)
-      throw new MinutehandError(
-        'NotFound',
-        `no usable Plan of the Job driver was found: ${all.size > 0 ? 'check the selector' : 'apply your Plans, BackupClasses and strategies first'}`,
-      );
-    const artifacts: ImportRow[] = [];
-    for (const group of groups)
-      artifacts.push(...(await importDirectory(session, group, { ...options, env: ports.env })));
-    const complete = !session.notices.some(({ severity }) => severity === 'error');
-    const isInOrder = complete && artifacts.every(({ state }) => IN_ORDER.some((one) => one === state));
-    return {
-      status: isInOrder ? 'complete' : artifacts.length > 0 ? 'partial' : 'failed',
-      diagnostics: [],
-      document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, complete, artifacts }),
-    };
-  });
+  return withSession(
+    { ...call, needsInstallation: true },
+    async (session): Promise<UseCaseResult<ImportDocument>> => {
+      const all = Map.groupBy(await findDestinations(session), (one) => `${one.namespace} ${one.directory}`);
+      const groups = [...all.values()].filter((group) => group.some(({ selected }) => selected));
+      if (groups.length === 0)
+        throw new MinutehandError(
+          'NotFound',
+          `no usable Plan of the Job driver was found: ${all.size > 0 ? 'check the selector' : 'apply your Plans, BackupClasses and strategies first'}`,
+        );
+      const artifacts: ImportRow[] = [];
+      for (const group of groups)
+        artifacts.push(...(await importDirectory(session, group, { ...options, env: ports.env })));
+      const complete = !session.notices.some(({ severity }) => severity === 'error');
+      const isInOrder = complete && artifacts.every(({ state }) => IN_ORDER.some((one) => one === state));
+      return {
+        status: isInOrder ? 'complete' : artifacts.length > 0 ? 'partial' : 'failed',
+        diagnostics: [],
+        document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, complete, artifacts }),
+      };
+    },
+  );
 }
 
 export interface RestoreCandidates {

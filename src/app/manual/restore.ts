@@ -285,7 +285,7 @@ export async function restore(call: Call<RestoreOptions>, backupName: string): P
   const isAwaited = options.waitSeconds !== undefined;
   assertCanWait(call);
   let diagnostics: RestoreResult['diagnostics'] = [];
-  return withSession(call, async (session): Promise<RestoreResult> => {
+  return withSession({ ...call, needsInstallation: true }, async (session): Promise<RestoreResult> => {
     diagnostics = session.input.diagnostics.filter(isError);
     const { store, now } = session;
     const backup = await findReadyBackup(session, backupName);

@@ -108,7 +108,7 @@ async function awaitResult(
 export async function verifyBackup(call: Call<VerifyOptions>, name: string): Promise<VerifyResult> {
   const { waitSeconds, dryRun, parameters = {} } = call.options;
   assertCanWait(call);
-  return withSession(call, async (session): Promise<VerifyResult> => {
+  return withSession({ ...call, needsInstallation: true }, async (session): Promise<VerifyResult> => {
     const found = await findReadyBackup(session, name);
     warnOutsideContext(session, found.key);
     await assertTestable(session, found);

@@ -26,6 +26,7 @@ const BUDGET = ['--max-creates N', '--max-creates-per-lane N', '--max-deletes N'
 const SHARD = '--shard I/N';
 const READING = ['--full', '--events on|off'];
 const OUTPUT = ['-o, --output text|json|yaml', '--no-color'];
+const LIST_OUTPUT = ['-o, --output text|json|yaml|name', '--no-headers', '--no-color'];
 const FROM = '--from FILE';
 const HELP = ['-h, --help'];
 
@@ -74,7 +75,8 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...CLUSTER,
     ...SELECTION,
     ...DECISION,
-    ...OUTPUT,
+    ...LIST_OUTPUT,
+    '--timezone ZONE',
     '--count N',
     '--for DURATION',
     ...HELP,
@@ -156,7 +158,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '-n, --namespace NAME',
     '-A, --all-namespaces',
     ...STORED,
-    ...OUTPUT,
+    ...LIST_OUTPUT,
     ...HELP,
   ],
   run: [
