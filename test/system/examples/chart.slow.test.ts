@@ -31,8 +31,8 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     ['config: {managedJobs: manage}', ['reconcile', 'managed-jobs']],
     ['{config: {cronJob: manage}, handover: [cronJob]}', ['reconcile', 'cron-jobs']],
     ['{handover: [cronJob], workloadNamespaces: [a]}', ['reconcile', 'handover']],
-    ['health: {enabled: true}', ['reconcile', 'read']],
-    ['notifications: {existingSecret: hooks}', ['reconcile', 'read']],
+    ['health: {enabled: true}', ['reconcile', 'read', 'config-maps']],
+    ['notifications: {existingSecret: hooks}', ['reconcile', 'read', 'config-maps']],
     [modeValues('off'), []],
   ])('with the values %j, grants the roles %j', async (values, names) => {
     const files = policyFiles('rbac').filter(({ path }) =>
