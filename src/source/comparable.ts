@@ -1,4 +1,4 @@
-import { isTimingLeaf, leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
+import { leavesOf, looksLikeCron, type UnresolvedInput } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { guessIntendedType } from '#core/object/intended-type.ts';
 import type { Json, ObjectKey } from '#core/object/object.ts';
@@ -34,13 +34,13 @@ export function describeUnsupportedSchedule(
 ): Pick<UnresolvedInput, 'reason' | 'message' | 'content'> | undefined {
   if (!group.includes('.') || group.endsWith('.k8s.io') || KINDS_WITHOUT_RUNS.includes(kind))
     return undefined;
-  const timing = leavesOf({ spec: spec ?? null }).filter(isTimingLeaf);
-  if (!timing.some(({ value }) => looksLikeCron(value))) return undefined;
+  const content = { spec: spec ?? null };
+  if (!leavesOf(content).some(({ value }) => looksLikeCron(value))) return undefined;
   // A known kind is evaluated, and a misspelled one is reported as invalid.
   if (guessIntendedType(kind, group, types) !== undefined) return undefined;
   return {
     reason: 'unsupported-kind',
     message: `it has a cron expression, but its kind (API group ${group}) is not forecast; add the kind to the forecastKinds setting`,
-    content: Object.fromEntries(timing.map(({ label, value }) => [label, value])),
+    content,
   };
 }

@@ -38,6 +38,7 @@ const EXCEPTIONS = {
   '#core/time/zone.ts': 'luxon',
   '#core/slot/extended-days.ts': 'cron-parser',
   '#core/change/field-diff.ts': 'rfc6902',
+  '#render/diff/changed-lines.ts': 'diff',
   '#kinds/forecast-only/rules.ts': 'node:crypto',
   '#drivers/job/templates/': 'liquidjs',
   '#store/cluster/auth/': 'yaml zod @kubernetes/client-node/dist/config.js',

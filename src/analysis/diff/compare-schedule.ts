@@ -10,7 +10,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { clockChanges } from './clock-changes.ts';
-import { declaredDiffs, type FieldDiffRules } from './declared-fields.ts';
+import { declaredAddition, declaredEdit, type FieldDiffRules } from './declared-fields.ts';
 import type { ObjectChange, ScheduleDiff, Timetable } from './diff.ts';
 import { firingChanges } from './firing-changes.ts';
 import type { FiringsFinder, Window } from './firings.ts';
@@ -102,12 +102,14 @@ function editsOf(
   id: string,
   type: ResourceType,
   { before, after, kinds, rules }: DiffContext,
-): Pick<ScheduleDiff, 'fields' | 'broken' | 'mended'> {
+): Pick<ScheduleDiff, 'fields' | 'edit' | 'broken' | 'mended'> {
   const kind = kinds.find(({ resource }) => typeId(resource) === typeId(type));
   if (kind === undefined) return { fields: [], broken: [], mended: [] };
   const [old, fresh] = [before, after].map(({ sources }) => sources.get(id)?.object);
-  const fields = declaredDiffs(old, fresh, { ...rules, defaults: kind.defaults ?? {} });
-  return { fields, ...problemChanges(id, before, after) };
+  const problems = problemChanges(id, before, after);
+  if (fresh !== undefined && old === undefined)
+    return { fields: [], edit: declaredAddition(fresh), ...problems };
+  return { ...declaredEdit(old, fresh, { ...rules, defaults: kind.defaults ?? {} }), ...problems };
 }
 
 type Effects = Pick<ScheduleDiff, 'runsBefore' | 'runsAfter' | 'firings' | 'merge' | 'clockChanges'>;

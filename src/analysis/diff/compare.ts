@@ -5,8 +5,8 @@ import { typeId } from '#core/model/observed.ts';
 import { compareKeys, compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
-import { type ComparedKind, compareSchedule, type DiffContext, hasDifferences } from './compare-schedule.ts';
-import { declaredDiffs, type ValueEquivalence } from './declared-fields.ts';
+import { type ComparedKind, compareSchedule, type DiffContext } from './compare-schedule.ts';
+import { declaredEdit, type ValueEquivalence } from './declared-fields.ts';
 import type { Diff, ObjectChange, ReferentDiff, ScheduleDiff, StatusBasis } from './diff.ts';
 import { dayChanges } from './firing-changes.ts';
 import { firingsFinder, type Window } from './firings.ts';
@@ -15,6 +15,7 @@ import type { DiffedSchedule } from './merge-effects.ts';
 import { type PeakChange, peakChanges } from './peaks.ts';
 import { withRenames } from './renames.ts';
 import { type StartTotals, totalStarts } from './starts.ts';
+import { imageUpdates, isVersionBump } from './version-bumps.ts';
 
 interface TargetSides {
   readonly base: ComparedSide;
@@ -28,7 +29,7 @@ interface TargetSides {
 export interface CompareInput {
   /** One pair of sides per cluster or overlay. */
   readonly targets: readonly TargetSides[];
-  /** Counts an object as unchanged if only its images or version labels differ. */
+  /** Counts an object as unchanged if only the tags of its images or its version labels differ. */
   readonly hidesVersionBumps: boolean;
   readonly kinds: readonly ComparedKind[];
   /** The referent types to compare. */
@@ -68,8 +69,9 @@ function compareReferent(
   const side = fresh ?? old;
   if (side === undefined) return undefined;
   const found = problemChanges(id, context.before, context.after);
-  const fields = type ? declaredDiffs(old?.object, fresh?.object, { ...context.rules, defaults: {} }) : [];
-  const isEdited = fields.length + found.broken.length + found.mended.length > 0;
+  const rules = { ...context.rules, defaults: {} };
+  const edited = type ? declaredEdit(old?.object, fresh?.object, rules) : { fields: [] };
+  const isEdited = edited.fields.length + found.broken.length + found.mended.length > 0;
   const isSame = !isEdited && (type === undefined || (old !== undefined && fresh !== undefined));
   if (isSame && prunes.length === 0) return undefined;
   const { apiVersion } = side.object;
@@ -79,7 +81,7 @@ function compareReferent(
     change: isSame ? 'affected' : changeOf(id, context),
     place: side.placeOf?.([]),
     ...found,
-    fields,
+    ...edited,
     prunes,
   };
 }
@@ -131,20 +133,6 @@ function unattributedProblems({ before, after }: DiffContext): readonly Diagnost
   return ids.sort(compareText).flatMap((id) => problemChanges(id, before, after).broken);
 }
 
-const VERSION_FIELD = /\/(?:image|labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version))$/;
-
-/** Whether only images and version labels differ, with no effect on schedules. */
-function isVersionBump(one: ScheduleDiff | ReferentDiff): boolean {
-  if (
-    one.change !== 'changed' ||
-    one.fields.length === 0 ||
-    !one.fields.every(({ path }) => VERSION_FIELD.test(path))
-  )
-    return false;
-  if ('merge' in one) return !hasDifferences({ ...one, fields: [], change: 'affected' });
-  return one.broken.length + one.mended.length + one.prunes.length === 0;
-}
-
 function compareTarget(sides: TargetSides, input: CompareInput) {
   const { window, sameMeaning, hidesVersionBumps } = input;
   const { base, head, target } = sides;
@@ -161,12 +149,8 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
       .filter((one) => !(hidesVersionBumps && isVersionBump(one)))
       .map((one) => (target === undefined ? one : { ...one, target }));
   const ids = [...new Set([...context.before.sides.keys(), ...context.after.sides.keys()])].sort(compareText);
-  const seen = listed(
-    withRenames(
-      ids.flatMap((id) => compareSchedule(id, context) ?? []),
-      context,
-    ),
-  );
+  const compared = ids.flatMap((id) => compareSchedule(id, context) ?? []);
+  const seen = listed(withRenames(compared, context));
   const starts = (own: Lookup, other: Lookup): StartTotals =>
     totalStarts(sidesOf(own, other), context.firingsOf, window);
   const [before, after] = [starts(context.before, context.after), starts(context.after, context.before)];
@@ -174,6 +158,7 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
     schedules: [...seen, ...listed(unseenSchedules(context))].sort((a, b) => compareKeys(a.key, b.key)),
     referents: listed(referentsOf({ ...input, ...sides }, context)),
     loose: [...unattributedProblems(context), ...(sides.merge?.rejections ?? [])],
+    bumps: hidesVersionBumps ? compared.filter(isVersionBump) : [],
     unchanged: ids.length - seen.length,
     before,
     after,
@@ -245,6 +230,7 @@ export function compareSides(input: CompareInput): Diff {
     peaks: joinPeaks(parts.flatMap((part) => part.peaks)),
     schedules,
     referents,
+    imageUpdates: imageUpdates(parts.flatMap((part) => part.bumps)),
     broken: loose,
     unresolved,
   };

@@ -4,6 +4,7 @@ import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { pointerOf, valueAt } from '#core/object/value-at.ts';
+import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 
 /** Annotations and labels that tools write and users do not declare. */
 const KEPT_BY_TOOLS = [
@@ -86,21 +87,44 @@ function withNames(diff: FieldDiff, fresh: Json): FieldDiff {
   return { ...diff, namedPath: pointerOf(named) };
 }
 
-/** Returns the semantically different declared fields, masked and sorted by path. */
-export function declaredDiffs(
-  before: KubeObject | undefined,
-  after: KubeObject | undefined,
-  rules: FieldDiffRules,
-): readonly FieldDiff[] {
-  if (before === undefined || after === undefined) return [];
+/** The declared parts of both sides. */
+function declaredParts(before: KubeObject, after: KubeObject): readonly [JsonObject, JsonObject] {
   const { uid, labels, annotations } = before.metadata;
   const isStored =
     uid !== undefined ||
     Object.keys({ ...labels, ...annotations }).some((name) => KEPT_BY_TOOLS.includes(name));
   const added = isStored ? ADDED_LABELS.filter((name) => after.metadata.labels?.[name] === undefined) : [];
-  const [old, fresh] = [declaredPart(before, added), declaredPart(after, [])];
-  if (sameValue(old, fresh)) return [];
-  return fieldDiffs(old, fresh, rules.mask)
+  return [declaredPart(before, added), declaredPart(after, [])];
+}
+
+function withoutEmptyMetadata({ metadata = {}, ...rest }: JsonObject): JsonObject {
+  return isEmpty(metadata) ? rest : { ...rest, metadata };
+}
+
+/** The content of a new object. */
+export function declaredAddition(object: KubeObject): ManifestEdit {
+  const { apiVersion: _, ...content } = declaredPart(object, []);
+  return manifestEdit(undefined, withoutEmptyMetadata(content));
+}
+
+export interface DeclaredEdit {
+  /** The semantically different fields, masked and sorted by path. */
+  readonly fields: readonly FieldDiff[];
+  /** Set if there are any. */
+  readonly edit?: ManifestEdit;
+}
+
+export function declaredEdit(
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  rules: FieldDiffRules,
+): DeclaredEdit {
+  if (before === undefined || after === undefined) return { fields: [] };
+  const [old, fresh] = declaredParts(before, after);
+  if (sameValue(old, fresh)) return { fields: [] };
+  const fields = fieldDiffs(old, fresh, rules.mask)
     .filter((diff) => isReal(diff, rules))
     .map((diff) => withNames(diff, fresh));
+  if (fields.length === 0) return { fields };
+  return { fields, edit: manifestEdit(withoutEmptyMetadata(old), withoutEmptyMetadata(fresh)) };
 }

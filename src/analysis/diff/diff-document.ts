@@ -90,7 +90,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     head,
     totals,
     days,
-    unresolved: unresolved.map(({ object, ...one }) =>
+    unresolved: unresolved.map(({ object, edit: _edit, ...one }) =>
       omitUndefined({ ...one, object: object && toKeyDocument(object) }),
     ),
     now: formatInstant(now),

@@ -8,6 +8,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { DeletedObject } from './deleted-objects.ts';
 import type { DayCount, FiringChanges } from './firing-changes.ts';
+import type { ManifestEdit } from './manifest-edit.ts';
 import type { MergeEffects } from './merge-effects.ts';
 import type { ObjectResult } from './object-results.ts';
 import type { PeakChange } from './peaks.ts';
@@ -74,6 +75,8 @@ export interface ScheduleDiff {
   /** The schedule has no future slots, and either is new or had some before. */
   readonly neverFires: boolean;
   readonly fields: readonly FieldDiff[];
+  /** Set if it is new, or has changed fields. */
+  readonly edit?: ManifestEdit;
   /** Guards that its annotation acknowledges. */
   readonly acknowledged: readonly string[];
 }
@@ -88,8 +91,15 @@ export interface ReferentDiff {
   readonly broken: readonly Diagnostic[];
   readonly mended: readonly Diagnostic[];
   readonly fields: readonly FieldDiff[];
+  readonly edit?: ManifestEdit;
   /** Runs that its retention deletes on merge. */
   readonly prunes: readonly ObjectKey[];
+}
+
+/** Another tag or digest of the same image. */
+export interface ImageUpdate {
+  readonly before: string;
+  readonly after: string;
 }
 
 export const TOTAL_NAMES = [
@@ -144,6 +154,8 @@ export interface Diff {
   readonly peaks: readonly PeakChange[];
   readonly schedules: readonly ScheduleDiff[];
   readonly referents: readonly ReferentDiff[];
+  /** The new images of schedules that count as unchanged. */
+  readonly imageUpdates?: readonly ImageUpdate[];
   /** Changes that can affect schedules and were not evaluated. */
   readonly unresolved: readonly UnresolvedChange[];
   /** Data that loses its backup, exceeds its gap, or is new and not protected. */

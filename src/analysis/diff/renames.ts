@@ -4,7 +4,7 @@ import { keyId } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import type { DiffContext } from './compare-schedule.ts';
-import { declaredDiffs } from './declared-fields.ts';
+import { declaredEdit } from './declared-fields.ts';
 import type { ScheduleDiff } from './diff.ts';
 
 /** The fields that say what a schedule does. Unrelated schedules often have the same times. */
@@ -77,10 +77,10 @@ export function withRenames(
         ?.filter(({ key }) => isAlike?.(name, key.name) ?? true)
         .find((one) => !linked.has(one) && (one.key.namespace === namespace || one.key.name === name));
       if (fresh === undefined) continue;
-      const fields = declaredDiffs(objectOf(old), objectOf(fresh), { ...rules, defaults: {} });
-      linked
-        .set(old, { ...old, renamedTo: fresh.key })
-        .set(fresh, { ...fresh, renamedFrom: old.key, fields });
+      const { edit: _addition, ...renamed } = fresh;
+      const edited = declaredEdit(objectOf(old), objectOf(fresh), { ...rules, defaults: {} });
+      linked.set(old, { ...old, renamedTo: fresh.key });
+      linked.set(fresh, { ...renamed, renamedFrom: old.key, ...edited });
     }
   }
   return schedules.map((one) => linked.get(one) ?? one);

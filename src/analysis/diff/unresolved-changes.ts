@@ -9,6 +9,7 @@ import {
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
+import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 import { touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
@@ -28,6 +29,8 @@ export interface UnresolvedChange extends Unresolved {
   readonly keys: readonly string[];
   /** There is evidence that the change touches a schedule. */
   readonly touchesSchedule: boolean;
+  /** Set for a new or changed object of a kind that is not forecast. */
+  readonly edit?: ManifestEdit;
 }
 
 const MAX_KEYS = 20;
@@ -98,6 +101,15 @@ function keysOf(edits: readonly LeafEdit[], file: string): readonly string[] {
   return [...new Set(edits.map((edit) => toValueChange(edit, file).path))].slice(0, MAX_KEYS);
 }
 
+/** Other inputs, such as a chart's values, are not objects, and can have secrets under any name. */
+function editOf(
+  before: UnresolvedInput | undefined,
+  after: UnresolvedInput | undefined,
+): Pick<UnresolvedChange, 'edit'> {
+  if (after?.reason !== 'unsupported-kind') return {};
+  return { edit: manifestEdit(before?.content, after.content) };
+}
+
 function changeOf(
   before: UnresolvedInput | undefined,
   after: UnresolvedInput | undefined,
@@ -123,6 +135,7 @@ function changeOf(
       values: timing.map((pair) => toValueChange(pair, file)),
       keys: before && after ? keysOf(pairs, file) : [],
       touchesSchedule: touchesSchedule(before, after, pairs),
+      ...editOf(before, after),
     },
   ];
 }
@@ -149,7 +162,12 @@ export function unresolvedChanges(
     );
   });
   if (base === undefined)
-    return changes.map((one) => ({ ...one, change: 'unknown', values: [], touchesSchedule: false }));
+    return changes.map(({ edit: _, ...one }) => ({
+      ...one,
+      change: 'unknown',
+      values: [],
+      touchesSchedule: false,
+    }));
   return changes.sort(byEvidence);
 }
 

@@ -104,7 +104,7 @@ function unrenderedOnBothSides(side: Repository, other: Repository): readonly Un
 
 /** Reports a change once, even if many overlays include it. */
 function distinctChanges(changes: readonly UnresolvedChange[]): readonly UnresolvedChange[] {
-  const groups = Map.groupBy(changes, ({ target: _target, ...rest }) => JSON.stringify(rest));
+  const groups = Map.groupBy(changes, ({ target: _target, edit: _edit, ...rest }) => JSON.stringify(rest));
   return [...groups.values()]
     .flatMap((same) =>
       same.length === 1 ? same : same.slice(0, 1).map(({ target: _target, ...rest }) => rest),

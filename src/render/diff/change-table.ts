@@ -1,5 +1,4 @@
 import type { GuardName, ScheduleDiff, Timetable } from '#analysis/diff/diff.ts';
-import type { FieldDiff } from '#core/change/field-diff.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { codeSpan } from '#render/markdown/code.ts';
@@ -7,7 +6,6 @@ import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { truncateCodeUnits } from '#render/markdown/inert.ts';
 import { messageMarkdown } from '#render/markdown/message-markdown.ts';
 import { table } from '#render/markdown/table.ts';
-import { valueText } from '#render/plan/diff-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import {
@@ -17,12 +15,13 @@ import {
   type ObjectDiff,
   type RankedChange,
 } from './change-groups.ts';
-import { type EffectLine, groupByTimeShift, shortPathText, timeShiftText } from './effect-lines.ts';
+import { type EffectLine, groupByTimeShift, timeShiftText } from './effect-lines.ts';
+import { fieldSummary } from './field-summary.ts';
 
 const MAX_ROWS = 15;
 const FEW_ROWS = 6;
 const MAX_EXPRESSIONS = 3;
-const MAX_FIELDS = 2;
+const MAX_QUOTES = 2;
 const MAX_TEXT = 160;
 /** A problem ends with its remedy, so only a very long one is cut. */
 const MAX_QUOTE = 1000;
@@ -97,16 +96,6 @@ function delayedRunEffects(one: ObjectDiff): readonly string[] {
   return startsBy === undefined ? [] : [`**extra run** by ${utcText(startsBy)}`];
 }
 
-function fieldEffects(fields: readonly FieldDiff[]): readonly string[] {
-  const texts = fields.map((field) => {
-    const name = shortPathText(field);
-    const [old, fresh] = [valueText(field.before), valueText(field.after)];
-    const isShort = fields.length <= MAX_FIELDS && old.length + fresh.length <= MAX_VALUE;
-    return codeSpan(truncateCodeUnits(isShort ? `${name}: ${old} → ${fresh}` : name, MAX_TEXT));
-  });
-  return texts.length === 0 ? [] : [`edits ${listed(texts, MAX_FIELDS)}`];
-}
-
 function quote({ label, text }: EffectLine): string {
   return messageMarkdown(
     truncateCodeUnits(label === 'warning' || label === 'renamed' ? `${label} ${text}` : text, MAX_QUOTE),
@@ -124,11 +113,11 @@ function cellsOf(change: RankedChange, windowSeconds: number): readonly string[]
     ...(one.change === 'added' || one.change === 'removed' ? [one.change] : []),
     ...lines
       .filter(({ label }) => QUOTED.includes(label))
-      .slice(0, MAX_FIELDS)
+      .slice(0, MAX_QUOTES)
       .map(quote),
     ...(isScheduleDiff(one) ? firingEffects(one, windowSeconds) : []),
     ...(lines.some(({ label }) => label === 'clocks') ? ['differs at a clock change'] : []),
-    ...fieldEffects(one.fields.filter(({ path }) => !(isTimingShown && TIMING_FIELD.test(path)))),
+    ...fieldSummary(one.fields.filter(({ path }) => !(isTimingShown && TIMING_FIELD.test(path)))),
   ];
   // If no effect above applies, show the first remaining one: the next slot or a fixed problem.
   const rest = lines.slice(0, 1).map(({ label, text }) => quote({ label, text: `${label} ${text}` }));

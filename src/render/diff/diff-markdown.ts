@@ -1,5 +1,5 @@
 import type { Diff, Tripped } from '#analysis/diff/diff.ts';
-import type { FieldDiff } from '#core/change/field-diff.ts';
+import type { ManifestEdit } from '#analysis/diff/manifest-edit.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { codeBlock, codeSpan, diffBlock } from '#render/markdown/code.ts';
@@ -13,33 +13,26 @@ import {
   type MarkdownSection,
 } from '#render/markdown/fit-markdown.ts';
 import { messageMarkdown } from '#render/markdown/message-markdown.ts';
-import { valueText } from '#render/plan/diff-text.ts';
 import {
   type ChangeGroup,
   changeWord,
   groupChanges,
   groupName,
-  type ObjectDiff,
   objectNameCodeSpan,
   type RankedChange,
   rankedChanges,
 } from './change-groups.ts';
 import { changeTable } from './change-table.ts';
+import { changedLines, likenessOfEdit } from './changed-lines.ts';
 import { condensed } from './condense.ts';
 import { coverageHeadline, coverageLines } from './coverage-lines.ts';
-import {
-  type EffectLine,
-  looseProblems,
-  looseProblemText,
-  pathText,
-  sentenceOf,
-  shownFields,
-} from './effect-lines.ts';
+import { type EffectLine, looseProblems, looseProblemText, sentenceOf } from './effect-lines.ts';
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
 import {
   basisText,
   countRenames,
   dueRunCounts,
+  imageUpdatesText,
   isUnchanged,
   peakLine,
   sidesText,
@@ -55,12 +48,14 @@ export interface CommentOptions extends FitOptions {
 
 const MAX_LISTED = 100;
 const MAX_UNRESOLVED = 15;
+/** Up to this many sections are shown without a click. */
+const FEW_SECTIONS = 3;
 
 function nameOf(key: ObjectKey): string {
   return `${escapeMarkdown(key.kind)} ${objectNameCodeSpan(key)}`;
 }
 
-function placeText(place: Place | undefined): string {
+function placeText(place: Pick<Place, 'file' | 'line'> | undefined): string {
   return place === undefined ? '' : ` (${codeSpan(`${place.file}:${place.line}`)})`;
 }
 
@@ -72,29 +67,27 @@ function bullet(line: EffectLine): string {
   return line.label === '' ? `- ${sentence(line)}` : `- **${line.label}**: ${sentence(line)}`;
 }
 
-/** Formats a field change as unified diff lines. */
-function diffLines(field: FieldDiff): readonly string[] {
-  const { before, after } = field;
-  const name = pathText(field);
-  return [
-    ...(before === undefined ? [] : [`- ${name}: ${valueText(before)}`]),
-    ...(after === undefined ? [] : [`+ ${name}: ${valueText(after)}`]),
-  ];
+function editBlock(edit: ManifestEdit | undefined): string {
+  const lines = changedLines(edit);
+  return lines.length === 0 ? '' : diffBlock(lines.join('\n'));
 }
 
-function fieldsText({ fields }: ObjectDiff): string {
-  if (fields.length === 0) return '';
-  const { shown, rest } = shownFields(fields);
-  const more = rest > 0 ? [`  and ${plural(rest, 'more field')}`] : [];
-  return diffBlock([...shown.flatMap(diffLines), ...more].join('\n'));
+/** Objects with the same effects and the same changed lines share a section. */
+function likenessOf({ one, lines }: RankedChange): readonly string[] {
+  return [...lines.map(bullet), ...likenessOfEdit(one)];
 }
 
-function bodyOf({ one, lines }: RankedChange): string {
-  return `${lines.map(bullet).join('\n')}\n\n${fieldsText(one)}`.trim();
+function unsupportedSections({ unresolved }: Diff, rank: number): readonly MarkdownSection[] {
+  return unresolved.flatMap(({ change, object, file, line, edit }) => {
+    if (edit === undefined || object === undefined) return [];
+    const title = `${change} ${nameOf(object)}${placeText({ file, line })}`;
+    return { rank, title, full: editBlock(edit), brief: '' };
+  });
 }
 
-function sectionOf(group: ChangeGroup<string>): MarkdownSection {
-  const { first, members, shared } = group;
+function sectionOf(group: ChangeGroup<unknown>): MarkdownSection {
+  const { first, members } = group;
+  const shared = `${first.lines.map(bullet).join('\n')}\n\n${editBlock(first.one.edit)}`.trim();
   const [line] = first.lines;
   const places = members.map(
     ({ key, target, place }) =>
@@ -172,6 +165,7 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
         (one) =>
           `- **${one.severity === 'error' ? 'Broken' : 'Warning'}**${placeText(one.place)}: ${messageMarkdown(looseProblemText(one))}`,
       ),
+    ...imageUpdatesText(comparison, codeSpan).map((text) => `- ${text}`),
     ...(peak !== undefined && hasRisen ? [`- ${escapeMarkdown(peakLine(peak))}`] : []),
     ...unresolvedLines(comparison, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [
       `- **Unresolved**${place === undefined ? '' : ` (${codeSpan(place)})`}: ${escapeMarkdown(text)}`,
@@ -221,7 +215,10 @@ export function diffMarkdown(
   const { comparison, target } = condensed(diff);
   const marker = commentMarker('diff', options.id);
   const line = tripped.length === 0 ? unrelatedLine(comparison) : undefined;
-  if (line !== undefined) return fitMarkdown({ marker, head: line, sections: [] }, options);
+  if (line !== undefined) {
+    const head = [line, ...imageUpdatesText(comparison, codeSpan)].join(' ');
+    return fitMarkdown({ marker, head, sections: [] }, options);
+  }
   const changes = rankedChanges(comparison);
   const findings = findingBullets(comparison, tripped);
   const head = [
@@ -231,6 +228,11 @@ export function diffMarkdown(
     ...(findings.length > 0 ? [findings.join('\n')] : []),
     ...acknowledgementBlocks(comparison, tripped),
   ].join('\n\n');
-  const sections = groupChanges(changes, bodyOf).map(sectionOf);
-  return fitMarkdown({ marker, head, sections, fold: 'Details', foot: footOf(comparison) }, options);
+  const lastRank = changes.at(-1)?.rank ?? 0;
+  const sections = [
+    ...groupChanges(changes, likenessOf).map(sectionOf),
+    ...unsupportedSections(comparison, lastRank),
+  ];
+  const isOpen = sections.length <= FEW_SECTIONS;
+  return fitMarkdown({ marker, head, sections, fold: 'Details', isOpen, foot: footOf(comparison) }, options);
 }

@@ -1,16 +1,27 @@
 import type { Diff, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
+import type { ManifestEdit } from '#analysis/diff/manifest-edit.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
+import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
 import { changeWord, linesOf, type ObjectDiff } from './change-groups.ts';
+import { changedLines, likenessOfEdit } from './changed-lines.ts';
 import { acrossTargets, condensed } from './condense.ts';
 import { coverageLines } from './coverage-lines.ts';
-import { type EffectLine, fieldTexts, looseProblems, looseProblemText, sentenceOf } from './effect-lines.ts';
+import { type EffectLine, looseProblems, looseProblemText, sentenceOf } from './effect-lines.ts';
+import { fieldLines } from './field-summary.ts';
 import { acknowledgementLines, failureText, guardText } from './guard-lines.ts';
-import { basisText, isUnchanged, sidesText, totalsLines, unchangedHeadline } from './totals-lines.ts';
+import {
+  basisText,
+  imageUpdatesText,
+  isUnchanged,
+  sidesText,
+  totalsLines,
+  unchangedHeadline,
+} from './totals-lines.ts';
 import { unresolvedLines } from './unresolved-lines.ts';
 
 const LABEL = 14;
@@ -21,6 +32,7 @@ const TONES: Readonly<Record<ScheduleDiff['change'], ColorRole>> = {
   changed: 'warning',
   affected: 'accent',
 };
+const LINE_TONES: Readonly<Record<string, ColorRole>> = { '+': 'good', '-': 'bad' };
 
 function line(effect: EffectLine, { palette, width }: TextOptions): string {
   const { label, guard } = effect;
@@ -45,11 +57,22 @@ function looseText(problem: Diagnostic, { palette, width }: TextOptions): string
   return `${palette[isError ? 'bad' : 'warning'](label)}${text.slice(label.length)}`;
 }
 
+/** The terminal leaves out the content of a new object, which can fill many screens. */
+function editText(edit: ManifestEdit | undefined, { palette }: TextOptions): readonly string[] {
+  if (edit?.before === undefined) return [];
+  return changedLines(edit).map((text) => {
+    const tone = LINE_TONES[text.charAt(0)] ?? 'faint';
+    return `    ${palette[tone](escapeText(text))}`;
+  });
+}
+
 function block(one: ObjectDiff, options: TextOptions): string {
   const { palette } = options;
   const head = `${palette[TONES[one.change]](changeWord(one))}  ${palette.strong(objectText(one.key))}${one.target === undefined ? '' : ` in ${maskedText(one.target)}`}${palette.faint(placeText(one))}`;
-  const fields = fieldTexts(one.fields).map((text, index) => ({ label: index === 0 ? 'fields' : '', text }));
-  return [head, ...[...linesOf(one), ...fields].map((each) => line(each, options))].join('\n');
+  const short = fieldLines(one.fields);
+  const fields = (short ?? []).map((text, index) => ({ label: index === 0 ? 'fields' : '', text }));
+  const effects = [...linesOf(one), ...fields].map((each) => line(each, options));
+  return [head, ...effects, ...(short ? [] : editText(one.edit, options))].join('\n');
 }
 
 function guardLines(
@@ -73,7 +96,9 @@ function guardLines(
 /** Renders a comparison for a terminal. */
 export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextOptions): string {
   const { comparison, target } = condensed(diff);
-  if (isUnchanged(comparison)) return `${unchangedHeadline(comparison)}: ${sidesText(comparison)}.\n`;
+  const images = imageUpdatesText(comparison, escapeText);
+  if (isUnchanged(comparison))
+    return [`${unchangedHeadline(comparison)}: ${sidesText(comparison)}.`, ...images, ''].join('\n');
   const { palette } = options;
   const basis = basisText(comparison);
   const head = [
@@ -81,19 +106,21 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
     ...(target === undefined ? [] : [`Target: ${maskedText(target)}`]),
     ...(basis === undefined ? [] : [hanging('', basis, options.width)]),
     '',
-    ...totalsLines(comparison).map((text) => hanging('', text, options.width)),
+    ...[...totalsLines(comparison), ...images].map((text) => hanging('', text, options.width)),
   ];
   const blockOf = (one: ObjectDiff): string => block(one, options);
-  const blocks = acrossTargets(
-    [...comparison.schedules, ...comparison.referents],
-    ({ target: _target, ...one }) => blockOf(one),
-  ).map(blockOf);
+  const likenessOf = ({ target: _target, edit, ...one }: ObjectDiff) => [
+    blockOf(one),
+    edit?.before === undefined ? [] : likenessOfEdit({ ...one, edit }),
+  ];
+  const blocks = acrossTargets([...comparison.schedules, ...comparison.referents], likenessOf).map(blockOf);
   const loose = looseProblems(comparison).map((one) => looseText(one, options));
-  const unresolved = unresolvedLines(comparison, MAX_UNRESOLVED).map(({ place, text, values }) =>
+  const unresolved = unresolvedLines(comparison, MAX_UNRESOLVED).map(({ place, text, values, edit }) =>
     [
       `${palette.warning('unresolved')}${place === undefined ? '' : `  ${place}`}`,
       hanging('    ', text, options.width),
       ...values.map((value) => `    ${value}`),
+      ...editText(edit, options),
     ].join('\n'),
   );
   const data = coverageLines(comparison, MAX_UNRESOLVED).map(

@@ -5,16 +5,14 @@ import type { Firing } from '#analysis/diff/firings.ts';
 import { stopsFiring } from '#analysis/diff/guard.ts';
 import { isLikelyMistake } from '#analysis/diff/likely-mistakes.ts';
 import { nextBeyond } from '#analysis/diff/next-beyond.ts';
-import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isPostponed } from '#core/model/undeployed.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import { distinctBy } from '#core/object/distinct.ts';
-import { compareText, keyText } from '#core/object/key.ts';
+import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
-import { valueText } from '#render/plan/diff-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
@@ -30,14 +28,8 @@ export interface EffectLine {
   readonly guard?: GuardName;
 }
 
-export interface ShownFields {
-  readonly shown: readonly FieldDiff[];
-  readonly rest: number;
-}
-
 const MAX_NAMED = 5;
 const MAX_SLOTS = 3;
-const MAX_FIELDS = 40;
 
 const CAUSES: Readonly<Record<FiresNowCause, string>> = {
   added: 'the schedule is new',
@@ -263,46 +255,6 @@ function problemLine(problem: Diagnostic): EffectLine {
     ...(severity === 'error' && { guard: 'invalid' }),
     ...(isLikelyMistake(problem) && { guard: 'likely-mistake' }),
   };
-}
-
-/** A key of a path that selects a list item. */
-const ITEM = /^(?:\d+|\[.*\])$/s;
-
-/** Formats a field's path, such as `spec.containers[main].args[0]`. */
-export function pathText({ path, namedPath = path }: FieldDiff): string {
-  return keysText(pointerKeys(namedPath));
-}
-
-/** The end of a path: its last two fields, with the list items that follow them. */
-export function shortPathText({ path, namedPath = path }: FieldDiff): string {
-  const keys = pointerKeys(namedPath);
-  const named = keys.flatMap((key, index) => (ITEM.test(key) ? [] : index));
-  return keysText(keys.slice(named.at(-2)));
-}
-
-function keysText(keys: readonly string[]): string {
-  return keys
-    .map((key, index) => {
-      if (/^[\w-]+$/.test(key) && !ITEM.test(key)) return index === 0 ? key : `.${key}`;
-      return key.startsWith('[') ? key : `[${key}]`;
-    })
-    .map(escapeText)
-    .join('');
-}
-
-function fieldText(field: FieldDiff): string {
-  return `${pathText(field)}: ${valueText(field.before)} → ${valueText(field.after)}`;
-}
-
-/** Selects the fields that all renderers show, and counts the rest. */
-export function shownFields(fields: readonly FieldDiff[]): ShownFields {
-  const shown = [...fields].sort((a, b) => compareText(a.path, b.path)).slice(0, MAX_FIELDS);
-  return { shown, rest: fields.length - shown.length };
-}
-
-export function fieldTexts(fields: readonly FieldDiff[]): readonly string[] {
-  const { shown, rest } = shownFields(fields);
-  return [...shown.map(fieldText), ...(rest > 0 ? [`and ${plural(rest, 'more field')}`] : [])];
 }
 
 /** Describes a newly added slot whose deadline has already passed. */

@@ -12,6 +12,8 @@ import { unresolvedHeadline } from './unresolved-lines.ts';
 
 const MAX_LANES = 5;
 
+const MAX_IMAGES = 5;
+
 export function isUnchanged({
   schedules,
   referents,
@@ -50,6 +52,13 @@ export function unchangedHeadline({ totals: { unchanged } }: Diff): string {
   return unchanged === 0
     ? 'No schedule was found on either side, so no firings were checked'
     : `No change to the firings of ${plural(unchanged, 'schedule')}`;
+}
+
+/** Returns one sentence, or none. @param quote escapes an image's name for the output */
+export function imageUpdatesText({ imageUpdates = [] }: Diff, quote: (text: string) => string): string[] {
+  if (imageUpdates.length === 0) return [];
+  const updates = imageUpdates.map(({ before, after }) => `${quote(before)} → ${quote(after)}`);
+  return [`${updates.length === 1 ? 'New image' : 'New images'}: ${listed(updates, MAX_IMAGES)}.`];
 }
 
 /** The totals of a condensed comparison count these as changed. */

@@ -14,13 +14,14 @@ export interface UnresolvedLine {
   readonly place?: string;
   readonly text: string;
   readonly values: readonly string[];
+  readonly edit?: UnresolvedChange['edit'];
 }
 
 export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   if (unresolved.length === 0) return [];
   if (unresolved.every(({ change }) => change === 'unknown'))
     return [`Not evaluated: ${plural(unresolved.length, 'input')} that can affect schedules.`];
-  const touching = unresolved.filter(({ touchesSchedule }) => touchesSchedule).length;
+  const touching = unresolved.filter((one) => one.touchesSchedule || (one.edit && !one.versionOnly)).length;
   const others = unresolved.length - touching;
   const parts = [
     ...(touching > 0
@@ -32,8 +33,8 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
 }
 
 /** Whether the change only edits versions or values that show no sign of a schedule. */
-export function isRoutine({ touchesSchedule, versionOnly, keys }: UnresolvedChange): boolean {
-  return !touchesSchedule && (versionOnly || keys.length > 0);
+export function isRoutine({ touchesSchedule, versionOnly, keys, edit }: UnresolvedChange): boolean {
+  return !touchesSchedule && (versionOnly || (keys.length > 0 && edit === undefined));
 }
 
 function keysText({ keys }: UnresolvedChange): string {
@@ -46,6 +47,7 @@ function keysText({ keys }: UnresolvedChange): string {
 /** Describes a change that could not be evaluated. Values are omitted unless it involves a schedule. */
 function lineOf(one: UnresolvedChange): UnresolvedLine {
   const place = maskedText(`${one.file}:${one.line}`);
+  if (one.edit) return { place, text: maskedText(unresolvedSentence(one)), values: [], edit: one.edit };
   if (!one.touchesSchedule && one.keys.length > 0)
     return {
       place,

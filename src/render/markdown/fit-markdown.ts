@@ -21,6 +21,8 @@ export interface MarkdownComment {
   readonly sections: readonly MarkdownSection[];
   /** If set, the sections are folded under this HTML summary. */
   readonly fold?: string;
+  /** The fold is open at first. */
+  readonly isOpen?: boolean;
   /** Markdown after the sections. It is omitted if the comment is too long. */
   readonly foot?: string;
 }
@@ -131,7 +133,9 @@ export function fitMarkdown(comment: MarkdownComment, options: FitOptions = {}):
   const longestForms = pieces.map(({ full }) => (full === undefined ? 'brief' : 'full'));
   const whole = written(pieces, longestForms);
   const folded = (text: string): string =>
-    comment.fold === undefined || text === '' ? text : `${collapsibleSection(comment.fold, text)}\n`;
+    comment.fold === undefined || text === ''
+      ? text
+      : `${collapsibleSection(comment.fold, text, comment.isOpen)}\n`;
   const body = startOf(comment.head) + folded(whole.text) + (comment.foot ?? '');
   if (body.length <= limit) return { body: finish(body), shown: whole.shown };
   // An upper bound on the note's length.

@@ -4,7 +4,7 @@ import { cronJob, list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-/** Returns the lines that a reviewer sees without unfolding anything. */
+/** Returns the lines above the details. */
 async function visible(
   base: readonly object[],
   head: readonly object[],
@@ -13,7 +13,7 @@ async function visible(
   const cwd = await temporaryFolder({ 'base/a.json': list(...base), 'head/a.json': list(...head) });
   const argv = ['diff', '-f', 'head', '--base', 'base', '--now', '2026-06-10T12:00:00Z', '-o', 'markdown'];
   const { stdout } = await runMinutehand([...argv, ...flags], { cwd });
-  const lines = stdout.replace(/<details>.*?<\/details>/gs, '').split('\n');
+  const lines = stdout.replace(/<details.*?<\/details>/gs, '').split('\n');
   return lines.filter((line) => !/^(?:$|<!--|\| Object|\| ---)/.test(line));
 }
 
