@@ -180,6 +180,11 @@ function placesOf(
   return { place: own && changedAt && own.file !== changedAt.file ? changedAt : own, changedAt };
 }
 
+function withManualOnly(one: ScheduleDiff): ScheduleDiff {
+  if (one.change !== 'added' || !one.neverFires || one.key.group !== 'batch') return one;
+  return { ...one, isManualOnly: true, broken: one.broken.filter(({ code }) => code !== 'NeverFires') };
+}
+
 /** Returns undefined if nothing differs. */
 export function compareSchedule(id: string, context: DiffContext): ScheduleDiff | undefined {
   const { before, after, kinds } = context;
@@ -207,5 +212,6 @@ export function compareSchedule(id: string, context: DiffContext): ScheduleDiff 
     acknowledged: acknowledgedBy(source ?? oldSource),
     ...deploymentOf(outcome),
   };
-  return hasDifferences(compared) ? { ...compared, ...placesOf(compared, oldSource, source) } : undefined;
+  if (!hasDifferences(compared)) return undefined;
+  return withManualOnly({ ...compared, ...placesOf(compared, oldSource, source) });
 }

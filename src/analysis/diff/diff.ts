@@ -74,6 +74,8 @@ export interface ScheduleDiff {
   readonly mended: readonly Diagnostic[];
   /** The schedule has no future slots, and either is new or had some before. */
   readonly neverFires: boolean;
+  /** It is a new CronJob with an impossible date, which is the usual form of one that is only started by hand. */
+  readonly isManualOnly?: true;
   readonly fields: readonly FieldDiff[];
   /** Set if it is new, or has changed fields. */
   readonly edit?: ManifestEdit;
@@ -193,7 +195,7 @@ export const GUARD_NAMES = [
 export type GuardName = (typeof GUARD_NAMES)[number];
 
 export type Guard =
-  /** With `sparesNew`, which the preset sets, a new input, a new name and a retained volume do not match. */
+  /** With `sparesNew`, which the preset sets, a new input, name or manual CronJob and a retained volume do not match. */
   | { readonly name: Exclude<GuardName, 'peak'>; readonly sparesNew?: true }
   /** More starts than this in one minute. */
   | { readonly name: 'peak'; readonly above: number };

@@ -67,7 +67,10 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
     ...schedules.filter(({ merge }) => merge.prunes.length > 0),
     ...referents.filter(({ prunes }) => prunes.length > 0),
   ],
-  invalid: (diff) => problemMatches(diff, isError),
+  invalid: (diff) => {
+    const manualOnly = diff.schedules.filter(({ isManualOnly }) => isManualOnly);
+    return [...new Set([...problemMatches(diff, isError), ...manualOnly])];
+  },
   'likely-mistake': (diff) => problemMatches(diff, isLikelyMistake),
   'never-fires': ({ schedules }) => schedules.filter(({ neverFires }) => neverFires),
   stops: ({ schedules }) => schedules.filter(stopsFiring),
@@ -82,16 +85,27 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
 };
 
 /** The guards that match less in the preset than when they are named. */
-const LENIENT: readonly GuardName[] = ['loses-data', 'stops', 'unresolved-schedule'];
+const LENIENT: readonly GuardName[] = [
+  'invalid',
+  'loses-data',
+  'never-fires',
+  'stops',
+  'unresolved-schedule',
+];
 
-/** Leaves out new unresolved objects, new files that are reported as unlisted, renames and retained volumes. */
+/**
+ * Leaves out new unresolved objects, new files that are reported as unlisted, retained volumes, the old names of
+ * renamed schedules, and the impossible dates of manual CronJobs.
+ */
 function withoutHarmless(diff: Diff): Diff {
   const added = new Set(diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])));
   const unlisted = new Set(diff.broken.map(({ code, place }) => code === 'UnlistedFile' && place?.file));
   const unresolved = diff.unresolved.filter(({ object, file }) =>
     object ? !added.has(keyId(object)) : !unlisted.has(file),
   );
-  const schedules = diff.schedules.filter(({ renamedTo }) => renamedTo === undefined);
+  const schedules = diff.schedules
+    .filter(({ renamedTo }) => renamedTo === undefined)
+    .map(({ isManualOnly, ...one }) => (isManualOnly ? { ...one, neverFires: false } : one));
   const deletions = (diff.deletions ?? []).filter(({ effect }) => effect !== 'releases-volume');
   return { ...diff, unresolved, schedules, deletions };
 }

@@ -15,6 +15,8 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   UnknownManager: true,
   InvalidHandover: true,
   CannotStart: true,
+  BrokenCommand: true,
+  DuplicateVariable: true,
   // The class has no entry for the application.
   ReferentUnusable: ({ path }) => path?.join('.') === 'spec.applicationRef.kind',
   // A field that resembles no known one may come from a newer CRD.

@@ -137,6 +137,8 @@ const OWN_CODES: readonly DiagnosticCode[] = [
   'StepTooLarge',
   'InvalidField',
   'UnknownField',
+  'BrokenCommand',
+  'DuplicateVariable',
 ];
 
 /** Validates the known values of the changed schedules that cannot be compared. Returns the new problems. */

@@ -128,7 +128,8 @@ function kindFindings(source: SourcedObject, kind: ScheduleKind, context: CheckC
   // The general metadata check already reports these.
   const own = found.filter(({ code }) => code !== 'InvalidMetadata');
   const absent = opened.state === 'open' ? opened.schedule.absent() : [];
-  return [...own, ...absent, ...timingProblems(opened, kind), ...unknownFields(source, kind)];
+  const mistakes = kind.mistakes?.(source.object) ?? [];
+  return [...own, ...absent, ...timingProblems(opened, kind), ...unknownFields(source, kind), ...mistakes];
 }
 
 /** Checks an object that schedules refer to. */

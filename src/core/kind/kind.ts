@@ -335,6 +335,8 @@ export interface ScheduleKind extends BaseKind<Opened>, ManifestCapability, Runs
   readonly isAlwaysObserved?: (object: KubeObject) => boolean;
   /** Notes on valid but risky settings. Only `validate` reports them. */
   readonly advice?: (schedule: Schedule) => readonly Finding[];
+  /** Warnings about what a run would do. `validate` and `diff` report them, and ticks do not. */
+  readonly mistakes?: (object: KubeObject) => readonly Finding[];
   /** Lets simulations start and finish runs. */
   readonly lifecycle: RunLifecycle;
   /** Whether an existing run with the planned name and slot also has the planned target. */

@@ -33,6 +33,8 @@ export const DIAGNOSTIC_HELP = {
   UnknownTimeZone: 'The time zone is unknown, so the schedule never fires.',
   UnsupportedSchedule: 'The schedule uses syntax that this kind does not support.',
   NeverFires: 'The schedule does not match any future time.',
+  BrokenCommand: "A container's command needs a shell, or has its words in the wrong items.",
+  DuplicateVariable: 'A container defines one variable with two values.',
   NameTooLong: 'The name is too long for the objects that are named after it.',
   InvalidTimestamp: 'A timestamp is not in RFC 3339 format.',
   DeadlineBelowGrace: 'A deadline is shorter than the grace period.',

@@ -1,3 +1,4 @@
+import { commandMistakes } from '#api/command-mistakes.ts';
 import { invalidField, issueFinding } from '#api/issue.ts';
 import type { JobContext } from '#api/job-name.ts';
 import { checkJobTemplate } from '#api/job-template.ts';
@@ -40,6 +41,11 @@ export function templateFindings({ jobTemplate }: JsonObject, name: string): Fin
   return checkJobTemplate(jobTemplate, path, jobContext(name)).map((issue) =>
     issue.path[0] === 'metadata' ? { ...issueFinding(issue), why } : issueFinding(issue),
   );
+}
+
+export function cronJobMistakes({ spec }: KubeObject): readonly Finding[] {
+  const path = ['jobTemplate', 'spec', 'template', 'spec'];
+  return commandMistakes(valueAt(spec, path), ['spec', ...path]);
 }
 
 /** Reports an unknown value of the DST annotation, which would otherwise go unnoticed until the next clock change. */

@@ -22,6 +22,7 @@ import { DIALECTS } from '#core/slot/dialect.ts';
 import { forecastWarnings } from './estimate.ts';
 import {
   cronJobAdvice,
+  cronJobMistakes,
   dstFindings,
   isTooLongForJobName,
   MAX_RUN_NAME,
@@ -164,6 +165,7 @@ export const cronJob: ScheduleKind = {
   // The OpenAPI schema lists the fields.
   knownFields: {},
   advice: cronJobAdvice,
+  mistakes: cronJobMistakes,
   defaults: {
     '/spec/suspend': false,
     '/spec/concurrencyPolicy': 'Allow',

@@ -43,6 +43,7 @@ const DANGERS: Readonly<Partial<Record<GuardName, string>>> = {
 /** Effects that the table quotes, because no other cell shows them. */
 const QUOTED = [
   'renamed',
+  'manual',
   'on merge',
   'broken',
   'warning',

@@ -285,6 +285,11 @@ function unknownLines({ unknown }: ScheduleDiff): readonly EffectLine[] {
   return unknown === undefined ? [] : [{ label: 'unknown', text: UNKNOWN[unknown] }];
 }
 
+function neverLines({ neverFires, isManualOnly }: ScheduleDiff): readonly EffectLine[] {
+  if (isManualOnly) return [{ label: 'manual', text: 'it never fires, and can only be started by hand' }];
+  return neverFires ? [{ label: 'never', text: 'it has no future slots', guard: 'never-fires' }] : [];
+}
+
 /** Lists the effects on a schedule, most dangerous first. Field changes are listed separately. */
 export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   return [
@@ -299,9 +304,7 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
       ? []
       : [{ label: 'on merge', text: maskedText(`the change is applied only if ${one.condition}`) }]),
     ...mergeLines(one),
-    ...(one.neverFires
-      ? [{ label: 'never', text: 'it has no future slots', guard: 'never-fires' } as const]
-      : []),
+    ...neverLines(one),
     ...one.broken.map(problemLine),
     ...(one.change === 'removed' ? [] : one.mended).map(({ what }) => ({
       label: 'fixed',

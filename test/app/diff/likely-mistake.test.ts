@@ -6,6 +6,10 @@ import { runOnObjects } from '#test/support/run-on-objects.ts';
 const now = '2027-01-12T12:20:00Z';
 const job = (schedule: string): object => cronJob('main', { spec: { schedule } });
 const annotated = (annotations: JsonObject): object => cronJob('main', { metadata: { annotations } });
+const running = (container: JsonObject): object => {
+  const spec = { restartPolicy: 'Never', containers: [{ name: 'main', image: 'tools:1', ...container }] };
+  return cronJob('main', { spec: { jobTemplate: { spec: { template: { spec } } } } });
+};
 const cnpg = (schedule: string, more: object = {}): object => ({
   apiVersion: 'postgresql.cnpg.io/v1',
   kind: 'ScheduledBackup',
@@ -26,6 +30,8 @@ test.each([
   ['every minute of Sunday', job('* * * * 0')],
   ['a step of 90 minutes', job('*/90 * * * *')],
   ['a step of 48 hours', job('0 */48 * * *')],
+  ['a command line as one word', running({ command: ['python manage.py purge'] })],
+  ['a variable with two values', running({ env: ['a', 'b'].map((value) => ({ name: 'USER', value })) })],
   ['a misspelled field', policy('main', { spec: { historyLimt: 3 } })],
   ['a misspelled annotation', annotated({ 'minutehand.dev/max-duraton': '1h' })],
   ['an invalid annotation', annotated({ 'minutehand.dev/max-duration': 'long' })],
@@ -52,4 +58,22 @@ test('a mistake that trips the guard is an error in the GitHub annotations', asy
   const argv = ['diff', '--fail-on', 'recommended', '-o', 'github'];
   const { stdout } = await runOnObjects(argv, [job('* 3 * * *')], { now, base: [] });
   expect(stdout).toMatch(/^::error .*title=EveryMinute/);
+});
+
+test.each([
+  ['is added', 'recommended', [], []],
+  ['is added', 'never-fires,invalid', [], ['never-fires', 'invalid']],
+  ['replaces a working date', 'recommended', [job('0 3 * * *')], ['invalid', 'never-fires', 'stops']],
+])(
+  'a CronJob for 31 February that %s under --fail-on %s trips the expected guards',
+  async (_, guards, base, tripped) => {
+    const { json } = await runOnObjects(['diff', '--fail-on', guards], [job('0 0 31 2 *')], { now, base });
+    expect(json.tripped.map(({ guard }) => guard)).toEqual(tripped);
+  },
+);
+
+test('the comment says that a new CronJob for 31 February can only be started by hand', async () => {
+  const { stdout } = await runOnObjects(['diff', '-o', 'markdown'], [job('0 0 31 2 *')], { now, base: [] });
+  expect(stdout).toContain('added; it never fires, and can only be started by hand');
+  expect(stdout).not.toContain('invalid');
 });
