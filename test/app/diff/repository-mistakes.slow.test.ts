@@ -39,7 +39,7 @@ metadata: { name: flux, namespace: flux-system }
 spec: { distribution: { version: ${version}, registry: ghcr.io/fluxcd } }`;
   const text = await comment(JOB.replace('"image"', `"args":["echo \${HOME}"],"image"`), flux);
   expect(text).toContain(`## Check failed: ${finding}\n`);
-  expect(text.replace(/<details>.*/s, '').match(/nothing sets/g)).toHaveLength(1);
+  expect(text.replace(/<details.*/s, '').match(/nothing sets/g)).toHaveLength(1);
 });
 
 test('a misspelled forecast-only kind is invalid, and the comment suggests the right one', async () => {
@@ -87,5 +87,5 @@ metadata: { name: data, namespace: default }
 spec: { trigger: { schedule: "0 2 * * *" }, rclone: { copyMethod: Copy } }`;
   const text = await comment(`${JOB}\n---\n${source}\n`, crd);
   expect(text).toContain('## Check failed: 1 manifest is invalid');
-  expect(text.replace(/<details>.*/s, '').match(/copyMethod/g)).toHaveLength(1);
+  expect(text.replace(/<details.*/s, '').match(/copyMethod/g)).toHaveLength(1);
 });
