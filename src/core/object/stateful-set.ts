@@ -1,5 +1,5 @@
-import type { KubeObject } from '#core/object/object.ts';
-import { memberAt, valueAt } from '#core/object/value-at.ts';
+import type { KubeObject } from './object.ts';
+import { memberAt, valueAt } from './value-at.ts';
 
 export function firstOrdinal({ spec }: KubeObject): number {
   return Number(valueAt(spec, ['ordinals', 'start'])) || 0;
