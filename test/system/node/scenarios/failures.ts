@@ -82,7 +82,9 @@ export function defineFailures(): void {
   });
 
   test.each(['invoices', 'reminders'])('the alert for %s has the masked end of the log', async (name) => {
-    expect((await events()).filter((event) => event.name === name)).toMatchObject([{ logTail: LOG_TAIL }]);
+    // Notifications put a zero-width space after @, so that it mentions nobody.
+    const logTail = LOG_TAIL.map((line) => line.replace('@', '@\u200b'));
+    expect((await events()).filter((event) => event.name === name)).toMatchObject([{ logTail }]);
   });
 
   test('status shows the end of the log after the Job controller has deleted the pod', async () => {
