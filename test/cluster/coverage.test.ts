@@ -36,6 +36,7 @@ const time = (at: number) => formatInstant(instant(at));
 const SYNCED = { lastSyncTime: time(SLOT + 60) };
 const BOUND = { phase: 'Bound' };
 const K8UP_CLAIM = claim({ annotations: { 'k8up.io/backup': 'true' } });
+const LOCATION = manifest('velero.io/v1', 'BackupStorageLocation', 'default', {});
 
 type Manifest = ReturnType<typeof manifest>;
 
@@ -140,6 +141,7 @@ describeOnServer('coverage', () => {
     await plant(
       'velero',
       [schedule],
+      [LOCATION],
       [
         manifest('velero.io/v1', 'Backup', 'last', {}, ofSchedule),
         { phase: 'Completed', startTimestamp: time(SLOT), completionTimestamp: time(SLOT + 300) },

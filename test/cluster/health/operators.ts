@@ -1,3 +1,4 @@
+import { CLAIM } from '#core/kind/backup-rules.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type Definition, readDefinitions } from '#test/cluster/world/definitions.ts';
 import type { Manifest, Site, Stored } from './site.ts';
@@ -61,4 +62,10 @@ export async function createWithStatus(
 
 export function condition(time: string, type: string, status: string, reason: string, message = '') {
   return { type, status, reason, message, lastTransitionTime: time };
+}
+
+/** Creates a claim for a backup to name. */
+export function createClaim(site: Site, name: string) {
+  const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  return site.create(CLAIM, { metadata: { name }, spec });
 }

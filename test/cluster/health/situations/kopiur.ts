@@ -1,5 +1,5 @@
 import { POLICY, REPOSITORY, SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
-import { createWithStatus, writeOperatorStatus } from '#test/cluster/health/operators.ts';
+import { createClaim, createWithStatus, writeOperatorStatus } from '#test/cluster/health/operators.ts';
 import { NAME, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
 import { tick } from '#test/cluster/health/tick.ts';
@@ -16,6 +16,7 @@ type Status = { readonly phase: string };
 /** Ticks through one slot a day, up to the site's slot. Kopiur gives each new Snapshot the next status. */
 async function snapshots(site: Site, days: readonly (readonly Status[])[], spec: object = {}) {
   const first = (1 - days.length) * DAY;
+  await createClaim(site, 'data');
   await site.create(REPOSITORY, { spec: { backend: { filesystem: { path: '/backups' } } } });
   await site.create(POLICY, { spec: { repository: { name: NAME }, sources: [{ pvc: { name: 'data' } }] } });
   const schedule = { cron: site.daily(), timezone: 'UTC', jitter: '0s' };
@@ -39,6 +40,7 @@ async function snapshots(site: Site, days: readonly (readonly Status[])[], spec:
 /** One slot for two policies. */
 async function twoPolicies(site: Site, statuses: readonly Status[]) {
   const spec = { repository: { name: NAME }, sources: [{ pvc: { name: 'logs' } }] };
+  await createClaim(site, 'logs');
   await site.create(POLICY, { metadata: { name: 'logs' }, spec });
   const policySelector = { matchExpressions: [{ key: 'skip', operator: 'DoesNotExist' }] };
   await snapshots(site, [statuses], { policyRef: undefined, policySelector });

@@ -7,6 +7,8 @@ const { veleroSchedule: SCHEDULE, veleroBackup: BACKUP } = OPERATOR_TYPES;
 
 async function schedule(site: Site, lastBackup: number | undefined, status: object = {}, spec: object = {}) {
   const last = lastBackup === undefined ? {} : { lastBackup: site.time(lastBackup + 5) };
+  const location = { provider: 'aws', objectStorage: { bucket: 'b' } };
+  await site.create(OPERATOR_TYPES.veleroLocation, { metadata: { name: 'default' }, spec: location });
   await site.createAt(-30 * DAY, SCHEDULE, { spec: { schedule: site.daily(), template: {}, ...spec } });
   // Velero owns a field of the spec too, so its status writes can look like edits.
   const patch = { spec: { skipImmediately: false }, status: { phase: 'Enabled', ...last, ...status } };

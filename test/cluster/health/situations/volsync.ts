@@ -1,9 +1,11 @@
-import { condition, createWithStatus } from '#test/cluster/health/operators.ts';
+import { condition, createClaim, createWithStatus } from '#test/cluster/health/operators.ts';
 import type { Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';
-import { OPERATOR_TYPES } from '#test/cluster/health/types.ts';
+import { OPERATOR_TYPES, typeOf } from '#test/cluster/health/types.ts';
 
-function source(site: Site, status: object, created = -30 * DAY) {
+async function source(site: Site, status: object, created = -30 * DAY) {
+  await createClaim(site, 'data');
+  await site.create(typeOf('v1', 'Secret'), { metadata: { name: 'restic' } });
   const spec = {
     sourcePVC: 'data',
     trigger: { schedule: site.daily() },
