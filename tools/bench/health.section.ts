@@ -29,18 +29,31 @@ const HOUR = 3600;
 const NAMESPACE = 'minutehand';
 const LEASE_FLAGS = ['--lease', `${NAMESPACE}/minutehand`];
 
+interface HealthOptions {
+  readonly schedules: number;
+  readonly rounds: number;
+  /** Another build, whose idle ticks with health alternate with this one's. */
+  readonly baseline: string | undefined;
+}
+
 interface Sample extends Usage {
   readonly milliseconds: number;
 }
 
-async function run(kubeconfig: string, command: string, now: Instant, flags: readonly string[]) {
-  const { code, usage, ...end } = await startTick({ bundle: BUNDLE, kubeconfig, command }, now, flags).ended;
+async function run(
+  kubeconfig: string,
+  command: string,
+  now: Instant,
+  flags: readonly string[],
+  bundle = BUNDLE,
+) {
+  const { code, usage, ...end } = await startTick({ bundle, kubeconfig, command }, now, flags).ended;
   if (code !== 0 || usage === undefined) throw new Error(`${command} exited with ${code}: ${end.stderr}`);
   return { ...end, ...usage };
 }
 
 /** A tick that pushes its metrics. @returns also the number of healthy schedules in them */
-async function pushingTick(kubeconfig: string, now: Instant, hasHealth: boolean) {
+async function pushingTick(kubeconfig: string, now: Instant, hasHealth: boolean, bundle = BUNDLE) {
   let pushed = '';
   const gateway = createServer(async (request, reply) => {
     pushed += await text(request);
@@ -53,7 +66,13 @@ async function pushingTick(kubeconfig: string, now: Instant, hasHealth: boolean)
       '--pushgateway',
       `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`,
     ];
-    const sample = await run(kubeconfig, 'reconcile', now, hasHealth ? [...flags, '--health'] : flags);
+    const sample = await run(
+      kubeconfig,
+      'reconcile',
+      now,
+      hasHealth ? [...flags, '--health'] : flags,
+      bundle,
+    );
     return { ...sample, found: pushed.match(/^minutehand_health_state\{.*"healthy".*\} 1$/gm)?.length };
   } finally {
     gateway.close();
@@ -61,8 +80,8 @@ async function pushingTick(kubeconfig: string, now: Instant, hasHealth: boolean)
 }
 
 /** If `healthy` is given, the tick runs with `--health` and must find that many. */
-async function tick(kubeconfig: string, now: Instant, healthy?: number): Promise<Sample> {
-  const { found, ...sample } = await pushingTick(kubeconfig, now, healthy !== undefined);
+async function tick(kubeconfig: string, now: Instant, healthy?: number, bundle = BUNDLE): Promise<Sample> {
+  const { found, ...sample } = await pushingTick(kubeconfig, now, healthy !== undefined, bundle);
   if (found !== healthy) throw new Error(`the tick pushed ${found} healthy schedules, not ${healthy}`);
   return sample;
 }
@@ -145,7 +164,11 @@ async function historyVersions(server: ApiServer): Promise<string> {
 }
 
 /** Targets: with health, at most 1.5 times the idle tick, 200 MiB and no write, or 3 times after 1,000 runs. */
-async function large(server: ApiServer, schedules: number, rounds: number, say: (line: string) => void) {
+async function large(
+  server: ApiServer,
+  { schedules, rounds, baseline }: HealthOptions,
+  say: (line: string) => void,
+) {
   const { now, hourly, finish } = await seedHealthyPolicies(server, schedules, RUNS_EACH);
   const kubeconfig = await healthAccount(server);
   const elsewhere = join(server.folder, 'no-history.yaml');
@@ -163,6 +186,7 @@ async function large(server: ApiServer, schedules: number, rounds: number, say: 
     ...(await compare(`${world}, idle`, schedules, rounds, {
       tick: () => tick(kubeconfig, unswept),
       'tick --health': () => tick(kubeconfig, unswept, schedules),
+      ...(baseline && { 'the same, --baseline': () => tick(kubeconfig, unswept, schedules, baseline) }),
     })),
     ...(await compare(`${world}, idle, without sweeps`, schedules, rounds, {
       'kubectl get --raw of the schedules': async () => ({
@@ -202,16 +226,17 @@ async function large(server: ApiServer, schedules: number, rounds: number, say: 
 }
 
 /** Target: at most 1.5 times the tick without health. */
-async function small(server: ApiServer, rounds: number) {
+async function small(server: ApiServer, { rounds, baseline }: HealthOptions) {
   const now = await seedHealthyCronJobs(server, CRON_JOBS);
   const kubeconfig = await healthAccount(server);
   return compare(`${CRON_JOBS} healthy CronJobs`, CRON_JOBS, rounds * IDLE_ROUNDS, {
     'idle tick': () => tick(kubeconfig, now),
     'idle tick --health': () => tick(kubeconfig, now, CRON_JOBS),
+    ...(baseline && { 'the same, --baseline': () => tick(kubeconfig, now, CRON_JOBS, baseline) }),
   });
 }
 
-export const healthSection = (schedules: number, rounds: number): Section => ({
+export const healthSection = (options: HealthOptions): Section => ({
   name: 'health',
   run: async (say) => {
     const reason = missingReason(readAssets());
@@ -220,8 +245,8 @@ export const healthSection = (schedules: number, rounds: number): Section => ({
       return [];
     }
     return [
-      ...(await withServer((server) => large(server, schedules, rounds, say))),
-      ...(await withServer((server) => small(server, rounds))),
+      ...(await withServer((server) => large(server, options, say))),
+      ...(await withServer((server) => small(server, options))),
     ];
   },
 });

@@ -25,7 +25,8 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
- * to the history sections. All three apply to backups, which also measures the idle tick of the build in --baseline.
+ * to the history sections. All three apply to backups, and --size to repository-helm.
+ * --baseline alternates another build with this one: in the idle ticks of backups and health, and in the warm diff of a repository.
  */
 
 const { values, positionals } = parseArgs({
@@ -39,6 +40,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const [size, rounds] = [Number(values.size), Number(values.rounds)];
+const { baseline } = values;
 const namespaces = values.namespaces === undefined ? undefined : Number(values.namespaces);
 if (![size, rounds, namespaces ?? 1].every((value) => value > 0)) {
   console.error('--size, --rounds and --namespaces must be positive numbers');
@@ -51,19 +53,19 @@ const SECTIONS: readonly Section[] = [
   snapshotsSection,
   cronJobsSection(Math.ceil(500 * size)),
   ...historySections({ size, rounds, namespaces }),
-  backupsSection({ size, rounds, namespaces, baseline: values.baseline }),
+  backupsSection({ size, rounds, namespaces, baseline }),
   cleanupSection({ size, rounds, namespaces }),
   jobsSection,
   startUpSection,
   inClusterSection,
   diffSection,
   actionSection(rounds),
-  repositorySection('repository', KUSTOMIZE_APPS, 200, 3),
-  repositorySection('repository-large', KUSTOMIZE_APPS, 2000, 1),
-  repositorySection('repository-helm', HELM_RELEASES, 500, 1),
+  repositorySection('repository', KUSTOMIZE_APPS, 200, 3, baseline),
+  repositorySection('repository-large', KUSTOMIZE_APPS, 2000, 1, baseline),
+  repositorySection('repository-helm', HELM_RELEASES, Math.ceil(500 * size), 1, baseline),
   postgresSection(size, rounds),
   scaleSection,
-  healthSection(Math.ceil(10_000 * size), rounds),
+  healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),
 ];
 
 const unknown = positionals.filter((name) => !SECTIONS.some((section) => section.name === name));

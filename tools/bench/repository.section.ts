@@ -21,17 +21,22 @@ function groupMiB(group: number | undefined): number {
   return own.reduce((sum, [, kiB = 0]) => sum + kiB, 0) / 1024;
 }
 
+interface Build {
+  readonly bundle: string;
+  readonly cwd: string;
+  readonly cache: string;
+}
+
 /**
  * Runs Minutehand, and measures it together with the programs that it starts.
  * @param samplesMemory sampling takes CPU time from the run, so the two runs of the target ratio go without it
  */
 async function minutehand(
-  cwd: string,
-  cache: string,
+  { bundle, cwd, cache }: Build,
   samplesMemory: boolean,
   ...args: readonly string[]
 ): Promise<Run> {
-  const command = [process.execPath, BUNDLE, ...args, '--repo=.', `--cache-dir=${cache}`, '--output=json'];
+  const command = [process.execPath, bundle, ...args, '--repo=.', `--cache-dir=${cache}`, '--output=json'];
   const child = spawn('sh', ['-c', '"$@" && times >&2', 'sh', ...command, '--now=2026-10-14T00:00:00Z'], {
     cwd,
     detached: true,
@@ -56,6 +61,7 @@ async function measure(
   world: RepositoryWorld,
   apps: number,
   rounds: number,
+  baseline: string | undefined,
 ): Promise<readonly Measurement[]> {
   const cwd = join(directory, 'repository');
   mkdirSync(cwd);
@@ -65,14 +71,20 @@ async function measure(
   for (const line of ['init -q', 'add .', `${identity} commit -qm base`, 'repack -adq'])
     spawnSync('git', line.split(' '), { cwd });
   const runs = { 'next, cold': [] as Run[], 'diff, cold': [] as Run[], 'diff of one app, warm': [] as Run[] };
+  const ofBaseline: Run[] = [];
   for (let round = 0; round < rounds; round++) {
-    const cache = (name: string): string => join(directory, `${name}-${round}`);
-    const diff = (name: string): Promise<Run> =>
-      minutehand(cwd, cache(name), name === 'cold', 'diff', '--base=git:HEAD');
-    const next = await minutehand(cwd, cache('next'), false, 'next');
+    const build = (name: string, bundle = BUNDLE): Build => ({
+      bundle,
+      cwd,
+      cache: join(directory, `${name}-${round}`),
+    });
+    const diff = (name: string, bundle = BUNDLE): Promise<Run> =>
+      minutehand(build(name, bundle), name === 'cold', 'diff', '--base=git:HEAD');
+    const next = await minutehand(build('next'), false, 'next');
     // The cache is warmed by another change, as by the previous pull request.
     writeFiles(cwd, world.edit(0, '15 12 * * *'));
     await diff('warm');
+    if (baseline) await diff('baseline', baseline);
     writeFiles(cwd, world.edit(0, '30 12 * * *'));
     const [cold, warm] = [await diff('cold'), await diff('warm')];
     if (JSON.parse(next.stdout).schedules.length !== apps)
@@ -86,9 +98,11 @@ async function measure(
     for (const minute of [31, 32, 33, 34]) {
       writeFiles(cwd, world.edit(0, `${minute} 12 * * *`));
       runs['diff of one app, warm'].push(await diff('warm'));
+      if (baseline) ofBaseline.push(await diff('baseline', baseline));
     }
   }
-  return Object.entries(runs).map(([subject, all]) => ({
+  const subjects = { ...runs, ...(baseline && { 'the same, --baseline': ofBaseline }) };
+  return Object.entries(subjects).map(([subject, all]) => ({
     scenario: `Flux repository of ${apps} ${world.unit}`,
     subject,
     runs: all.map((one) => one.cpuMilliseconds),
@@ -105,6 +119,7 @@ export function repositorySection(
   world: RepositoryWorld,
   apps: number,
   rounds: number,
+  baseline?: string,
 ): Section {
   return {
     name,
@@ -116,7 +131,7 @@ export function repositorySection(
       }
       const directory = mkdtempSync(join(tmpdir(), 'minutehand-bench-'));
       try {
-        return await measure(directory, world, apps, rounds);
+        return await measure(directory, world, apps, rounds, baseline);
       } finally {
         rmSync(directory, { recursive: true });
       }
