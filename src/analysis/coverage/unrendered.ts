@@ -62,7 +62,8 @@ function chartNamesOf(
   return [object?.name, chart, ...textsAt(leaves, CHART_NAME)].flatMap((name) => name || []);
 }
 
-function storagePaths(leaves: readonly JsonLeaf[]): readonly string[] {
+/** The label of each block of values that requests a volume. */
+export function storageBlocks(leaves: readonly JsonLeaf[]): readonly string[] {
   const parentOf = (label: string): string => label.slice(0, label.lastIndexOf('.') + 1);
   const unused = leaves
     .filter(({ label, value }) => (value ? /\.existingClaim$/ : /\.enabled$/).test(label))
@@ -71,9 +72,12 @@ function storagePaths(leaves: readonly JsonLeaf[]): readonly string[] {
     .filter(
       ({ label, value }) => value && STORAGE.test(label) && !unused.some((one) => label.startsWith(one)),
     )
-    .map(({ label }) =>
-      label.replace(/^.*?\bvalues(?:Inline|Object)?\.|(?:\.spec)?(?:\.resources\.requests)?\.\w+$/g, ''),
-    );
+    .map(({ label }) => label.replace(/(?:\.spec)?(?:\.resources\.requests)?\.\w+$/, ''));
+  return [...new Set(paths)];
+}
+
+function storagePaths(leaves: readonly JsonLeaf[]): readonly string[] {
+  const paths = storageBlocks(leaves).map((label) => label.replace(/^.*?\bvalues(?:Inline|Object)?\./, ''));
   return [...new Set(paths)];
 }
 

@@ -1,9 +1,11 @@
 import { newMask } from '#core/change/mask.ts';
 import type { DeleteChange } from '#core/model/change.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import type { Manifest } from '#core/model/manifest.ts';
 import { typeId } from '#core/model/observed.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, compareText, keyId, keyOf } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { ObjectKey, Place } from '#core/object/object.ts';
 import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
 import { type ComparedKind, compareSchedule, type DiffContext } from './compare-schedule.ts';
 import { declaredEdit, type ValueEquivalence } from './declared-fields.ts';
@@ -15,6 +17,7 @@ import type { DiffedSchedule } from './merge-effects.ts';
 import { type PeakChange, peakChanges } from './peaks.ts';
 import { withRenames } from './renames.ts';
 import { type StartTotals, totalStarts } from './starts.ts';
+import { usedConfigMaps } from './used-config-maps.ts';
 import { imageUpdates, isVersionBump } from './version-bumps.ts';
 
 interface TargetSides {
@@ -22,7 +25,11 @@ interface TargetSides {
   readonly head: ComparedSide;
   readonly target?: string | undefined;
   readonly merge?:
-    | { readonly outcomes: DiffContext['outcomes']; readonly rejections: readonly Diagnostic[] }
+    | {
+        readonly outcomes: DiffContext['outcomes'];
+        readonly rejections: readonly Diagnostic[];
+        readonly placeOf: (object: Manifest) => Place | undefined;
+      }
     | undefined;
 }
 
@@ -154,9 +161,11 @@ function compareTarget(sides: TargetSides, input: CompareInput) {
   const starts = (own: Lookup, other: Lookup): StartTotals =>
     totalStarts(sidesOf(own, other), context.firingsOf, window);
   const [before, after] = [starts(context.before, context.after), starts(context.after, context.before)];
+  const configMaps = sides.merge ? usedConfigMaps(context, sides.merge.placeOf) : [];
+  const referents = [...referentsOf({ ...input, ...sides }, context), ...configMaps];
   return {
     schedules: [...seen, ...listed(unseenSchedules(context))].sort((a, b) => compareKeys(a.key, b.key)),
-    referents: listed(referentsOf({ ...input, ...sides }, context)),
+    referents: listed(distinctBy(referents, ({ key }) => keyId(key))),
     loose: [...unattributedProblems(context), ...(sides.merge?.rejections ?? [])],
     bumps: hidesVersionBumps ? compared.filter(isVersionBump) : [],
     unchanged: ids.length - seen.length,

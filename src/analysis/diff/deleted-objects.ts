@@ -1,6 +1,7 @@
 import type { CoverageRow, CoveringSchedule } from '#analysis/coverage/coverage.ts';
 import { fieldOf } from '#analysis/merge/inventory.ts';
 import { isHeld, type ObjectOutcome } from '#analysis/merge/outcomes.ts';
+import { markOf } from '#analysis/merge/rule.ts';
 import { contentsKey } from '#analysis/merge/unrendered.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { distinctBy } from '#core/object/distinct.ts';
@@ -37,18 +38,38 @@ export interface DeletedObject {
   readonly fix?: string | undefined;
 }
 
-/** A mark that keeps an object, whichever tool applies it. */
-const KEEP_MARK = /resource-policy\W+keep|\/prune\W+disabled|Prune=false/;
+export interface DeletionSources {
+  readonly outcomes: ReadonlyMap<string, ObjectOutcome>;
+  /** The data of the base, with its backups. */
+  readonly rows: readonly CoverageRow[];
+  readonly isSchedule: (key: ObjectKey) => boolean;
+  readonly placeOf: (object: Manifest) => Place | undefined;
+}
+
+/** The annotations and labels with which Helm, Flux and Argo CD keep an object. */
+const KEEP_MARKS = [
+  ['helm.sh/resource-policy', 'keep'],
+  ['kustomize.toolkit.fluxcd.io/prune', 'disabled'],
+  ['fluxcd.controlplane.io/prune', 'disabled'],
+  ['argocd.argoproj.io/sync-options', 'Prune=false'],
+] as const;
+
+function hasKeepMark(object: Manifest): boolean {
+  return KEEP_MARKS.some(([name, value]) => {
+    const options = markOf(object, name).split(',');
+    return options.some((option) => option.trim() === value);
+  });
+}
 
 /** The claims of a StatefulSet outlive it, unless it says otherwise or its Namespace goes too. */
 function takesData({ before, deletion }: ObjectOutcome): boolean {
   if (deletion === undefined || before === undefined) return false;
   if (deletion.container?.key.kind === 'Namespace') return true;
-  if (deletion.by === undefined && !before.parent && KEEP_MARK.test(before.text)) return false;
-  return (
-    before.key.kind !== 'StatefulSet' ||
-    fieldOf(before, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete'
-  );
+  // If nothing says which tool applies the object, the mark of any tool keeps it.
+  const isToolUnknown = deletion.by === undefined && before.parent === undefined;
+  if (isToolUnknown && hasKeepMark(before)) return false;
+  if (before.key.kind !== 'StatefulSet') return true;
+  return fieldOf(before, 'spec.persistentVolumeClaimRetentionPolicy.whenDeleted') === 'Delete';
 }
 
 /** An object that awaits pruning counts as deleted, because no later commit shows its deletion. */
@@ -60,24 +81,33 @@ function withPendingPrune(outcome: ObjectOutcome): ObjectOutcome {
 
 /** The outcome of an object that only the base has, if nothing says how the manifests are deployed. */
 export function removalOf(object: KubeObject): ObjectOutcome {
-  const [key, value] = [keyOf(object), object as unknown as JsonObject];
-  const unowned = { cluster: '', parent: undefined, lacksNamespace: false, unset: [], output: {} };
-  const before = { ...unowned, key, apiVersion: object.apiVersion, value, text: JSON.stringify(value) };
+  const key = keyOf(object);
+  const before: Manifest = {
+    key,
+    apiVersion: object.apiVersion,
+    cluster: '',
+    parent: undefined,
+    value: object as unknown as JsonObject,
+    text: JSON.stringify(object),
+    lacksNamespace: false,
+    unset: [],
+    output: {},
+  };
   const deletion = { isCertain: true, why: 'it is removed', by: undefined };
   return { key, cluster: '', before, after: undefined, results: ['deleted'], deletion };
 }
 
-function deletionSentence(
-  { key, deletion, results, undeployed, condition }: ObjectOutcome,
-  subject: string,
-  isCertain: boolean,
-): string {
-  const through = deletion?.container ? ` with ${keyText(deletion.container.key)}` : '';
-  const again = results[0] === 'recreated' ? ' and created again' : '';
-  const race = deletion?.isCertain ? '' : '; the result depends on which controller is faster';
-  const delay = isHeld({ undeployed }) ? `; ${undeployed?.message}` : '';
-  const proviso = condition ? `, if ${condition}` : '';
-  return `${subject} ${isCertain ? 'is' : 'may be'} deleted${through}${again}${proviso}, because ${deletion?.why.replace(`${keyText(key)} `, 'it ')}${race}${delay}`;
+function deletionSentence(outcome: ObjectOutcome, subject: string, isCertain: boolean): string {
+  const { key, deletion, results, undeployed, condition } = outcome;
+  let sentence = `${subject} ${isCertain ? 'is' : 'may be'} deleted`;
+  if (deletion?.container) sentence += ` with ${keyText(deletion.container.key)}`;
+  if (results[0] === 'recreated') sentence += ' and created again';
+  if (condition) sentence += `, if ${condition}`;
+  const cause = deletion?.why.replace(`${keyText(key)} `, 'it ');
+  sentence += `, because ${cause}`;
+  if (!deletion?.isCertain) sentence += '; the result depends on which controller is faster';
+  if (isHeld(outcome)) sentence += `; ${undeployed?.message}`;
+  return sentence;
 }
 
 function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {
@@ -85,82 +115,83 @@ function backupText({ schedule, obstacle, doubt }: CoveringSchedule): string {
   return caveat === undefined ? keyText(schedule) : `${keyText(schedule)} (${caveat})`;
 }
 
-function safeOrder({ deletion, after }: ObjectOutcome): string {
-  if (!deletion?.protections?.length) return 'revert that part of the change, or plan a restore';
-  return `${after ? '' : 'revert its removal, or '}first merge a separate change to ${deletion.protections.join(' and to ')}, and merge this one after that is applied`;
+function backupClause({ backups }: CoverageRow): string {
+  if (backups.length === 0) return 'no backup of it was found';
+  return `its backup: ${listed(backups.map(backupText))}`;
 }
 
-/** The head's new object of the same kind and name in another namespace. */
-function namesakeOf({ key }: ObjectOutcome, outcomes: DeletionSources['outcomes']): Manifest | undefined {
-  return [...outcomes.values()].find(
-    (one) => !one.before && one.key.name === key.name && one.key.kind === key.kind,
-  )?.after;
+/** @param successor the object that the head declares in its place */
+function howToKeepData({ deletion, after }: ObjectOutcome, successor: Manifest | undefined): string {
+  if (successor && !after)
+    return `copy or restore it into the namespace ${successor.key.namespace}, where it starts empty`;
+  const protections = deletion?.protections ?? [];
+  if (protections.length === 0) return 'revert that part of the change, or plan a restore';
+  const changes = protections.join(' and to ');
+  const safeOrder = `first merge a separate change to ${changes}, and merge this one after that is applied`;
+  return after ? safeOrder : `revert its removal, or ${safeOrder}`;
 }
 
-export interface DeletionSources {
-  readonly outcomes: ReadonlyMap<string, ObjectOutcome>;
-  /** The data of the base, with its backups. */
-  readonly rows: readonly CoverageRow[];
-  readonly isSchedule: (key: ObjectKey) => boolean;
-  readonly placeOf: (object: Manifest) => Place | undefined;
+/** The head's copy of the object, or a new object of the same kind and name in another namespace. */
+function successorOf(outcome: ObjectOutcome, { outcomes }: DeletionSources): Manifest | undefined {
+  const { key, after, deletion } = outcome;
+  if (after !== undefined || deletion === undefined) return after;
+  const added = [...outcomes.values()].filter(({ before }) => before === undefined);
+  return added.find((one) => one.key.name === key.name && one.key.kind === key.kind)?.after;
 }
 
-/** @param after the object that the head declares in its place */
 function consequenceOf(
-  { backups, retainedBy }: CoverageRow,
+  row: CoverageRow,
   outcome: ObjectOutcome,
   sentence: string,
-  after: Manifest | undefined,
+  successor: Manifest | undefined,
 ): Pick<DeletedObject, 'effect' | 'message' | 'fix'> {
-  if (retainedBy) {
-    const message = `${sentence}; ${keyText(retainedBy)} retains the data`;
+  if (row.retainedBy) {
+    const message = `${sentence}; ${keyText(row.retainedBy)} retains the data`;
     const fix = "clear the claimRef of the released volume, and name it in the new claim's volumeName";
-    return { effect: 'releases-volume', message, fix: after && fix };
+    return { effect: 'releases-volume', message, fix: successor ? fix : undefined };
   }
-  const backup =
-    backups.length === 0 ? 'no backup of it was found' : `its backup: ${listed(backups.map(backupText))}`;
-  const fix =
-    after && !outcome.after
-      ? `copy or restore it into the namespace ${after.key.namespace}, where it starts empty`
-      : safeOrder(outcome);
-  return { effect: after ? 'loses-data' : 'deletes-data', message: `${sentence}; ${backup}`, fix };
-}
-
-function deletedData(row: CoverageRow, { outcomes, placeOf }: DeletionSources): DeletedObject | [] {
-  const { key } = row;
-  const isChart = row.mentionedBy !== undefined;
-  const found = outcomes.get(keyId(isChart ? contentsKey(key) : key));
-  const outcome = found && withPendingPrune(found);
-  if (row.state === 'exempt' || outcome === undefined || !takesData(outcome)) return [];
-  const isCertain = !isChart && outcome.deletion?.isCertain === true;
-  const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
-  const after = outcome.after ?? (outcome === found ? namesakeOf(outcome, outcomes) : undefined);
-  const place = after ? placeOf((isChart && after.parent) || after) : row.place;
   return {
-    key,
-    place,
-    isCertain,
-    isDeclared: after !== undefined,
-    ...consequenceOf(row, outcome, sentence, after),
+    effect: successor ? 'loses-data' : 'deletes-data',
+    message: `${sentence}; ${backupClause(row)}`,
+    fix: howToKeepData(outcome, successor),
   };
 }
 
+function deletedData(row: CoverageRow, sources: DeletionSources): DeletedObject | undefined {
+  if (row.state === 'exempt') return undefined;
+  const { key } = row;
+  const isChart = row.mentionedBy !== undefined;
+  const found = sources.outcomes.get(keyId(isChart ? contentsKey(key) : key));
+  if (found === undefined) return undefined;
+  const outcome = withPendingPrune(found);
+  if (!takesData(outcome)) return undefined;
+  const isCertain = !isChart && outcome.deletion?.isCertain === true;
+  const sentence = deletionSentence(outcome, isChart ? "its chart's storage" : 'it', isCertain);
+  const successor = successorOf(found, sources);
+  // The contents of an unrendered chart have no place, but its release has one.
+  const located = isChart ? successor?.parent : successor;
+  return {
+    key,
+    place: located ? sources.placeOf(located) : row.place,
+    isCertain,
+    isDeclared: successor !== undefined,
+    ...consequenceOf(row, outcome, sentence, successor),
+  };
+}
+
+function resetSchedule(outcome: ObjectOutcome, sources: DeletionSources): DeletedObject | undefined {
+  const { key, after, deletion } = outcome;
+  if (!after || !deletion || !sources.isSchedule(key)) return undefined;
+  const { isCertain } = deletion;
+  const sentence = deletionSentence(outcome, 'it', isCertain);
+  const message = `${sentence}; its status and the runs that it owns are lost`;
+  return { key, place: sources.placeOf(after), effect: 'resets-schedule', isCertain, message };
+}
+
 export function deletedObjects(sources: DeletionSources): readonly DeletedObject[] {
-  const { outcomes, rows, isSchedule, placeOf } = sources;
+  const volumes = sources.rows.flatMap((row) => deletedData(row, sources) ?? []);
   // A StatefulSet or a chart has one row for each of its volumes.
-  const found = rows.flatMap((row) => deletedData(row, sources));
-  const data = distinctBy(found, (one) => keyId(one.key));
-  const schedules = [...outcomes.values()].flatMap((one): DeletedObject | [] => {
-    const { key, after, deletion } = one;
-    if (!after || !deletion || !isSchedule(key)) return [];
-    const message = `${deletionSentence(one, 'it', deletion.isCertain)}; its status and the runs that it owns are lost`;
-    return {
-      key,
-      place: placeOf(after),
-      effect: 'resets-schedule',
-      isCertain: deletion.isCertain,
-      message,
-    };
-  });
+  const data = distinctBy(volumes, (one) => keyId(one.key));
+  const schedules = [...sources.outcomes.values()].flatMap((one) => resetSchedule(one, sources) ?? []);
   return [...data, ...schedules];
 }

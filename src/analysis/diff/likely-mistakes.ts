@@ -20,7 +20,7 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   // The class has no entry for the application.
   ReferentUnusable: ({ path }) => path?.join('.') === 'spec.applicationRef.kind',
   // A field that resembles no known one may come from a newer CRD.
-  UnknownField: ({ fix }) => fix?.startsWith('use ') === true,
+  UnknownField: ({ resembles }) => resembles !== undefined,
   // Minutehand ignores an annotation of its own that has an invalid value.
   InvalidField: ({ path }) => path?.[1] === 'annotations',
 };

@@ -121,11 +121,16 @@ function permits(patterns: readonly Json[], wanted: Readonly<Record<string, stri
   );
 }
 
+function hasUnknownValue(object: Manifest): boolean {
+  if (!object.text.includes(PLACEHOLDER_PREFIX)) return false;
+  return JSON.stringify(object.value).includes(PLACEHOLDER_PREFIX);
+}
+
 /** Checks the namespaces and the cluster-scoped kinds that a project allows. Complex patterns allow everything. */
 const outsideProject: Condition = (owner, { key, lacksNamespace }, { head }) => {
   const name = String(fieldOf(owner, 'spec.project'));
   const project = head.get({ cluster: owner.cluster, key: { ...owner.key, kind: 'AppProject', name } });
-  if (project === undefined || project.text.includes(PLACEHOLDER_PREFIX)) return undefined;
+  if (project === undefined || hasUnknownValue(project)) return undefined;
   const { group, kind, namespace } = key;
   const scope = builtInResource(group, kind);
   const isPermitted = scope?.namespaced

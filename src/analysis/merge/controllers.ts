@@ -5,6 +5,7 @@ import { APPLICATION, APPLICATION_SET } from './argo-cd.ts';
 import { KUSTOMIZATION, RESOURCE_SET } from './flux.ts';
 import { HELM_RELEASE } from './helm.ts';
 import {
+  hasSameContent,
   type Inventory,
   indexManifests,
   isSameObject,
@@ -114,7 +115,7 @@ export function interimFinder(input: InterimInput, isRejected: (object: Manifest
   return perObject<Inventory | undefined>(undefined, (owner) => {
     const objects = input.interim.get(owner);
     if (objects === undefined || exceptionTo('sync', owner, owner, input)) return undefined;
-    const isNew = (one: Manifest): boolean => input.base.get(one)?.text !== one.text;
+    const isNew = (one: Manifest): boolean => !hasSameContent(input.base.get(one), one);
     // Argo CD does not sync an Application that would become empty.
     const isRefused =
       objects.length === 0 ? owner.key.kind === 'Application' : objects.filter(isNew).some(isRejected);

@@ -7,8 +7,8 @@ import { missingDefinitions, unreachableDefinitions } from './definitions.ts';
 import { type Deletion, type DeletionInput, fateFinder } from './deletions.ts';
 import { findHolds, type Holds } from './holds.ts';
 import { hasSameContent, type ManifestRef, perObject, type Sides } from './inventory.ts';
-import { type MountInput, missingMounts } from './mounts.ts';
 import { buildProblem, type Problem } from './problem.ts';
+import { missingReferences, type ReferenceInput } from './references/missing-references.ts';
 import { manifestProblems, rejectionFinder, type ServerChecks } from './rejections.ts';
 import { type RequirementInput, unmetRequirements } from './requirements.ts';
 import type { SyncFailure } from './rule.ts';
@@ -36,7 +36,7 @@ export interface ObjectOutcome extends ManifestRef {
 export interface MergeInput
   extends InterimInput,
     Pick<DeletionInput, 'isHidden'>,
-    Pick<MountInput, 'mayCreate' | 'wasHidden'>,
+    Pick<ReferenceInput, 'references' | 'wasHidden'>,
     Pick<RequirementInput, 'mayHide'> {
   readonly checks: ServerChecks;
   /** The Flux and Argo CD objects of the head whose build newly fails. */
@@ -197,7 +197,7 @@ export function predictMerge(input: MergeInput): Merge {
     ...unmetRequirements({ ...input, fateOf }),
     ...missingDefinitions(input),
     ...unreachableDefinitions(input),
-    ...missingMounts({ ...input, fateOf }),
+    ...missingReferences({ ...input, fateOf }),
   ];
   const blocking = (what: Problem['blocks']): readonly Manifest[] =>
     problems

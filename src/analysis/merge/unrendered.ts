@@ -1,5 +1,7 @@
+import { storageBlocks } from '#analysis/coverage/unrendered.ts';
 import type { Manifest } from '#core/model/manifest.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
+import type { Json, ObjectKey } from '#core/object/object.ts';
 
 const GROUP = 'unrendered';
 
@@ -12,9 +14,27 @@ export function isContents({ group }: ObjectKey): boolean {
   return group === GROUP;
 }
 
-/** An ordinary object of the owner. Its outcome is that of an unrendered chart's objects. */
-export function contentsOf(owner: Manifest): Manifest {
-  const isKept = /\bretain: true|resource-policy\W+keep/.test(owner.text);
+function isKeepSetting({ path, value }: JsonLeaf): boolean {
+  const field = path.at(-1);
+  if (field === 'retain') return value === true;
+  return field === 'helm.sh/resource-policy' && value === 'keep';
+}
+
+function keepsEveryVolume(values: Json): boolean {
+  const leaves = leavesOf(values);
+  const settings = leaves.filter(isKeepSetting);
+  if (settings.some(({ path }) => path.includes('commonAnnotations') || path.includes('global'))) return true;
+  const volumes = storageBlocks(leaves);
+  const isKept = (volume: string): boolean => settings.some(({ label }) => label.startsWith(`${volume}.`));
+  return volumes.length > 0 && volumes.every(isKept);
+}
+
+/**
+ * An ordinary object of the owner. Its outcome is that of an unrendered chart's objects.
+ * @param values the inputs of the chart, if they were collected
+ */
+export function contentsOf(owner: Manifest, values: Json | undefined): Manifest {
+  const isKept = /retain|keep/.test(owner.text) && keepsEveryVolume(values ?? owner.value);
   const value = { metadata: { annotations: isKept ? { 'helm.sh/resource-policy': 'keep' } : {} } };
   return {
     key: contentsKey(owner.key),

@@ -22,7 +22,6 @@ import { allObjects } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
-import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import { unevaluatedIn } from '#source/unevaluated.ts';
 import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
@@ -172,7 +171,7 @@ export async function findCoverageChanges(
       outcomes: outcomesOf(sides, all, head),
       rows: base.rows,
       isSchedule: (key) => sides.head.reconciliation.entries.has(keyId(key)),
-      placeOf: (object) => merge?.head.locate(object as RenderedObject, []),
+      placeOf: (object) => merge?.placeOf(object),
     });
     const changed = schedules.filter((one) => one.target === target);
     deletions.push(

@@ -1,10 +1,3 @@
-import {
-  canDeployToNamespace,
-  evidentlyCreates,
-  inspectUnrendered,
-  likelyCreates,
-  type UnrenderedInput,
-} from '#analysis/coverage/unrendered.ts';
 import { type Inventory, indexManifests } from '#analysis/merge/inventory.ts';
 import { type MergeInput, type ObjectOutcome, predictMerge } from '#analysis/merge/outcomes.ts';
 import type { Problem } from '#analysis/merge/problem.ts';
@@ -14,9 +7,10 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
+import type { ObjectKey, Place } from '#core/object/object.ts';
 import { ownerChainIds, type RenderedObject } from '#source/repository/rendered-object.ts';
 import type { Target } from '#source/repository/targets.ts';
+import { type AllTargets, referenceContext } from './reference-context.ts';
 
 export type TargetPair = readonly [base: Target, head: Target];
 
@@ -31,6 +25,7 @@ export interface TargetMerge {
   readonly rejections: readonly Diagnostic[];
   /** The objects that exist after the merge. Missing dependencies are among its errors, like failed builds. */
   readonly head: Target;
+  readonly placeOf: (object: Manifest) => Place | undefined;
   /** Predicts the merge again, knowing that the API server rejects the objects with these IDs too. */
   readonly rejecting: (ids: ReadonlySet<string>) => TargetMerge;
 }
@@ -62,19 +57,12 @@ function comesFrom(inputs: Target['unresolved']): (object: Manifest) => boolean 
     ownerChainIds(object as RenderedObject).some((id, index) => index > 0 && ids.has(id));
 }
 
-/** A chart names its claims after the release. It has one if its values request storage, or supply no claim. */
-function createsMounted(input: UnrenderedInput, key: ObjectKey): boolean {
-  if (key.kind === 'Secret' || input.chartNames === undefined) return likelyCreates(input, key);
-  const hasClaim = input.storage.length > 0 || input.claims.length === 0;
-  return (
-    evidentlyCreates(input, key) || (hasClaim && canDeployToNamespace(input, key) && input.mentions(key.name))
-  );
-}
-
 function inventoryOf(cluster: Cluster, unrendered: ReadonlySet<string>): Inventory {
   const manifests = cluster.flatMap((target) => target.manifests);
   const owners = unrendered.size === 0 ? [] : manifests.filter(({ key }) => unrendered.has(keyId(key)));
-  return indexManifests([...manifests, ...owners.map(contentsOf)]);
+  const values = new Map(unresolvedIn(cluster).map(({ id, content }) => [id, content]));
+  const contents = owners.map((owner) => contentsOf(owner, values.get(keyId(owner.key))));
+  return indexManifests([...manifests, ...contents]);
 }
 
 /** The head without the objects that a cascade deletes, and with those that stay although they left Git. */
@@ -108,6 +96,7 @@ export function mergeTarget(
   pair: TargetPair,
   [bases, heads]: readonly [Cluster, Cluster],
   given: Pick<MergeInput, 'checks' | 'interim'>,
+  all: AllTargets,
 ): TargetMerge {
   const [opened, unresolved] = [onlyUnresolvedIn(heads, bases), unresolvedIn(heads)];
   const idsOf = (inputs: Target['unresolved'], reasons: readonly UnresolvedReason[]): ReadonlySet<string> =>
@@ -144,7 +133,7 @@ export function mergeTarget(
             id !== keyId(key) &&
             (HIDING_REASONS.includes(reason) || (kind === 'Namespace' && reason === 'remote-base')),
         ),
-      mayCreate: (key) => unresolved.map(inspectUnrendered).some((one) => createsMounted(one, key)),
+      references: referenceContext(pair[1], unresolved, all),
       failing: named(idsOf(opened, ['build-failed', 'missing-path'])),
       rejected: named(ids),
     });
@@ -156,6 +145,7 @@ export function mergeTarget(
       rejections: located(merge.problems.filter(({ isFatal }) => !isFatal)),
       blocked: merge.blocked.filter(isOwn).map(({ key }) => key),
       head: { ...afterMerge(pair, outcomes), diagnostics: [...pair[1].diagnostics, ...unattributed] },
+      placeOf: (object) => pair[1].locate(object as RenderedObject, []),
       rejecting,
     };
   };

@@ -167,7 +167,8 @@ export async function repositorySides(
     sides: whole.flatMap(([a, b], index): TargetSides | [] => {
       const [old, fresh] = pairs[index] ?? [a, b];
       const clusters = [withArgoCluster(a, before.targets), withArgoCluster(b, after.targets)] as const;
-      const merge = mergeTarget([old, fresh], clusters, { checks, interim: before.interim ?? new Map() });
+      const given = { checks, interim: before.interim ?? new Map() };
+      const merge = mergeTarget([old, fresh], clusters, given, [before.targets, after.targets]);
       if (
         index > 0 &&
         merge.outcomes.size + merge.rejections.length === 0 &&

@@ -16,7 +16,7 @@ import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.t
 import { textAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { isCertainProblem, type StartProblem } from '#core/run/start-problem.ts';
-import { nearestName } from '#core/text/nearest-name.ts';
+import { misspelledName } from '#core/text/nearest-name.ts';
 import { secretProviders } from '#operators/references/providers.ts';
 import { loadTemplatesFor } from './read-next-runs.ts';
 
@@ -50,11 +50,8 @@ export function indexDeclared(sources: readonly SourcedObject[]): Declared {
       objects: declared(type).filter(({ metadata }) => (metadata.namespace ?? '') === namespace),
     }),
     similar: (key) => {
-      // Names that differ in a number or a short suffix, such as db-ro and db-rw, usually both exist.
-      const stem = (name: string): string => name.replace(/\d+|-\w{1,2}$/g, '');
-      const others = siblings(key).filter((one) => stem(one.key.name) !== stem(key.name));
-      const names = others.map((one) => one.key.name);
-      return nearestName(key.name, names, 8);
+      const names = siblings(key).map((one) => one.key.name);
+      return misspelledName(key.name, names, 8);
     },
   };
 }

@@ -73,8 +73,8 @@ function isReported(one: Diagnostic, reported: readonly Diagnostic[]): boolean {
 }
 
 /** Whether the kind has already reported the name's length. Only the kind knows if the limit applies to this object. */
-function isJudgedName({ what }: Diagnostic, reported: readonly Diagnostic[]): boolean {
-  return what.startsWith('the name has more than') && reported.some(({ code }) => code === 'NameTooLong');
+function isJudgedName({ path }: Diagnostic, reported: readonly Diagnostic[]): boolean {
+  return path?.join('.') === 'metadata.name' && reported.some(({ code }) => code === 'NameTooLong');
 }
 
 function unboundPolicies({ unbound }: RuleSet, given: readonly SourcedObject[]): readonly Diagnostic[] {

@@ -90,7 +90,7 @@ function unknownField(kind: string, path: readonly string[], known: readonly str
     path,
     what: `${pathText(path)} is not a field of ${kind}`,
     why: 'the API server drops it, so it has no effect',
-    ...(nearest === undefined ? {} : { fix: `use ${nearest}` }),
+    ...(nearest === undefined ? {} : { fix: `use ${nearest}`, resembles: nearest }),
   };
 }
 

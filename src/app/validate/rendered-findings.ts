@@ -1,7 +1,9 @@
 import { checkCustomResource } from '#admission/custom-resource.ts';
 import { indexManifests } from '#analysis/merge/inventory.ts';
 import type { Problem } from '#analysis/merge/problem.ts';
+import { missingKeys } from '#analysis/merge/references/missing-references.ts';
 import { manifestProblems, type ServerChecks } from '#analysis/merge/rejections.ts';
+import { REFERENCE_RULES } from '#app/next-run/reference-rules.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
 import type { RenderedObject } from '#source/repository/rendered-object.ts';
@@ -61,5 +63,6 @@ export function renderedFindings(target: Target, checks: ServerChecks): readonly
   const side = indexManifests(target.manifests);
   const deployed = side.all.filter(({ parent }) => parent !== undefined);
   const problems = deployed.flatMap((one) => manifestProblems(one, side, checks));
-  return problemDiagnostics(problems, target);
+  const keys = missingKeys(side, REFERENCE_RULES, target.isGuess === true);
+  return problemDiagnostics([...problems, ...keys], target);
 }

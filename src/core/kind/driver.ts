@@ -61,7 +61,7 @@ export interface Live {
 
 export type Rendered =
   | { readonly ok: true; readonly text: string }
-  | { readonly ok: false; readonly problem: string };
+  | { readonly ok: false; readonly problem: string; readonly undefinedVariable?: string };
 
 /** Creates a pure renderer for one order. All its templates share the context and one size and step budget. */
 export type RenderTemplate = (context: JsonObject) => (template: string) => Rendered;

@@ -56,6 +56,8 @@ export interface Finding {
   readonly what: string;
   readonly why?: string;
   readonly fix?: string;
+  /** The known name that an unknown one is close to. */
+  readonly resembles?: string;
 }
 
 type DueSlot<State> = { readonly state: State; readonly timing: Timing; readonly owed: DueSlots };

@@ -113,7 +113,7 @@ export const DIAGNOSTIC_HELP = {
   UnsetVariable: 'A manifest uses a variable that its Flux Kustomization does not set.',
   UnlistedFile:
     'A new file has a schedule, a claim or a Secret, but the kustomization in its directory does not list it.',
-  MissingReference: 'After the change, a workload names a claim or a Secret that nothing declares.',
+  MissingReference: 'A schedule or a workload names an object or a key that the repository does not declare.',
   ObjectDeleted:
     'The change deletes a claim, a database or backups, or deletes a schedule and creates it again.',
   Unprotected: 'The change leaves data without an adequate backup.',

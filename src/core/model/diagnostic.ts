@@ -20,6 +20,8 @@ export interface Diagnostic {
   /** The rule that it breaks. */
   readonly why?: string;
   readonly fix?: string;
+  /** The known name that an unknown one is close to. */
+  readonly resembles?: string;
 }
 
 export function isError({ severity }: Pick<Diagnostic, 'severity'>): boolean {

@@ -45,3 +45,14 @@ export function nearestOfSameVersion(name: string, known: readonly string[]): st
   const candidates = known.filter((one) => versionOf(one) === versionOf(name));
   return nearestName(name, candidates);
 }
+
+/** Like `nearestName`, for objects. Names that differ in a number or a short suffix, as db-ro and db-rw do, both exist. */
+export function misspelledName(
+  name: string,
+  known: readonly string[],
+  lettersPerSlip: number,
+): string | undefined {
+  const stem = (text: string): string => text.replace(/\d+|-\w{1,2}$/g, '');
+  const candidates = known.filter((one) => stem(one) !== stem(name));
+  return nearestName(name, candidates, lettersPerSlip);
+}

@@ -11,6 +11,23 @@ export class Unresolvable extends Error {
   }
 }
 
+/** A program ran without success. */
+export class ProgramFailed extends Unresolvable {
+  readonly program: string;
+  readonly ending: 'failed' | 'too-long' | 'too-much';
+
+  constructor(program: string, ending: ProgramFailed['ending'], problem: string) {
+    super('build-failed', `${program} ${problem}`);
+    this.ending = ending;
+    this.program = program;
+  }
+}
+
+/** Whether Helm itself rejected a chart or its values. */
+export function isHelmFailure(error: unknown): boolean {
+  return error instanceof ProgramFailed && error.program === 'helm' && error.ending === 'failed';
+}
+
 /** The repository cannot be read at all. */
 export class RepositoryError extends Error {
   readonly fault: Fault;

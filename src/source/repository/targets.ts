@@ -13,6 +13,7 @@ import { at, mapAt, omit } from './fields.ts';
 import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
 import { createSourceLocator, type SourceLocator } from './source-locator.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
+import { findUnusedDeclaration, type UnusedFile } from './unused-declarations.ts';
 import type { WalkContext } from './walk.ts';
 
 export interface HasOwnerChain {
@@ -53,6 +54,8 @@ export interface Target {
   /** The objects of all kinds. */
   readonly manifests: readonly RenderedObject[];
   readonly locate: (object: RenderedObject, path: FieldPath) => Place | undefined;
+  /** Finds the file that declares an object which the user needs, and which its build does not render. */
+  readonly findUnused?: (user: RenderedObject, key: ObjectKey) => UnusedFile | undefined;
   readonly unresolved: readonly (UnresolvedInput & HasOwnerChain)[];
   readonly diagnostics: readonly Diagnostic[];
 }
@@ -347,6 +350,10 @@ function toTarget(
     collected: () => collected,
     manifests,
     locate: (object, path) => locate(object, path, root, context),
+    findUnused: (user, key) =>
+      findUnusedDeclaration(user, key, context.checkout, (file) =>
+        context.roots.some(({ used }) => used.has(file)),
+      ),
     unresolved,
     diagnostics,
   };

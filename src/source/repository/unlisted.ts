@@ -3,12 +3,11 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { findKustomizationFile } from './builders/kustomization-file.ts';
 import { manifestFiles } from './entry-points.ts';
 import type { RenderedVersion } from './targets.ts';
+import { NOT_FOR_DEPLOYMENT } from './unused-declarations.ts';
 
 const DATA_KINDS = ['Secret', 'ExternalSecret', 'SealedSecret', 'PersistentVolumeClaim'];
 /** Coverage reads these only to see which claims are in use. */
 const WORKLOAD = /^(?:Pod|Job|Deployment|DaemonSet|Service|Namespace)$/;
-/** Files that are meant to be copied or applied manually. */
-const NOT_FOR_DEPLOYMENT = /example|sample|template|tmpl|disabled|manual|restore/i;
 
 /**
  * Finds the new files with a schedule, or with something that a backup needs, which the kustomization next to them

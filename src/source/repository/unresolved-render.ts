@@ -4,7 +4,7 @@ import type { Json, JsonObject } from '#core/object/object.ts';
 import { parseEmbeddedYaml } from '#source/comparable.ts';
 import { type Checkout, filesBelow } from './checkout.ts';
 import { fingerprints } from './documents.ts';
-import type { Unresolvable } from './errors.ts';
+import { isHelmFailure, type Unresolvable } from './errors.ts';
 import { mapAt } from './fields.ts';
 import { idOf, type RenderedObject, type Scope } from './rendered-object.ts';
 
@@ -26,10 +26,11 @@ export interface UnresolvedRender {
 
 /** Describes a failed rendering together with all its inputs, so that a diff can detect changes to them. */
 export function describeFailedRender(
-  { reason, message }: Unresolvable,
+  error: Unresolvable,
   owner: RenderedObject | undefined,
   scope: Scope,
 ): UnresolvedRender {
+  const { reason, message } = error;
   const { checkout, workspace, inputs, deployed } = scope;
   const files = new Set([
     ...inputs,
@@ -42,8 +43,7 @@ export function describeFailedRender(
     ...fingerprints(files, checkout, workspace),
   };
   // Helm may fail because a value is a placeholder for an unknown variable.
-  const isUncertain =
-    message.startsWith('helm failed') && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
+  const isUncertain = isHelmFailure(error) && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
   const hidesGitOpsObjects =
     reason !== 'build-failed' && [...inputs].some((file) => GITOPS_OBJECT.test(checkout.text(file)));
   return {

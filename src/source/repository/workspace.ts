@@ -8,7 +8,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import { type ProgramOptions, runProgram } from '#source/run-program.ts';
 import { openResultCache } from './builders/result-cache.ts';
 import type { Checkout } from './checkout.ts';
-import { buildFailed, RepositoryError } from './errors.ts';
+import { buildFailed, ProgramFailed, RepositoryError } from './errors.ts';
 
 export const MAX_DEPTH = 32;
 const TIMEOUT_MS = 120_000;
@@ -124,7 +124,7 @@ export function openWorkspace(options: WorkspaceOptions, repository: string): Wo
         'too-much': `printed more than ${MAX_OUTPUT_BYTES} bytes`,
         failed: `failed: ${errorText(end.stderr, directory) || 'no error message'}`,
       };
-      if (end.reason !== 'absent') throw buildFailed(`${name} ${problem[end.reason]}`);
+      if (end.reason !== 'absent') throw new ProgramFailed(name, end.reason, problem[end.reason]);
       missing.add(program);
     }
     throw new RepositoryError({

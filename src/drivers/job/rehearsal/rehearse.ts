@@ -73,11 +73,31 @@ function misplacedSettings({ kind, metadata }: KubeObject): readonly StartProble
   });
 }
 
+/** Plans the start, and notes the undefined variable on which a template fails. */
+function planWatched(
+  start: StartableOrder,
+  input: OrderInput,
+): { readonly work: OrderPlan; readonly undefinedVariable?: string | undefined } {
+  const { render } = input;
+  if (render === undefined) return { work: planStart(start, input) };
+  let undefinedVariable: string | undefined;
+  const watched: typeof render = (context) => {
+    const renderOne = render(context);
+    return (template) => {
+      const result = renderOne(template);
+      if (!result.ok) undefinedVariable = result.undefinedVariable;
+      return result;
+    };
+  };
+  const work = planStart(start, { ...input, render: watched });
+  return { work, undefinedVariable };
+}
+
 function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
   const reference = applicationReference(start);
   const found = input.live.object(reference);
   const application = found.state === 'found' ? found.object : undefined;
-  const work = planStart(start, input);
+  const { work, undefinedVariable } = planWatched(start, input);
   const job = work.steps.find((step) => step.verb === 'create')?.change.object;
   const absent = {
     missing: reference,
@@ -85,8 +105,7 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     fix: `spec.applicationRef must name an object in the namespace ${reference.namespace}`,
   };
   // A manifest lacks the status and the defaults of the live application.
-  const isUnknown =
-    !application?.metadata.managedFields && work.detail?.includes('undefined variable: Application.');
+  const isUnknown = !application?.metadata.managedFields && undefinedVariable?.startsWith('Application.');
   const problems = [
     ...mistypedParameters(start, input.referents).map(
       ([, what]): StartProblem => ({ effect: 'fails', severity: 'warning', what }),

@@ -293,7 +293,10 @@ function render(template: string, variables: JsonObject, budget: TemplateBudget)
     toValueSync(ENGINE.renderer.renderTemplates(ENGINE.parse(template), context, emitter));
     return { ok: true, text: emitter.buffer };
   } catch (error) {
-    return { ok: false, problem: problemOf(error) };
+    const problem = problemOf(error);
+    // LiquidJS reports it as `undefined variable: Parameters.buckt`.
+    const [, undefinedVariable] = /^undefined variable: ([\w.]+)/.exec(problem) ?? [];
+    return { ok: false, problem, ...(undefinedVariable && { undefinedVariable }) };
   }
 }
 

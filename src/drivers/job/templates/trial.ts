@@ -161,9 +161,6 @@ function textsFor(spec: JsonObject, mode: SampleOrder['mode']): readonly Text[] 
   return [...fields, 'defaults'].flatMap((field) => textsIn(spec[field], ['spec', field]));
 }
 
-/** Matches a LiquidJS error such as `undefined variable: Parameters.buckt`. */
-const UNDEFINED = /^undefined variable: ([\w.]+)/;
-
 /** Suggests the closest defined variable. */
 function meant(variable: string, context: JsonObject): string | undefined {
   const [last = '', ...holders] = variable.split('.').reverse();
@@ -193,7 +190,7 @@ function renderFinding(
 ): readonly Finding[] {
   const rendered = render(text);
   if (rendered.ok) return [];
-  const variable = UNDEFINED.exec(rendered.problem)?.[1];
+  const variable = rendered.undefinedVariable;
   if (variable !== undefined) return [undefinedFinding(path, variable, order)];
   const what = `the template fails for ${order.text}: ${rendered.problem}`;
   return [{ code: 'TemplateFails', severity: 'error', path, what }];

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import type { JsonObject } from '#core/object/object.ts';
 import { openCheckout } from '#source/repository/checkout.ts';
-import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
+import { isHelmFailure, RepositoryError, Unresolvable } from '#source/repository/errors.ts';
 import { at, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import type { RenderOutput, Scope } from '#source/repository/rendered-object.ts';
 import { OWN_CHART } from './own-chart-files.ts';
@@ -46,7 +46,7 @@ export async function withOwnChart(
     const output = await render(copy).catch((failure: unknown) => {
       // Only the chart's own rejection of the values is news. Helm may be missing, or a values file elsewhere.
       const isExpected = failure instanceof Unresolvable || failure instanceof RepositoryError;
-      throw isExpected && !failure.message.startsWith('helm failed') ? error : failure;
+      throw isExpected && !isHelmFailure(failure) ? error : failure;
     });
     const message = `${error.message}; its values were evaluated with this program's own chart`;
     return {
