@@ -20,7 +20,7 @@ const FAILURES = [
     kind: 'CronJob',
     name: 'reminders',
     reason: 'RunFailed',
-    cause: 'exited with 1',
+    cause: 'BackoffLimitExceeded',
   },
   { problem: 'a crash', kind: 'CronJob', name: 'invoices', reason: 'RunFailed', cause: 'exited with 1' },
   {
