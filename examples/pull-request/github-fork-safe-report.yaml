@@ -25,7 +25,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-          persist-credentials: false
+          # In a merge queue, the Action fetches the pull request to read its acknowledgements.
+          persist-credentials: ${{ github.event_name == 'merge_group' }}
       - uses: OWNER/minutehand@main
         with:
           fail-on: recommended

@@ -27,7 +27,8 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
-          persist-credentials: false
+          # In a merge queue, the Action fetches the pull request to read its acknowledgements.
+          persist-credentials: ${{ github.event_name == 'merge_group' }}
 
       # Uncomment this step and the statuses input to read run history, so that the report shows cancelled and pruned runs.
       # MINUTEHAND_READ is a kubeconfig for a ServiceAccount with only the ClusterRole minutehand-read

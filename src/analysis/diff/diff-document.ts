@@ -90,8 +90,9 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     head,
     totals,
     days,
-    unresolved: unresolved.map(({ object, edit: _edit, ...one }) =>
-      omitUndefined({ ...one, object: object && toKeyDocument(object) }),
+    unresolved: unresolved.map(
+      ({ object, edit: _edit, looksHarmless: _harmless, isValidated: _validated, ...one }) =>
+        omitUndefined({ ...one, object: object && toKeyDocument(object) }),
     ),
     now: formatInstant(now),
     until: formatInstant(comparison.until),

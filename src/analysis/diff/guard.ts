@@ -84,6 +84,17 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
   unprotected: ({ coverage = [] }) => coverage.filter(isLoss).map(({ key }) => ({ key })),
 };
 
+/** The author cannot make these inputs renderable by editing the pull request. */
+const OUTSIDE_INPUTS: readonly UnresolvedChange['reason'][] = [
+  'remote-chart',
+  'unknown-values',
+  'other-repository',
+];
+
+function isTolerated({ looksHarmless, isValidated, reason }: UnresolvedChange): boolean {
+  return looksHarmless === true && (isValidated === true || OUTSIDE_INPUTS.includes(reason));
+}
+
 /** The guards that match less in the preset than when they are named. */
 const LENIENT: readonly GuardName[] = [
   'invalid',
@@ -94,15 +105,15 @@ const LENIENT: readonly GuardName[] = [
 ];
 
 /**
- * Leaves out new unresolved objects, new files that are reported as unlisted, retained volumes, the old names of
+ * Leaves out new unresolved objects, harmless edits of inputs from outside, new files that are reported as unlisted, retained volumes, the old names of
  * renamed schedules, and the impossible dates of manual CronJobs.
  */
 function withoutHarmless(diff: Diff): Diff {
   const added = new Set(diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])));
   const unlisted = new Set(diff.broken.map(({ code, place }) => code === 'UnlistedFile' && place?.file));
-  const unresolved = diff.unresolved.filter(({ object, file }) =>
-    object ? !added.has(keyId(object)) : !unlisted.has(file),
-  );
+  const unresolved = diff.unresolved
+    .filter(({ object, file }) => (object ? !added.has(keyId(object)) : !unlisted.has(file)))
+    .filter((one) => !isTolerated(one));
   const schedules = diff.schedules
     .filter(({ renamedTo }) => renamedTo === undefined)
     .map(({ isManualOnly, ...one }) => (isManualOnly ? { ...one, neverFires: false } : one));

@@ -11,6 +11,8 @@ const MISTAKES: Readonly<Partial<Record<DiagnosticCode, true | ((warning: Diagno
   UnknownKey: true,
   UnsetVariable: true,
   UnlistedFile: true,
+  UnusedValue: true,
+  DuplicateKey: true,
   MissingReference: true,
   UnknownManager: true,
   InvalidHandover: true,

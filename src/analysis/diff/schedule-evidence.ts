@@ -2,14 +2,18 @@
  * Decides whether a change that could not be evaluated shows a sign of touching a schedule. It does if the input can
  * be deployed, and an edited value is a schedule, includes one, or sets when it runs or what it selects.
  */
+
 import {
   isRepositoryError,
   isTimingLeaf,
   type JsonLeaf,
   leavesOf,
   looksLikeCron,
+  type Scalar,
   type UnresolvedInput,
 } from '#core/model/unresolved.ts';
+import { DIALECTS } from '#core/slot/dialect.ts';
+import { compileTiming } from '#core/slot/timing.ts';
 import { type LeafEdit, withLines } from './content-edits.ts';
 
 const SCHEDULE_KEY = /(?:cron|schedule)s?(?:Expression|Spec)?(?:\]\.value)?$/i;
@@ -114,4 +118,59 @@ export function touchesSchedule(
   const test = use === 'referent' ? isInherited : isEvidence;
   const leaves = edits.flat().filter((leaf) => leaf !== undefined);
   return leaves.some((leaf) => !isShifted(leaf, edits) && test(leaf, marks));
+}
+
+function isOn(leaf: JsonLeaf): boolean {
+  const isInverted = /(?:suspend|paused|disabled?)(?:\]\.value)?$/i.test(leaf.label);
+  return String(leaf.value) === String(!isInverted);
+}
+
+/** Whether the edit moves a schedule to another valid time, adds one, or turns one on. */
+function keepsRunning([before, after]: LeafEdit): boolean {
+  if (after === undefined) return false;
+  if (looksLikeCron(before?.value) || looksLikeCron(after.value))
+    return isUsableCron(after.value, before?.value);
+  if (/^(?:true|false)$/.test(String(after.value))) return isOn(after);
+  return before === undefined || isTimingLeaf(after) || SCHEDULE_KEY.test(after.label);
+}
+
+/** Another dialect cannot be judged, so the old expression must have been one that Kubernetes accepts. */
+function isUsableCron(fresh: Scalar, old: Scalar | undefined): boolean {
+  const fires = (expression: Scalar | undefined): boolean => {
+    const compiled = compileTiming({
+      expression: String(expression),
+      dialect: DIALECTS.kubernetes,
+      zone: 'UTC',
+    });
+    return compiled.ok && !compiled.timing.never;
+  };
+  if (fires(fresh)) return true;
+  if (fires(old)) return false;
+  return looksLikeCron(fresh) && (old !== undefined || String(fresh).trim().split(/\s+/).length !== 5);
+}
+
+/** Whether a change that touches a schedule shows no sign of stopping or breaking it, or of changing its data. */
+export function looksHarmless(
+  before: UnresolvedInput | undefined,
+  after: UnresolvedInput | undefined,
+  edits: readonly LeafEdit[],
+): boolean {
+  const sides = [before, after].filter((one) => one !== undefined);
+  // The other side renders the schedule, and this one names another branch or repository.
+  if (sides.some((one) => one.holdsSchedule)) return sides.every((one) => one.reason === 'other-repository');
+  if (after === undefined) return false;
+  // The author of a new file that nothing deploys may have forgotten to list it.
+  if (before === undefined) return after.use !== 'unused';
+  const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);
+  const isShown = (leaf: JsonLeaf | undefined): boolean =>
+    leaf !== undefined && !isShifted(leaf, edits) && isEvidence(leaf, marks);
+  const evidence = edits.filter((edit) => edit.some(isShown));
+  // A key that is new next to an old expression can narrow the data that the schedule selects.
+  const narrows = (leaf: JsonLeaf | undefined): boolean =>
+    leaf !== undefined &&
+    setsSelection(
+      leaf,
+      marks.filter((mark) => !edits.some(([old, fresh]) => !old && fresh?.label === mark.label)),
+    );
+  return evidence.every((edit) => keepsRunning(edit) && !edit.some(narrows));
 }

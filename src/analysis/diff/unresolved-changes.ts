@@ -10,7 +10,7 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
-import { touchesSchedule } from './schedule-evidence.ts';
+import { looksHarmless, touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
   readonly path: string;
@@ -29,7 +29,11 @@ export interface UnresolvedChange extends Unresolved {
   readonly keys: readonly string[];
   /** There is evidence that the change touches a schedule. */
   readonly touchesSchedule: boolean;
-  /** Set for a new or changed object of a kind that is not forecast. */
+  /** The evidence is only of an edit that leaves the schedule running, or of a new schedule. */
+  readonly looksHarmless?: boolean;
+  /** Its schedules were rendered only to be validated. */
+  readonly isValidated?: boolean;
+  /** Set for a schedule that is not forecast, because of its kind or because nothing deploys it. */
   readonly edit?: ManifestEdit;
 }
 
@@ -40,7 +44,7 @@ const IMAGE =
 const RESOURCES = /\.resources\.(?:requests|limits)\.(?:cpu|memory|ephemeral-storage)$/;
 const VERSION = /(?:^|\.)(?:version|appVersion|targetRevision|tag|digest|semver|commit)$/;
 
-function isContainerChange([before, after]: LeafEdit): boolean {
+export function isContainerChange([before, after]: LeafEdit): boolean {
   const label = (after ?? before)?.label ?? '';
   return IMAGE.test(label) || RESOURCES.test(label);
 }
@@ -135,6 +139,7 @@ function changeOf(
       values: timing.map((pair) => toValueChange(pair, file)),
       keys: before && after ? keysOf(pairs, file) : [],
       touchesSchedule: touchesSchedule(before, after, pairs),
+      looksHarmless: looksHarmless(before, after, pairs),
       ...editOf(before, after),
     },
   ];

@@ -39,6 +39,7 @@ import { type ConfiguredSide, configureSides } from './side-settings.ts';
 import {
   addedOrChangedObjects,
   type ChangedObject,
+  trialProblems,
   unevaluatedProblems,
   withRuleViolations,
   withValidation,
@@ -187,7 +188,8 @@ async function decideTarget(
   const corrected = merge && rejected.size > 0 && { merge: merge.rejecting(rejected) };
   const more =
     merge && sides.targets ? await unevaluatedProblems(sides.targets, head, ticks[1], request) : [];
-  const diagnostics = [...head.diagnostics, ...more];
+  const tried = await trialProblems(sides.trials ?? [], head, ticks[1], request);
+  const diagnostics = [...head.diagnostics, ...more, ...tried, ...(sides.problems ?? [])];
   const [before, after] = await withNextRuns([base, { ...head, diagnostics }], inputs, ticks, sides.targets);
   return { ...sides, ...corrected, base: before, head: after, inputs, ticks, policyErrors };
 }
@@ -272,9 +274,11 @@ function readProblems(
   const [base, head] = inputs;
   // `validate` reports the warnings that a repository had before the change.
   const old = new Set(base.source.kind === 'rendered' ? base.input.diagnostics.map(({ what }) => what) : []);
+  // The head repeats a build error that remains, and one that the change repairs is listed as unresolved.
+  const reported = base.source.kind === 'rendered' ? [head] : inputs;
   const loose = [
     ...policyErrors,
-    ...inputs.flatMap(({ input }) => input.diagnostics).filter((one) => isError(one) || !old.has(one.what)),
+    ...reported.flatMap(({ input }) => input.diagnostics).filter((one) => isError(one) || !old.has(one.what)),
     ...decided.flatMap(({ diagnostics, reconciliation }) => [
       ...diagnostics,
       ...reconciliation.changeSet.diagnostics,

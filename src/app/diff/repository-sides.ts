@@ -9,13 +9,16 @@ import {
 } from '#app/load/repository.ts';
 import { invalidOptions } from '#app/result.ts';
 import { serverChecks } from '#app/validate/rendered-findings.ts';
-import type { UnresolvedInput } from '#core/model/unresolved.ts';
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
+import type { Trial } from '#source/repository/trials/trial.ts';
 import { changedReferents } from './changed-referents.ts';
 import { mergeTarget, type TargetMerge, type TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
 import { type SideSource, sideName } from './side.ts';
+import { withTrials } from './trial-changes.ts';
 
 export interface TargetSides {
   readonly base: SideSource;
@@ -25,6 +28,10 @@ export interface TargetSides {
   /** The rendered base, and the head as it is after the merge. A cluster base is empty. */
   readonly targets?: TargetPair;
   readonly merge?: TargetMerge;
+  /** The schedules that are validated but not compared. */
+  readonly trials?: readonly Trial[];
+  /** The mistakes in the changed files. */
+  readonly problems?: readonly Diagnostic[];
 }
 
 /** Pairs targets by name. A target whose directory moved is paired with the only new one that has the same objects. */
@@ -102,6 +109,32 @@ function unrenderedOnBothSides(side: Repository, other: Repository): readonly Un
   return side.unreached.filter(({ id }) => ids.has(id) || !other.isRendered(id));
 }
 
+/** The schedules of the head that cannot be compared, because the base could not render them. */
+function withoutBase(
+  [base, head]: TargetPair,
+  compared: Target,
+  { changedFiles }: Repository,
+): readonly Trial[] {
+  if (head.objects.length === compared.objects.length) return [];
+  const visible = new Set(compared.objects);
+  const failed = new Set(base.unresolved.flatMap((one) => (isRepositoryError(one) ? one.id : [])));
+  return head.objects
+    .filter((one) => one.isSchedule && !visible.has(one) && one.lineage.some((id) => failed.has(id)))
+    .map((one) => {
+      const path = one.rendered.document.file ?? head.name;
+      return {
+        path,
+        place: one.placeOf?.([]) ?? { file: path, line: 1, column: 1 },
+        message: 'its schedule was validated, but not compared',
+        before: [],
+        after: [one],
+        isUnedited: !changedFiles?.isChanged(path),
+        related: base.unresolved.filter(({ id }) => one.lineage.includes(id)).map(({ file }) => file),
+        problems: [],
+      };
+    });
+}
+
 /** Reports a change once, even if many overlays include it. */
 function distinctChanges(changes: readonly UnresolvedChange[]): readonly UnresolvedChange[] {
   const groups = Map.groupBy(changes, ({ target: _target, edit: _edit, ...rest }) => JSON.stringify(rest));
@@ -163,25 +196,31 @@ export async function repositorySides(
     const [old = [], fresh = []] = changedReferents([referentsIn(a), referentsIn(b)], unresolvedRenders);
     return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
   };
+  const { trials = [], problems = [] } = after.changedFiles ?? {};
+  const uncompared = whole.map((pair, index) => withoutBase(pair, pairs[index]?.[1] ?? pair[1], after));
+  const unresolved = distinctChanges([
+    ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
+    ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),
+  ]);
   return {
     sides: whole.flatMap(([a, b], index): TargetSides | [] => {
       const [old, fresh] = pairs[index] ?? [a, b];
+      const own = uncompared[index] ?? [];
       const clusters = [withArgoCluster(a, before.targets), withArgoCluster(b, after.targets)] as const;
       const given = { checks, interim: before.interim ?? new Map() };
       const merge = mergeTarget([old, fresh], clusters, given, [before.targets, after.targets]);
       if (
         index > 0 &&
+        own.length === 0 &&
         merge.outcomes.size + merge.rejections.length === 0 &&
         ![old, merge.head].some(matters)
       )
         return [];
-      const diagnostics = [...merge.head.diagnostics, ...((index === 0 && after.unlisted) || [])];
-      const sources = { base: sourceOf(old, base), head: sourceOf({ ...merge.head, diagnostics }, head) };
-      return { ...sources, merge, targets: [old, merge.head], ...label(b) };
+      const sources = { base: sourceOf(old, base), head: sourceOf(merge.head, head) };
+      // The findings that belong to no target are reported with the first.
+      const checked = index === 0 ? { trials: [...own, ...trials], problems } : { trials: own };
+      return { ...sources, ...checked, merge, targets: [old, merge.head], ...label(b) };
     }),
-    unresolved: distinctChanges([
-      ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
-      ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),
-    ]),
+    unresolved: withTrials(unresolved, [...trials, ...uncompared.flat().filter((one) => !one.isUnedited)]),
   };
 }

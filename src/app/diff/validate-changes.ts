@@ -5,12 +5,20 @@ import type { Tick } from '#app/tick/tick.ts';
 import { buildCheckContext, checkObject, checkUpdate } from '#app/validate/check-object.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { type Diagnostic, type DiagnosticCode, diagnosticsByObject } from '#core/model/diagnostic.ts';
-import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
+import {
+  type Diagnostic,
+  type DiagnosticCode,
+  diagnosticsByObject,
+  isError,
+} from '#core/model/diagnostic.ts';
+import { leavesOf, PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
-import type { Json, SourcedObject } from '#core/object/object.ts';
+import type { FieldPath, Json, JsonObject, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
+import { valueAt } from '#core/object/value-at.ts';
+import type { Trial } from '#source/repository/trials/trial.ts';
 import { idOf } from './live-state.ts';
 import type { TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
@@ -141,6 +149,13 @@ const OWN_CODES: readonly DiagnosticCode[] = [
   'DuplicateVariable',
 ];
 
+/** An impossible date is left out, because it is a common default for a schedule that is off or started by hand. */
+const TRIAL_CODES: readonly DiagnosticCode[] = [
+  ...OWN_CODES.filter((code) => code !== 'NeverFires'),
+  'InvalidMetadata',
+  'NameTooLong',
+];
+
 /** Validates the known values of the changed schedules that cannot be compared. Returns the new problems. */
 export async function unevaluatedProblems(
   [{ unevaluated: olds = [] }, { unevaluated: all = [] }]: TargetPair,
@@ -159,6 +174,45 @@ export async function unevaluatedProblems(
     await check(changed.map(({ source }) => source)),
     await check(changed.flatMap(({ old }) => old ?? [])),
   );
+}
+
+/** Whether the finding may come from a value that only the installer of the object supplies. */
+function lacksValue({ path = [], what, severity }: Diagnostic, { object }: SourcedObject): boolean {
+  if (what.includes(PLACEHOLDER_PREFIX)) return true;
+  const value = valueAt(object as unknown as Json, path);
+  const isEmpty = leavesOf(value ?? {}).every((leaf) => leaf.value === null || leaf.value === '');
+  if (isEmpty && value !== undefined) return true;
+  if (path.length > 0 && value === undefined) return isNull(object as unknown as Json, path);
+  return severity === 'error' && typeof value === 'string' && UNCERTAIN_TEXT.test(value);
+}
+
+/** Whether the field, or one that contains it, is written without a value. */
+function isNull(value: Json | undefined, [step, ...rest]: FieldPath): boolean {
+  if (value === null) return true;
+  return step !== undefined && typeof value === 'object' && isNull((value as JsonObject)[step], rest);
+}
+
+/** Validates the schedules of trials by themselves. Returns the problems that their old versions do not have. */
+export async function trialProblems(
+  trials: readonly Trial[],
+  head: ComparedSide,
+  tick: Tick,
+  request: DiffRequest,
+): Promise<readonly Diagnostic[]> {
+  const check = async (sources: readonly SourcedObject[]): Promise<readonly Diagnostic[]> => {
+    const found: Diagnostic[] = [];
+    for (const source of sources.filter((one) => isInScope(one, request))) {
+      const { diagnostics } = await validateSide([source], { ...head, diagnostics: [] }, tick, request);
+      found.push(...diagnostics.filter((one) => TRIAL_CODES.includes(one.code) && !lacksValue(one, source)));
+    }
+    return found;
+  };
+  const problems: Diagnostic[] = [];
+  for (const { before, after, isUnedited } of trials) {
+    const found = problemsNotIn(await check(after), await check(before));
+    problems.push(...found.filter((one) => isError(one) || !isUnedited));
+  }
+  return distinctBy(problems, identity);
 }
 
 /** Adds CRD rule and admission policy violations for the changed objects. Transition rules see the old object. */

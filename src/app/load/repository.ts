@@ -153,9 +153,9 @@ function unresolvedNotes(
   const open = unresolved.filter((one) => !isRepositoryError(one));
   if (verbose || open.length === 0) return open.map(toDiagnostic);
   const likely = open.filter(
-    ({ reason, message, content }) =>
+    ({ reason, needsRenderer, content }) =>
       reason === 'unknown-variable' ||
-      message.includes('--renderer') ||
+      needsRenderer ||
       leavesOf(content).some(({ value }) => looksLikeCron(value)),
   );
   const counts = [...Map.groupBy(open, ({ reason }) => reason)].map(

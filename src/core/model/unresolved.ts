@@ -48,6 +48,8 @@ export interface UnresolvedInput extends Unresolved {
    * an unresolved schedule may refer to it.
    */
   readonly use?: 'unused' | 'optional' | 'referent';
+  /** The file belongs to a tool that only `--renderer` runs. */
+  readonly needsRenderer?: boolean;
   readonly placeOf?: (path: FieldPath) => Place | undefined;
 }
 

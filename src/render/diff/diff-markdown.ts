@@ -79,8 +79,8 @@ function likenessOf({ one, lines }: RankedChange): readonly string[] {
 
 function unsupportedSections({ unresolved }: Diff, rank: number): readonly MarkdownSection[] {
   return unresolved.flatMap(({ change, object, file, line, edit }) => {
-    if (edit === undefined || object === undefined) return [];
-    const title = `${change} ${nameOf(object)}${placeText({ file, line })}`;
+    if (edit === undefined) return [];
+    const title = `${change} ${object ? nameOf(object) : 'file'}${placeText({ file, line })}`;
     return { rank, title, full: editBlock(edit), brief: '' };
   });
 }

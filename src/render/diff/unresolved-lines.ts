@@ -47,7 +47,17 @@ function keysText({ keys }: UnresolvedChange): string {
 /** Describes a change that could not be evaluated. Values are omitted unless it involves a schedule. */
 function lineOf(one: UnresolvedChange): UnresolvedLine {
   const place = maskedText(`${one.file}:${one.line}`);
-  if (one.edit) return { place, text: maskedText(unresolvedSentence(one)), values: [], edit: one.edit };
+  if (one.edit) {
+    // The lines of a template do not show the edited values.
+    const values =
+      one.reason === 'unsupported-kind' ? [] : one.values.slice(0, MAX_VALUES).map(valueChangeText);
+    return {
+      place,
+      text: maskedText(unresolvedSentence(one)),
+      values: values.map(maskedText),
+      edit: one.edit,
+    };
+  }
   if (!one.touchesSchedule && one.keys.length > 0)
     return {
       place,

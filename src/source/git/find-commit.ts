@@ -43,6 +43,9 @@ function isRevision(revision: string): boolean {
 
 function fetchHint(revision: string, isShallow: boolean): string {
   const [, remote, branch] = /^([\w.-]+)\/([^~^@]+)/.exec(revision) ?? [];
+  // A fetch does not create this reference. Only a clone has it from the start.
+  if (branch === 'HEAD' && !isShallow)
+    return `run \`git remote set-head ${remote} --auto\` first, or name the branch, such as git:${remote}/main`;
   const fetch = remote === undefined ? 'git fetch --all --tags' : `git fetch ${remote} ${branch}`;
   return isShallow
     ? `fetch the whole history (\`fetch-depth: 0\` for actions/checkout, \`GIT_DEPTH: "0"\` for GitLab, or \`git fetch --unshallow\`), or run \`${fetch}\``

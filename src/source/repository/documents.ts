@@ -11,6 +11,7 @@ import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
 import { buildFailed } from './errors.ts';
 import { mapAt, textAt } from './fields.ts';
+import { withoutComments, withoutCrdSchemas } from './text-search.ts';
 import { digest, type Workspace } from './workspace.ts';
 
 export interface DocumentOrigin {
@@ -62,7 +63,6 @@ export const LOOKUP_KINDS = [
   'ResourceSetInputProvider',
 ];
 
-const LARGE_CRD = 30_000;
 const MAX_SHOWN = 1_000_000;
 const CRON =
   /(?<![\w*,/-])[\d*H][\d*,/()-]* +[\d*H][\d*,/()-]* +[\d*?HL][\w*,/-]* +[\w*,/?-]+ +[\w*?][\w*,/#-]*|@(?:yearly|monthly|weekly|daily|midnight|hourly|every)\b/g;
@@ -72,7 +72,7 @@ export function cronExpressionsIn(text: string): readonly string[] {
 }
 
 export function mentionsCron(text: string): boolean {
-  return cronExpressionsIn(text).length > 0;
+  return cronExpressionsIn(text).length > 0 && cronExpressionsIn(withoutComments(text)).length > 0;
 }
 
 /** Parses one document. Like kustomize and Helm, it lets the last of two equal keys win. */
@@ -158,12 +158,6 @@ export function isKnownKind(kind: string, { once, types }: Workspace): boolean {
   return once(`kind ${kind}`, () =>
     mayBeRelevant(`kind: ${kind}`, { kinds: types.map((type) => type.kind), checksOtherKinds: false }),
   );
-}
-
-/** Drops the schemas of a large CustomResourceDefinition, so its objects are not validated. */
-export function withoutCrdSchemas(text: string): string {
-  if (text.length < LARGE_CRD || !/^kind: CustomResourceDefinition\s*$/m.test(text)) return text;
-  return text.replace(/^( +)openAPIV3Schema:\r?\n(?:\1 .*\r?\n|\r?\n)*/gm, '');
 }
 
 /** The objects of a YAML stream. Lists are flattened. */

@@ -1,6 +1,8 @@
 import { posix } from 'node:path';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
+import type { Json } from '#core/object/object.ts';
+import { groupOf } from '#core/object/resource.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
@@ -13,7 +15,7 @@ import {
 } from './builders/kustomization-file.ts';
 import { kustomize } from './builders/kustomize.ts';
 import { clusterChartEntry, discoverCharts, fallbackCharts } from './charts/chart-entries.ts';
-import { environmentsOf } from './charts/values-files.ts';
+import { chartsIn, environmentsOf } from './charts/values-files.ts';
 import { ancestors, type Checkout, chartOf, isTestData, isWithin, joinPaths } from './checkout.ts';
 import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
 import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
@@ -22,11 +24,14 @@ import { at, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
 import { pathInBootstrapArtifact } from './flux/sources.ts';
 import type { RenderOutput, RenderStep, Scope } from './rendered-object.ts';
+import {
+  FLUX_GROUP,
+  mentionsApplication,
+  mentionsFluxKustomization,
+  withoutComments,
+} from './text-search.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import { renderRecursively, type WalkContext, type WalkResult } from './walk.ts';
-
-export const FLUX = /^\W*apiVersion\W+kustomize\.toolkit\.fluxcd\.io\//m;
-const ARGO = /^(?:\{.*| *")?kind\W+Application(?:Set)?\b/m;
 
 export function manifestFiles({
   checkout,
@@ -51,8 +56,9 @@ function withoutSubstitutedLater(
   { workspace }: Scope,
 ): RenderOutput {
   const bootstrap = output.documents.find(({ kind, text, file = directory }) => {
-    if (kind !== 'Kustomization' || !/^ +postBuild:/m.test(text)) return false;
-    return joinPaths('.', textAt(parseMap(text, file, workspace), 'spec', 'path')) === directory;
+    if (kind !== 'Kustomization' || !text.includes('postBuild')) return false;
+    const spec = at(parseMap(text, file, workspace), 'spec');
+    return at(spec, 'postBuild') !== undefined && joinPaths('.', textAt(spec, 'path')) === directory;
   });
   if (bootstrap === undefined) return output;
   const isKept = (one: RenderedDocument): boolean =>
@@ -74,7 +80,7 @@ export function filesEntry(name: string, files: readonly string[], group: string
   return { name, file: files[0] ?? name, group, render: async (scope) => readPlainFiles(files, scope) };
 }
 
-function overlayEntry(file: string, { workspace }: WalkContext): EntryPoint {
+export function overlayEntry(file: string, { workspace }: WalkContext): EntryPoint {
   const name = posix.dirname(file);
   const groups = workspace.scheduleTypes.map(({ group }) => group).filter((group) => group.includes('.'));
   const kinds = [
@@ -112,7 +118,7 @@ function syncPaths(file: string, checkout: Checkout): readonly string[] {
   );
   if (
     !(/\bsync:/.test(text) && /\binstance:|FluxInstance/.test(text)) &&
-    !(ownPaths.length > 0 && FLUX.test(text))
+    !(ownPaths.length > 0 && mentionsFluxKustomization(text))
   )
     return [];
   return parseDocuments(file, text)
@@ -134,7 +140,7 @@ interface Overlays {
   readonly including: (file: string) => readonly string[] | undefined;
 }
 
-async function findOverlays(files: readonly string[], context: WalkContext): Promise<Overlays> {
+export async function findOverlays(files: readonly string[], context: WalkContext): Promise<Overlays> {
   const parents = new Map<string, string[]>();
   const overlays: string[] = [];
   for (const file of files.filter(isKustomizationFile)) {
@@ -145,7 +151,7 @@ async function findOverlays(files: readonly string[], context: WalkContext): Pro
     );
     if (
       at(kustomization, 'kind') !== 'Component' &&
-      !FLUX.test(`apiVersion: ${textAt(kustomization, 'apiVersion')}`)
+      groupOf(textAt(kustomization, 'apiVersion')) !== FLUX_GROUP
     )
       overlays.push(file);
     const patches = leavesOf(kustomization)
@@ -212,7 +218,7 @@ function entriesFor(file: string, overlays: Overlays, context: WalkContext): rea
   }
   const including = overlays.including(file);
   if (including !== undefined) return including.map((one) => overlayEntry(one, context));
-  if (!FLUX.test(checkout.text(file))) return [filesEntry(file, [file], directory)];
+  if (!mentionsFluxKustomization(checkout.text(file))) return [filesEntry(file, [file], directory)];
   if (findKustomizationFile(directory, checkout) !== undefined) return [];
   // Without a sync path, it is not known whether subdirectories are applied too.
   const siblings = checkout.children(directory).filter((one) => /\.ya?ml$/.test(one));
@@ -250,17 +256,27 @@ async function addUndeployed(
   return [...known, ...found];
 }
 
-function mayDeployFiles({ reason, file, message, content, hidesGitOpsObjects }: UnresolvedRender): boolean {
+/** @param content the recorded inputs of a HelmRelease or an Application */
+function isAppsChart(content: Json): boolean {
+  const origins = [at(content, 'chart'), at(content, 'source'), at(content, 'spec', 'source')];
+  return origins
+    .flatMap((origin) => ['chart', 'url', 'repoURL'].map((field) => textAt(origin, field)))
+    .some((name) => posix.basename(name) === ARGOCD_APPS_CHART);
+}
+
+function mayDeployFiles({ reason, file, content, hidesGitOpsObjects }: UnresolvedRender): boolean {
   if (hidesGitOpsObjects) return true;
-  if (reason === 'remote-chart')
-    return message.includes(`/${ARGOCD_APPS_CHART} `) && at(content, 'dependency') === undefined;
+  if (reason === 'remote-chart') return isAppsChart(content);
   return reason === 'generator' || (reason === 'plugin' && file === undefined);
 }
 
 /** Whether Flux or Argo CD may deploy files that were not rendered, for example through an unsupported generator. */
 export function mayDeployUnrenderedFiles(roots: readonly RenderedEntryPoint[]): boolean {
+  // A discovered chart with Applications may only install add-ons from elsewhere.
+  const deploysNothing = ({ deployed, isCluster, mayLackValues }: RenderedEntryPoint): boolean =>
+    deployed.size === 0 && (!isCluster || mayLackValues === true);
   return (
-    roots.every(({ deployed, isCluster }) => deployed.size === 0 && !isCluster) ||
+    roots.every(deploysNothing) ||
     roots.some(({ unresolvedRenders }) => unresolvedRenders.some(mayDeployFiles))
   );
 }
@@ -310,7 +326,7 @@ function looseEntries(
       overlays.including(file) !== undefined ||
       chartOf(file, checkout) !== undefined ||
       ancestors(file).some((one) => findKustomizationFile(one, checkout));
-    return !isBuilt && !isTemplate && text.includes('apiVersion');
+    return !isBuilt && !isTemplate && withoutComments(text).includes('apiVersion');
   });
   return [...Map.groupBy(loose, (file) => posix.dirname(file))].map(([directory, group]) =>
     filesEntry(directory, group, '.'),
@@ -346,6 +362,19 @@ async function addCharts(
   return [...known, ...own, ...fallbacks];
 }
 
+/** Whether Flux and Argo CD deploy less than half of the charts and overlays, so that something else deploys too. */
+function deploysMinority(
+  roots: readonly RenderedEntryPoint[],
+  overlays: Overlays,
+  checkout: Checkout,
+): boolean {
+  const deployed = new Set(roots.flatMap((root) => [...root.deployed]));
+  const charts = chartsIn(checkout).map((chart) => joinPaths(chart, 'Chart.yaml'));
+  const all = [...charts, ...overlays.topLevel];
+  const others = all.filter((file) => !roots.some((root) => rendersOrDeploysFile(root, file)));
+  return deployed.size > 0 && others.length > Math.max(deployed.size, all.length - others.length);
+}
+
 /**
  * Finds the entry points of a repository and walks them.
  * @param configured the charts of the configuration, which are part of the result
@@ -367,22 +396,26 @@ export async function discoverEntryPoints(
   const isUnreached = (file: string): boolean => !roots.some((root) => rendersOrDeploysFile(root, file));
   const candidates = files.filter(isUnreached).filter((file) => {
     const text = checkout.text(file);
-    if (ARGO.test(text) && text.includes('argoproj.io/')) return true;
+    if (mentionsApplication(text)) return true;
     if (applicationsInValues(file, checkout).length > 0) return true;
     const mayBeCluster =
       clusters.length === 0 || clusters.some((one) => posix.dirname(one) === ancestors(file)[1]);
-    return mayBeCluster && FLUX.test(text) && !isKustomizationFile(file);
+    return mayBeCluster && mentionsFluxKustomization(text) && !isKustomizationFile(file);
   });
   if (candidates.length === 0 && !mayDeployUnrenderedFiles(roots)) return roots;
   const overlays = await findOverlays(files, context);
   roots = await addUndeployed(roots, candidates, overlays, context);
-  if (!mayDeployUnrenderedFiles(roots)) return roots;
+  // The base of a diff decides for both sides.
+  const isMixed =
+    clusters.length === 0 &&
+    context.workspace.once('mixed', () => deploysMinority(roots, overlays, checkout));
+  if (!isMixed && !mayDeployUnrenderedFiles(roots)) return roots;
   const plugins = roots.flatMap(({ unresolvedRenders }) =>
     unresolvedRenders.filter(({ reason }) => reason === 'plugin'),
   );
   const isPluginInput = (file: string): boolean =>
     plugins.some(({ content }) => at(content, file) !== undefined);
-  const isGitOps = roots.some(({ deployed }) => deployed.size > 0);
+  const isGitOps = !isMixed && roots.some(({ deployed }) => deployed.size > 0);
   const rest = [
     ...overlays.topLevel
       .filter((file) => isUnreached(file) || isPluginInput(file))

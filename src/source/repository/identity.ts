@@ -1,6 +1,7 @@
 import { runGit } from '#source/git/git.ts';
 import { type Checkout, joinPaths } from './checkout.ts';
 import { normalizeUrl } from './remote.ts';
+import { withoutComments } from './text-search.ts';
 
 /** The URLs and revisions by which Flux and Argo CD objects refer to the repository that is being read. */
 export interface Identity {
@@ -26,12 +27,25 @@ export async function gitLines(args: readonly string[], cwd: string): Promise<re
     : [];
 }
 
+/** A pipeline checks out the tip of a pull request, or its merge with the base, without a current branch. */
+async function branchesAtHead(directory: string): Promise<readonly string[]> {
+  const list = (commit: string): Promise<readonly string[]> =>
+    gitLines(
+      ['for-each-ref', '--format=%(refname:short)', `--points-at=${commit}`, 'refs/remotes/origin'],
+      directory,
+    );
+  const current = await gitLines(['symbolic-ref', '--short', 'HEAD'], directory);
+  if (current.length > 0) return current;
+  const own = await list('HEAD');
+  return own.length > 0 ? own : list('HEAD^2');
+}
+
 /** The remotes, the default branch and the current branch of a clone. */
 export async function identityOfClone(directory: string): Promise<Identity> {
   const [remotes, ...branches] = await Promise.all([
     gitLines(['config', '--get-regexp', '^remote\\..*\\.url$'], directory),
     gitLines(['symbolic-ref', '--short', 'refs/remotes/origin/HEAD'], directory),
-    gitLines(['symbolic-ref', '--short', 'HEAD'], directory),
+    branchesAtHead(directory),
   ]);
   return { urls: remotes.map((line) => line.replace(/^\S+ /, '')), revisions: branches.flat() };
 }
@@ -67,7 +81,10 @@ export function inferRepositoryIdentity(
   checkout: Checkout,
 ): Identity {
   const known = urls.map(normalizeUrl);
-  const all = files.map(checkout.text);
+  const all = files
+    .map(checkout.text)
+    .filter((text) => /url"?:|sourceRef:/i.test(text))
+    .map(withoutComments);
   const texts = all.filter((text) => /url"?:/i.test(text));
   const hasBootstrap = usesBootstrapSource(all);
   const bootstrapUrls = texts

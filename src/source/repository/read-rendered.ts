@@ -7,6 +7,7 @@ import { parseMap, type RenderedDocument } from './documents.ts';
 import { deepMerge, mapAt, omit, textAt } from './fields.ts';
 import { substitute } from './flux/substitute.ts';
 import type { RenderedObject } from './rendered-object.ts';
+import { headerOf } from './text-search.ts';
 import type { Workspace } from './workspace.ts';
 
 const NONE: readonly string[] = [];
@@ -23,18 +24,6 @@ interface ReadOptions {
   readonly variant?: 'marked' | 'likely';
   /** Parses the document on first use, if its identity can be read without that. It then never fails. */
   readonly isLazy?: boolean;
-}
-
-/** Reads the identity of a document in the layout that kustomize and most charts print. */
-function headerOf(text: string): JsonObject | undefined {
-  const [, block = ''] = /^metadata:\n((?: .*\n|\n)*)/m.exec(text) ?? [];
-  const [apiVersion, name, namespace] = [
-    /^apiVersion: ([\w./-]+)$/m.exec(text),
-    /^ {2}name: "?([\w.:-]+)"?$/m.exec(block),
-    /^ {2}namespace: "?([\w-]+)"?$/m.exec(block),
-  ].map((match) => match?.[1]);
-  if (!apiVersion || !name || (!namespace && /^ {2}(?:namespace|<<)\b/m.test(block))) return undefined;
-  return { apiVersion, metadata: { name, namespace: namespace ?? '' } };
 }
 
 function isClusterScoped(group: string, kind: string, { types, once }: Workspace): boolean {
@@ -87,7 +76,9 @@ function identityInHeader(
   );
   return memoized(known, document, () => {
     const header = headerOf(document.text);
-    return header && identityOf(header, document.kind, namespace, workspace);
+    if (header === undefined) return undefined;
+    const { apiVersion, ...metadata } = header;
+    return identityOf({ apiVersion, metadata }, document.kind, namespace, workspace);
   });
 }
 

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { excludeMatcher } from '#source/files/exclude.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
@@ -27,7 +26,8 @@ import {
 } from './named-entries.ts';
 import { type OpenedSide, openSide, type RepositoryVersion, requireDirectory } from './open-side.ts';
 import { groupIntoTargets, type RenderedVersion, type Target } from './targets.ts';
-import { findUnlistedFiles } from './unlisted.ts';
+import { accountForChangedFiles, type ChangedFiles } from './trials/changed-files.ts';
+import { withoutForgotten } from './unlisted.ts';
 import { findUnrenderedFiles, type UnrenderedFile } from './unreached.ts';
 import { renderRecursively, type WalkContext } from './walk.ts';
 import { openWorkspace, type Tool, type Workspace, type WorkspaceOptions } from './workspace.ts';
@@ -47,7 +47,7 @@ export interface Repository {
   /** Set in a diff. */
   readonly interim?: InterimBuilds | undefined;
   /** Set in a diff. */
-  readonly unlisted?: readonly Diagnostic[] | undefined;
+  readonly changedFiles?: ChangedFiles | undefined;
   /** Files that no entry point reaches and that can affect schedules. The ID of each is its path. */
   readonly unreached: readonly UnrenderedFile[];
   /** The unreached files may still be deployed, by a Flux or Argo CD object that could not be rendered. */
@@ -110,7 +110,7 @@ async function readSide(
   const roots =
     entries.length > 0
       ? [...configured, ...(await walkAll(namedEntries(entries, context), context))]
-      : withoutOrphans(await discoverEntryPoints(configured, context), before);
+      : withoutForgotten(withoutOrphans(await discoverEntryPoints(configured, context), before), context);
   return { roots, context, shown: side.shown };
 }
 
@@ -142,6 +142,24 @@ function describeUnread(
   };
 }
 
+interface Comparison extends Pick<Repository, 'interim' | 'changedFiles'> {
+  /** One list per side. */
+  readonly doubtful?: readonly (readonly UnrenderedFile[])[];
+}
+
+/** Empty unless there are two versions. */
+async function compareVersions(
+  [before, after]: readonly RenderedVersion[],
+  { entries, renderer }: RepositoryRequest,
+): Promise<Comparison> {
+  if (before === undefined || after === undefined) return {};
+  const interim = await renderInterimBuilds(before, after);
+  const doubtful = findEditsWithoutEffect(before, after);
+  if (renderer !== undefined) return { interim, doubtful };
+  const changedFiles = await accountForChangedFiles([before, after], entries.length > 0);
+  return { interim, doubtful, changedFiles };
+}
+
 /** Renders one or more states of a GitOps repository as Flux and Argo CD would deploy them. */
 export async function readRepositories(
   sides: readonly RepositoryVersion[],
@@ -170,14 +188,10 @@ export async function readRepositories(
     };
     const rendered = await readSides(opened, identity, request, workspace);
     const targets = groupIntoTargets(rendered);
-    const [before, after] = rendered;
-    const interim = before && after && (await renderInterimBuilds(before, after));
-    const unlisted = before && after && findUnlistedFiles(before, after);
-    const doubtful = before && after && findEditsWithoutEffect(before, after);
+    const { doubtful, ...compared } = await compareVersions(rendered, request);
     return rendered.map((version, index) => ({
       targets: targets[index] ?? [],
-      interim,
-      unlisted,
+      ...compared,
       ...describeUnread(version, request, doubtful?.[index]),
     }));
   } catch (error) {

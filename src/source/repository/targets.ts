@@ -261,6 +261,7 @@ function toUnresolved(
     file,
     line,
     placeOf,
+    needsRenderer: item.reason === 'not-rendered' && item.file?.endsWith('.jsonnet') === true,
     holdsSchedule: owner !== undefined && (isSchedule(owner, context) || isOwnChart(mapAt(content))),
     lineage: ownerChainIds(owner),
     ...(owner && { object: owner.key }),

@@ -1,4 +1,5 @@
 /** A file that no build read, but that may affect schedules. A diff lists it as unresolved. */
+
 import { posix } from 'node:path';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { KINDS_WITHOUT_RUNS } from '#source/comparable.ts';
@@ -7,8 +8,9 @@ import { findKustomizationFile, isKustomizationFile } from './builders/kustomiza
 import { ancestors, type Checkout, chartOf, filesBelow, isTestData, joinPaths } from './checkout.ts';
 import { canAffectSchedules, fingerprints, isFileChanged, mentionsCron } from './documents.ts';
 import type { RenderedEntryPoint } from './entry-point.ts';
-import { FLUX, manifestFiles, mayDeployUnrenderedFiles, rendersOrDeploysFile } from './entry-points.ts';
+import { manifestFiles, mayDeployUnrenderedFiles, rendersOrDeploysFile } from './entry-points.ts';
 import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
+import { mentionsFluxKustomization, withoutComments } from './text-search.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import type { WalkContext } from './walk.ts';
 
@@ -30,7 +32,7 @@ function looksLikeSchedule(
   const text = checkout.text(file);
   // A dependency can hold schedules that no file here mentions.
   if (mayBeDeployed && posix.basename(file) === 'Chart.yaml' && /^dependencies:/m.test(text)) return true;
-  const stated = kindsMentionedIn(text);
+  const stated = kindsMentionedIn(withoutComments(text));
   // CI workflows and other tools' settings have cron expressions too.
   if (/\.json$|(?:^|\/)\./.test(file) && stated.length === 0) return false;
   return (
@@ -45,7 +47,7 @@ function canFeedBuild(file: string, hasUnfollowed: boolean, { checkout, workspac
   if (/(?:^|\/)\.|\.(?:md|png|jpe?g|svg|gif)$/.test(file)) return false;
   if (TEST_CODE.test(file) && !CONFIGURATION.test(file)) return false;
   if (isKustomizationFile(file) || chartOf(file, checkout) !== undefined) return true;
-  const text = checkout.text(file);
+  const text = withoutComments(checkout.text(file));
   const stated = text.includes('apiVersion') ? kindsMentionedIn(text) : [];
   if (stated.length > 0)
     return /\bbuiltin\b/.test(text) || stated.some((kind) => canAffectSchedules(kind, text, workspace));
@@ -106,7 +108,7 @@ export function findUnrenderedFiles(
   const unresolvedRenders = roots.flatMap((root) => root.unresolvedRenders);
   const mayBeDeployed = mayDeployUnrenderedFiles(roots);
   const isUndiscovered = (file: string): boolean =>
-    !roots.some((root) => rendersOrDeploysFile(root, file)) && FLUX.test(checkout.text(file));
+    !roots.some((root) => rendersOrDeploysFile(root, file)) && mentionsFluxKustomization(checkout.text(file));
   const hasUnfollowed =
     unresolvedRenders.some(hidesFiles) ||
     roots.some(({ otherRepositories }) => otherRepositories.size > 0) ||
@@ -132,6 +134,7 @@ export function findUnrenderedFiles(
     message: `${path} may hold a schedule, but nothing was found that deploys it; ${adviceFor(path, checkout)}`,
     file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
     line: 1,
+    needsRenderer: rendererAdvice(path, checkout) !== undefined,
     content: fingerprints(filesBelow(checkout, path), checkout, workspace),
   }));
 }

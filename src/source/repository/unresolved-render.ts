@@ -7,8 +7,7 @@ import { fingerprints } from './documents.ts';
 import { isHelmFailure, type Unresolvable } from './errors.ts';
 import { mapAt } from './fields.ts';
 import { idOf, type RenderedObject, type Scope } from './rendered-object.ts';
-
-const GITOPS_OBJECT = /^kind: Application(?:Set)?$|^apiVersion: kustomize\.toolkit\.fluxcd\.io\//m;
+import { mentionsApplication, mentionsFluxKustomization, namesIn, withoutComments } from './text-search.ts';
 
 /** A chart, build or object that could not be rendered or evaluated. */
 export interface UnresolvedRender {
@@ -22,6 +21,10 @@ export interface UnresolvedRender {
   readonly line?: number | undefined;
   /** The failed build lists Flux or Argo CD objects, which may deploy anything. */
   readonly hidesGitOpsObjects?: boolean;
+}
+
+function mentionsGitOpsObject(text: string): boolean {
+  return mentionsApplication(text) || mentionsFluxKustomization(text);
 }
 
 /** Describes a failed rendering together with all its inputs, so that a diff can detect changes to them. */
@@ -45,7 +48,7 @@ export function describeFailedRender(
   // Helm may fail because a value is a placeholder for an unknown variable.
   const isUncertain = isHelmFailure(error) && JSON.stringify(scope.content).includes(PLACEHOLDER_PREFIX);
   const hidesGitOpsObjects =
-    reason !== 'build-failed' && [...inputs].some((file) => GITOPS_OBJECT.test(checkout.text(file)));
+    reason !== 'build-failed' && [...inputs].some((file) => mentionsGitOpsObject(checkout.text(file)));
   return {
     id: idOf(owner),
     reason: isUncertain ? 'unknown-variable' : reason,
@@ -66,10 +69,8 @@ export function withSubstitutionConfigMaps(
   if (!isObject(content) || (owner !== undefined && !/^(?:Kustomization|ResourceSet)$/.test(owner.key.kind)))
     return item;
   const files = Object.keys(content).filter(checkout.has);
-  const texts = [JSON.stringify(owner?.value ?? null), ...files.map(checkout.text)];
-  const names = new Set(
-    texts.filter((text) => text.includes('substituteFrom')).flatMap((text) => text.match(/[\w.-]+/g) ?? []),
-  );
+  const texts = [JSON.stringify(owner?.value ?? null), ...files.map(checkout.text).map(withoutComments)];
+  const names = new Set(texts.filter((text) => text.includes('substituteFrom')).flatMap(namesIn));
   const variables = [...names]
     .flatMap(configMaps)
     .map(({ key, value }) => [`${key.namespace}/${key.name}`, mapAt(value, 'data')]);

@@ -20,6 +20,7 @@ describe.each(FILES)('the workflow %s', (name) => {
     expect(Object.fromEntries(written)).toEqual(
       {
         'github.yaml': { 'pull-requests': 'write', 'security-events': 'write' },
+        'github-cache.yaml': {},
         'github-fork-safe-report.yaml': {},
         'github-fork-safe-comment.yaml': { 'pull-requests': 'write' },
       }[name],
@@ -35,10 +36,11 @@ describe.each(FILES)('the workflow %s', (name) => {
       expect([uses, run].filter((one) => one !== undefined)).toHaveLength(1);
   });
 
-  test('checks out without persisting credentials', () => {
+  test('keeps the credentials of the checkout only in a merge queue', () => {
     const checkouts = job.steps.filter(({ uses }) => uses?.startsWith('actions/checkout@'));
     expect(checkouts.length).toBeGreaterThan(0);
-    for (const step of checkouts) expect(step.with).toMatchObject({ 'persist-credentials': false });
+    const kept = 'merge_group' in workflow.on && `\${{ github.event_name == 'merge_group' }}`;
+    for (const step of checkouts) expect(step.with).toMatchObject({ 'persist-credentials': kept });
   });
 
   test('passes expressions to the shell only as variables, and uses bash', () => {

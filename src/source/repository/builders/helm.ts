@@ -16,6 +16,7 @@ import {
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
+import { definedTemplates } from '#source/repository/text-search.ts';
 import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { apiVersionsOf } from './api-versions.ts';
 import { lacksObjectFields, withMissingTemplates } from './missing-templates.ts';
@@ -34,6 +35,8 @@ export interface Release {
   readonly withoutDefaults?: boolean;
   /** The named templates of unavailable dependencies get stand-ins. */
   readonly mayLackTemplates?: boolean;
+  /** The path of the one template to render, so that the others cannot fail for lack of values. */
+  readonly only?: string | undefined;
   /** Flags such as `--set=a=b`. */
   readonly flags?: readonly string[];
 }
@@ -124,6 +127,16 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
     copy.files.set(joinPaths(to, manifest), JSON.stringify({ ...chart, dependencies }));
 }
 
+/** Keeps the files that define named templates too, and those that the template includes for a checksum. */
+function keepOneTemplate(template: string, { files }: ChartCopy): void {
+  const textOf = (file: string): string => Buffer.from(files.get(file) ?? '').toString();
+  const text = textOf(template);
+  for (const file of files.keys()) {
+    if (!file.startsWith('templates/') || file === template || text.includes(posix.basename(file))) continue;
+    if (definedTemplates(textOf(file)).length === 0) files.delete(file);
+  }
+}
+
 /** Runs `helm template` on a chart archive or on the given files. It contacts no cluster and loads no plugin. */
 export function helmTemplate(
   chart: string | FileContents,
@@ -205,6 +218,7 @@ async function render<T>(
   const { workspace } = reader;
   const copy: ChartCopy = { files: new Map(), gaps: [] };
   if (typeof chart === 'string') await copyChart(chart, '.', copy, reader);
+  if (typeof chart === 'string' && release.only) keepOneTemplate(posix.relative(chart, release.only), copy);
   if (release.withoutDefaults) copy.files.delete('values.yaml');
   const files =
     release.mayLackTemplates && copy.gaps.length > 0

@@ -3,6 +3,7 @@
  * directory named after its content, with every reference checked and rewritten. kustomize then runs with its own
  * load restrictions, has nothing remote to fetch, and equal inputs have equal names.
  */
+
 import { posix } from 'node:path';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
@@ -17,11 +18,11 @@ import {
   fingerprints,
   parseValue,
   type RenderGap,
-  withoutCrdSchemas,
 } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
 import { at, listAt, mapAt, omit, pick, textAt, textsAt } from '#source/repository/fields.ts';
 import { fetchRemoteBase, isRemote, isRemoteFile, remoteFile } from '#source/repository/remote.ts';
+import { withoutCrdSchemas } from '#source/repository/text-search.ts';
 import { digest, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
 import { capabilityFlags, type Reader, readInputFile, renderChartText } from './helm.ts';
 import {

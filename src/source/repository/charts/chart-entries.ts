@@ -1,10 +1,13 @@
 /** A chart with the values files of one environment is an entry point, like an overlay. */
+
 import { posix } from 'node:path';
+import { parseIfYaml } from '#source/comparable.ts';
 import { readInputFile, renderChart } from '#source/repository/builders/helm.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import type { RenderedDocument, RenderResult } from '#source/repository/documents.ts';
 import { type EntryPoint, isFailed, type RenderedEntryPoint } from '#source/repository/entry-point.ts';
 import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
+import { textAt } from '#source/repository/fields.ts';
 import type { RenderStep, Scope } from '#source/repository/rendered-object.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
 import type { ChartRelease } from './chart-release.ts';
@@ -20,7 +23,8 @@ function isMisnamed({ kind, text }: RenderedDocument, release: string): boolean 
   return name.includes(`${release}-${release}`) || (name.includes(release) && name.length > 52);
 }
 
-export function chartEntry(release: ChartRelease, context: WalkContext): EntryPoint {
+/** @param only the one template to render */
+export function chartEntry(release: ChartRelease, context: WalkContext, only?: string): EntryPoint {
   const { releaseName, namespace = '', set = [] } = release;
   const flags = set.map((value) => `--set=${value}`);
   const [chart = '.', ...files] = [release.path, ...(release.values ?? [])].map((one) => joinPaths('.', one));
@@ -28,11 +32,11 @@ export function chartEntry(release: ChartRelease, context: WalkContext): EntryPo
   const renderAs = async (name: string, scope: Scope): Promise<RenderResult> => {
     const texts = files.map((file) => readInputFile('.', file, scope));
     const values = [...texts, JSON.stringify(pipelineValues(chart, files, scope))];
-    return renderChart({ chart, name, namespace, values, flags, mayLackTemplates: true }, scope);
+    return renderChart({ chart, name, namespace, values, flags, mayLackTemplates: true, only }, scope);
   };
   const guessName = async (scope: Scope): Promise<string> => {
-    const [, name = SHORT_RELEASE_NAME] =
-      /^name: *["']?([a-z\d-]+)["']?\s*$/m.exec(scope.checkout.text(manifest)) ?? [];
+    const stated = textAt(parseIfYaml(scope.checkout.text(manifest)), 'name');
+    const name = /^[a-z\d-]+$/.test(stated) ? stated : SHORT_RELEASE_NAME;
     // The final rendering reports a failure.
     const { documents } = await renderAs(name, scope).catch(() => ({ documents: [] }));
     return documents.some((one) => isMisnamed(one, name)) ? SHORT_RELEASE_NAME : name;
@@ -42,7 +46,7 @@ export function chartEntry(release: ChartRelease, context: WalkContext): EntryPo
       // The base of a diff decides the name for both sides.
       const name =
         releaseName ??
-        (await scope.workspace.once(`release ${chart} ${files} ${set}`, () => guessName(scope)));
+        (await scope.workspace.once(`release ${chart} ${files} ${set} ${only}`, () => guessName(scope)));
       return { ...(await renderAs(name, scope)), namespace };
     } finally {
       for (const file of ignoredByHelm(chart, context)) if (!files.includes(file)) scope.inputs.delete(file);
@@ -66,8 +70,8 @@ function withOptionalHelm(render: RenderStep): RenderStep {
     });
 }
 
-function guessedEntry(release: ChartRelease, context: WalkContext): EntryPoint {
-  const entry = chartEntry(release, context);
+export function guessedEntry(release: ChartRelease, context: WalkContext, only?: string): EntryPoint {
+  const entry = chartEntry(release, context, only);
   return { ...entry, render: withOptionalHelm(entry.render), mayLackValues: true, isGuess: true };
 }
 

@@ -1,8 +1,10 @@
 /** A pipeline may install a chart with other values than those that were found. Comparing both sides limits the doubt. */
+
 import { posix } from 'node:path';
 import { cronExpressionsIn, fingerprints, isFileChanged } from '#source/repository/documents.ts';
 import { isFailed, type RenderedEntryPoint } from '#source/repository/entry-point.ts';
 import type { RenderedVersion } from '#source/repository/targets.ts';
+import { withoutComments } from '#source/repository/text-search.ts';
 import type { UnrenderedFile } from '#source/repository/unreached.ts';
 import { namesEnvironment } from './values-files.ts';
 
@@ -35,8 +37,9 @@ export function withoutWrongGuesses(versions: readonly RenderedVersion[]): reado
 
 function shows({ manifests, unresolvedRenders }: RenderedEntryPoint, cron: string): boolean {
   return (
-    manifests.some(({ document }) => document.text.includes(cron)) ||
-    unresolvedRenders.some(({ content }) => JSON.stringify(content).includes(cron))
+    manifests.some(
+      ({ document }) => document.text.includes(cron) && withoutComments(document.text).includes(cron),
+    ) || unresolvedRenders.some(({ content }) => JSON.stringify(content).includes(cron))
   );
 }
 
@@ -61,7 +64,7 @@ export function findEditsWithoutEffect(
     .filter((file) => /\.(?:ya?ml|tpl)$/.test(file) && isFileChanged(file, workspace))
     .flatMap((file) => {
       const [old = [], fresh = []] = [before, after].map(({ context }) =>
-        cronExpressionsIn(context.checkout.text(file).replace(/(?:^|\s)#.*/g, '')),
+        cronExpressionsIn(withoutComments(context.checkout.text(file))),
       );
       const hidden = surplus(fresh, old).filter(
         (cron) => !after.roots.some((root) => root.used.has(file) && shows(root, cron)),

@@ -12,6 +12,8 @@ const REFERENCE = /(?<=\.Values\.)\w+(?:\.\w+)*/g;
 const NEEDS_VALUE = /\b(?:required|b64enc)\b|^[ -]*image:/;
 const CONDITION = /\b(?:if|with|range|default|coalesce|ternary)\b/;
 
+const SECRET = /passw|secret|token|credential|key$/i;
+
 /** The dotted paths of the values that the templates need and no file sets. A value that they test for is optional. */
 function missingValues(chart: string, files: readonly string[], checkout: Checkout): readonly string[] {
   const values = [joinPaths(chart, 'values.yaml'), ...files]
@@ -31,7 +33,10 @@ function missingValues(chart: string, files: readonly string[], checkout: Checko
   );
 }
 
-/** A value that is missing only after the change gets no placeholder, because its author probably forgot it. */
+/**
+ * A value that is missing only after the change gets no placeholder, because its author probably forgot it. A secret
+ * that the templates start to use gets one, because it does not belong in Git.
+ */
 export function pipelineValues(
   chart: string,
   files: readonly string[],
@@ -41,11 +46,13 @@ export function pipelineValues(
   const missing = missingValues(chart, files, checkout);
   const isOld = base !== checkout && [joinPaths(chart, 'Chart.yaml'), ...files].every(base.has);
   const before = isOld && missing.length > 0 ? missingValues(chart, files, base) : missing;
+  const isNewSecret = (path: string): boolean =>
+    SECRET.test(path) && !templatesOf(chart, base).includes(`.Values.${path}`);
   const nest = ([key = '', ...rest]: readonly string[]): JsonObject => ({
     [key]: rest.length > 0 ? nest(rest) : `${PLACEHOLDER_PREFIX}value`,
   });
   return missing
-    .filter((path) => before.includes(path))
+    .filter((path) => before.includes(path) || isNewSecret(path))
     .map((path) => nest(path.split('.')))
     .reduce(deepMerge, {});
 }

@@ -13,6 +13,7 @@ import {
   joinPaths,
 } from '#source/repository/checkout.ts';
 import { ENVIRONMENT_WORD } from '#source/repository/clusters.ts';
+import { topLevelKeys, withoutComments } from '#source/repository/text-search.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
 
 type Context = Pick<WalkContext, 'checkout' | 'workspace' | 'isExcluded'>;
@@ -27,10 +28,6 @@ const MIN_KNOWN = 0.6;
 /** The start of a file that git-crypt has encrypted. */
 const GIT_CRYPT = '\0GITCRYPT\0';
 
-function topLevelKeys(text: string): readonly string[] {
-  return text.match(/(?<=^["']?)\w[\w.-]*(?=["']?:(?:\s|$))/gm) ?? [];
-}
-
 export function templatesOf(chart: string, checkout: Checkout): string {
   return filesBelow(checkout, joinPaths(chart, 'templates')).map(checkout.text).join('\n');
 }
@@ -42,7 +39,7 @@ function knownKeys(chart: string, checkout: Checkout): ReadonlySet<string> {
   return new Set([
     'global',
     ...topLevelKeys(text('values.yaml')),
-    ...(templatesOf(chart, checkout).match(/(?<=\.Values(?:\.| "))[\w-]+/g) ?? []),
+    ...(withoutComments(templatesOf(chart, checkout)).match(/(?<=\.Values(?:\.| "))[\w-]+/g) ?? []),
     ...(`${text('Chart.yaml')}\n${text('requirements.yaml')}`.match(dependencies) ?? []),
   ]);
 }
@@ -95,19 +92,27 @@ function findOwners(checkout: Checkout): ReadonlyMap<string, string> {
   return owners;
 }
 
+function ownersBySide({ workspace }: Context): readonly ReadonlyMap<string, string>[] {
+  return workspace.once('values files', () => workspace.sides.map(findOwners));
+}
+
+export function ownerOfValues(file: string, context: Context): string | undefined {
+  return ownersBySide(context)
+    .map((side) => side.get(file))
+    .find((chart) => chart && context.checkout.has(joinPaths(chart, 'Chart.yaml')));
+}
+
 /** Both sides of a diff agree on the result, so that an edit of a file's keys neither adds nor removes a target. */
-function valuesFilesOf(chart: string, { checkout, workspace }: Context): readonly string[] {
-  const sides = workspace.once('values files', () => workspace.sides.map(findOwners));
-  const ownerOf = (file: string): string | undefined =>
-    sides.map((side) => side.get(file)).find((one) => one && checkout.has(joinPaths(one, 'Chart.yaml')));
-  return [...new Set(sides.flatMap((side) => [...side.keys()]))]
-    .filter((file) => checkout.has(file) && ownerOf(file) === chart)
+function valuesFilesOf(chart: string, context: Context): readonly string[] {
+  return [...new Set(ownersBySide(context).flatMap((side) => [...side.keys()]))]
+    .filter((file) => context.checkout.has(file) && ownerOfValues(file, context) === chart)
     .sort();
 }
 
 /** The settings in a chart's directory that have no effect unless a release names them. */
 export function ignoredByHelm(chart: string, context: Context): readonly string[] {
-  if (templatesOf(chart, context.checkout).includes('.Files')) return valuesFilesOf(chart, context);
+  if (withoutComments(templatesOf(chart, context.checkout)).includes('.Files'))
+    return valuesFilesOf(chart, context);
   return filesBelow(context.checkout, chart).filter(
     (file) => /\.(?:ya?ml|gotmpl)$/.test(file) && !CHART_PART.test(posix.relative(chart, file)),
   );

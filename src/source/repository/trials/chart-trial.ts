@@ -1,0 +1,111 @@
+/** Renders one template of a chart with the switches that guard it turned on. */
+import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { parseIfYaml } from '#source/comparable.ts';
+import { guessedEntry } from '#source/repository/charts/chart-entries.ts';
+import type { ScheduleTemplate } from '#source/repository/charts/chart-templates.ts';
+import { findSwitches } from '#source/repository/charts/switches.ts';
+import { environmentsOf } from '#source/repository/charts/values-files.ts';
+import { joinPaths } from '#source/repository/checkout.ts';
+import { isFileChanged } from '#source/repository/documents.ts';
+import { deepMerge, mapAt } from '#source/repository/fields.ts';
+import type { RenderedVersion } from '#source/repository/targets.ts';
+import { schedulePositions } from '#source/repository/text-search.ts';
+import { findDuplicateKeys } from './duplicate-keys.ts';
+import {
+  type Attempt,
+  attempt,
+  NO_ATTEMPT,
+  notChecked,
+  type Trial,
+  toSourced,
+  type Versions,
+} from './trial.ts';
+
+const MAX_ENVIRONMENTS = 3;
+
+interface ChartAttempt extends Attempt {
+  readonly values: readonly string[];
+  readonly set: readonly string[];
+}
+
+async function attemptWith(
+  { chart, file }: ScheduleTemplate,
+  files: readonly string[],
+  version: RenderedVersion,
+): Promise<ChartAttempt> {
+  const { checkout, workspace } = version.context;
+  const values = files.filter(checkout.has);
+  if (!checkout.has(file)) return { ...NO_ATTEMPT, values, set: [] };
+  const merged = [joinPaths(chart, 'values.yaml'), ...values]
+    .map((one) => mapAt(parseIfYaml(checkout.text(one))))
+    .reduce(deepMerge);
+  const kinds = workspace.scheduleTypes.map(({ kind }) => kind);
+  const text = checkout.text(file);
+  const set = findSwitches(text, schedulePositions(text, kinds), merged);
+  const { render } = guessedEntry({ path: chart, values, set }, version.context, file);
+  return { ...(await attempt(render, version)), values, set };
+}
+
+/** The changed environments come first, and then the defaults. */
+function environmentsToTry(chart: string, { context }: RenderedVersion): readonly (readonly string[])[] {
+  const { changed = [], others = [] } = Object.groupBy(environmentsOf(chart, context), (files) =>
+    files.some((file) => isFileChanged(file, context.workspace)) ? 'changed' : 'others',
+  );
+  return [...changed.slice(0, 1), [], ...others].slice(0, MAX_ENVIRONMENTS);
+}
+
+/** Helm's messages for a template that is malformed, as opposed to one that lacks a value. */
+const SYNTAX_ERROR = /\bparse error at\b/;
+const MALFORMED_OUTPUT = /\bYAML parse error\b/;
+
+function isBroken({ failure }: Attempt, old: Attempt): boolean {
+  if (failure?.reason !== 'build-failed' || old.failure !== undefined) return false;
+  // An empty value can make the output malformed too, which is unlikely if the old template rendered.
+  return (
+    SYNTAX_ERROR.test(failure.message) || (old.schedules.length > 0 && MALFORMED_OUTPUT.test(failure.message))
+  );
+}
+
+async function failedTrial(
+  template: ScheduleTemplate,
+  first: ChartAttempt,
+  versions: Versions,
+): Promise<Trial> {
+  const { failure, values, set } = first;
+  if (failure === undefined)
+    return notChecked(template.file, 'it renders nothing with the values in this repository', versions);
+  const trial = notChecked(template.file, failure.message, versions);
+  if (!isBroken(first, await attemptWith(template, values, versions[0]))) return trial;
+  const what = set.length > 0 ? `with ${set.join(', ')}, ${failure.message}` : failure.message;
+  const problem: Diagnostic = { code: 'BuildFailed', severity: 'error', place: trial.place, what };
+  return { ...trial, problems: [problem] };
+}
+
+export async function tryTemplate(template: ScheduleTemplate, versions: Versions): Promise<Trial> {
+  const [base, head] = versions;
+  const { chart, file } = template;
+  const environments = environmentsToTry(chart, head);
+  const related = [chart, ...environmentsOf(chart, head.context).flat()].map(head.shown);
+  let first: ChartAttempt | undefined;
+  for (const files of environments) {
+    const fresh = await attemptWith(template, files, head);
+    first ??= fresh;
+    const after = toSourced(fresh, file, head);
+    if (after.length === 0) continue;
+    const old = await attemptWith(template, files, base);
+    const inputs = [...fresh.values, ...fresh.set].join(', ') || 'its default values';
+    return {
+      path: file,
+      place: after[0]?.placeOf?.([]) ?? { file: head.shown(file), line: 1, column: 1 },
+      message: `its schedule was rendered with ${inputs} and validated, but does not count as deployed`,
+      before: toSourced(old, file, base),
+      after,
+      related,
+      problems: findDuplicateKeys(old.schedules, fresh.schedules, head),
+    };
+  }
+  return {
+    ...(await failedTrial(template, first ?? { ...NO_ATTEMPT, values: [], set: [] }, versions)),
+    related,
+  };
+}

@@ -1,0 +1,58 @@
+/** Renders a manifest or a kustomization that no build read. */
+import { posix } from 'node:path';
+import { isKustomizationFile } from '#source/repository/builders/kustomization-file.ts';
+import { filesEntry, findOverlays, manifestFiles, overlayEntry } from '#source/repository/entry-points.ts';
+import { RepositoryError } from '#source/repository/errors.ts';
+import { NOT_FOR_DEPLOYMENT } from '#source/repository/unused-declarations.ts';
+import {
+  type Attempt,
+  attempt,
+  NO_ATTEMPT,
+  notChecked,
+  type Trial,
+  toSourced,
+  type Versions,
+} from './trial.ts';
+
+/** The outermost kustomization that includes the file, because only that completes a base or a patch. */
+async function overlayOf(file: string, [, { context }]: Versions): Promise<string | undefined> {
+  const overlays = await context.workspace.once('overlays of the head', () =>
+    findOverlays(manifestFiles(context), context),
+  );
+  return overlays.topLevel.includes(file) ? file : overlays.including(file)?.[0];
+}
+
+/** A repository that has no kustomization in use must not need kustomize. */
+function withoutProgram(error: unknown): Attempt {
+  if (error instanceof RepositoryError) return NO_ATTEMPT;
+  throw error;
+}
+
+/** Undefined for a kustomization that has no schedule, or does not build by itself. */
+export async function tryManifest(file: string, versions: Versions): Promise<Trial | undefined> {
+  const [base, head] = versions;
+  const overlay = await overlayOf(file, versions);
+  const isKustomization = isKustomizationFile(file);
+  if (overlay === undefined && isKustomization) return undefined;
+  const name = posix.basename(file);
+  if (overlay === undefined && (NOT_FOR_DEPLOYMENT.test(name) || name.includes('patch')))
+    return notChecked(file, 'its name suggests that it is not applied as it is', versions);
+  const { render } =
+    overlay === undefined ? filesEntry(file, [file], '.') : overlayEntry(overlay, head.context);
+  const fresh = await attempt(render, head).catch(withoutProgram);
+  const after = toSourced(fresh, file, head);
+  if (after.length === 0)
+    return isKustomization ? undefined : notChecked(file, 'it does not render by itself', versions);
+  const isOld = base.context.checkout.has(overlay ?? file);
+  const old = isOld ? await attempt(render, base) : NO_ATTEMPT;
+  const how = overlay === undefined || isKustomization ? 'by itself' : `with ${overlay}`;
+  return {
+    path: file,
+    place: { file: head.shown(file), line: 1, column: 1 },
+    message: `its schedule was rendered ${how} and validated, but does not count as deployed`,
+    before: toSourced(old, file, base),
+    after,
+    related: [head.shown(file)],
+    problems: [],
+  };
+}

@@ -1,0 +1,239 @@
+import { describe, expect, it } from 'vitest';
+import { cronJob, inDirectory } from '#test/support/repository-files.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { argo, diffIn, type Files, flux, NOW, release, SOURCE } from './support.ts';
+
+function sides(base: Files, edits: Files): Promise<string> {
+  return temporaryFolder({ ...inDirectory('old', base), ...inDirectory('new', { ...base, ...edits }) });
+}
+
+async function check(base: Files, edits: Files) {
+  const flags = ['--repo', 'new', '--base', 'old', '--fail-on', 'recommended', '-o', 'markdown', ...NOW];
+  return runMinutehand(['diff', ...flags], { cwd: await sides(base, edits) });
+}
+
+async function compare(base: Files, edits: Files) {
+  return diffIn(await sides(base, edits), '--repo', 'new', '--base', 'old');
+}
+
+function chart(files: Files, directory = 'chart'): Files {
+  return inDirectory(directory, { 'Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n', ...files });
+}
+
+const JOB = cronJob('purge', '0 4 * * *');
+const INVALID = JOB.replace(/ +restartPolicy.*\n/, '');
+const guarded = (job: string, condition = '.Values.purge.enabled') =>
+  `{{- if ${condition} }}\n${job}{{- end }}\n`;
+const OPTIONAL = chart({ 'values.yaml': 'purge: {enabled: false}', 'templates/purge.yaml': guarded(JOB) });
+const WEB = { 'web/job.yaml': cronJob('web', '0 1 * * *'), 'apps/web.yaml': argo('web', { path: 'web' }) };
+
+describe('a template that is off by default', () => {
+  it('a valid edit passes, shows its lines and is no change of a schedule', async () => {
+    const edit = { 'chart/templates/purge.yaml': guarded(JOB.replace('Never', 'OnFailure')) };
+    const { code, stdout } = await check(OPTIONAL, edit);
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/purge.enabled=true and validated, but does not count as deployed/);
+    expect(stdout).toMatch(/^\+ +restartPolicy: OnFailure$/m);
+    expect((await compare(OPTIONAL, edit)).found).toEqual(['changed not-rendered']);
+  });
+
+  it.each([
+    ['if', guarded(INVALID), 'purge: {enabled: false}'],
+    ['if not', guarded(INVALID, 'not .Values.purge.off'), 'purge: {"off": true}'],
+    ['and, without defaults', guarded(INVALID, 'and .Values.a (eq .Values.mode "cron")'), ''],
+    ['else', `{{- if .Values.daemon }}\n{{- else }}\n${INVALID}{{- end }}`, 'daemon: true'],
+    [
+      'with',
+      `{{- with .Values.purge }}\n${guarded(INVALID, '.enabled')}{{- end }}`,
+      'purge: {enabled: false}',
+    ],
+    [
+      'range',
+      `{{- range $name, $job := .Values.jobs }}\n${guarded(INVALID, '$job.enabled')}{{- end }}`,
+      'jobs: {purge: {enabled: false}}',
+    ],
+  ])('an invalid CronJob behind %s fails', async (_, template, values) => {
+    const { code, stdout } = await check(chart({ 'values.yaml': values }), {
+      'chart/templates/a.yaml': template,
+    });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('restartPolicy')]);
+  });
+
+  it('an invalid default expression fails', async () => {
+    const base = chart({
+      'values.yaml': 'purge: {enabled: false, at: "0 4 * * *"}',
+      'templates/purge.yaml': guarded(cronJob('purge', '{{ .Values.purge.at }}')),
+    });
+    const { code, stdout } = await check(base, {
+      'chart/values.yaml': 'purge: {enabled: false, at: "0 24 * * *"}',
+    });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('**Broken**')]);
+  });
+
+  it.each([
+    [
+      'an expression that the installer supplies',
+      guarded(cronJob('other', '{{ .Values.purge.at }}')),
+      'validated',
+    ],
+    ['a list that is empty', `{{- range .Values.jobs }}\n${JOB}{{- end }}`, 'not checked'],
+    ['a value that it insists on', guarded(`${JOB}{{ fail "no bucket" }}`), 'not checked'],
+  ])('a new one with %s passes and is named', async (_, template, word) => {
+    const { code, stdout } = await check(OPTIONAL, { 'chart/templates/other.yaml': template });
+    expect([code, stdout]).toEqual([0, expect.stringMatching(new RegExp(`other.yaml.*${word}`))]);
+  });
+
+  it('a new comment is no change', async () => {
+    const { found } = await compare(OPTIONAL, {
+      'chart/templates/purge.yaml': guarded(`# Hourly: 0 * * * *\n${JOB}`),
+    });
+    expect(found).toEqual([]);
+  });
+});
+
+describe('next to Argo CD', () => {
+  const addOn = argo('metrics', { repoURL: 'https://charts.example.invalid', chart: 'metrics' });
+
+  it.each([
+    ['a chart with an Application for a remote chart', chart({ 'templates/a.yaml': addOn }, 'addons')],
+    ['an Application for another directory', WEB],
+  ])('with %s, an invalid edit of a chart fails', async (_, others) => {
+    const base = { ...others, ...chart({ 'templates/a.yaml': JOB }) };
+    const { code, stdout } = await check(base, { 'chart/templates/a.yaml': INVALID });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('restartPolicy')]);
+  });
+
+  it('if Applications deploy the minority, the other charts are targets', async () => {
+    const base = { ...WEB, ...chart({ 'templates/a.yaml': JOB }), ...chart({}, 'other') };
+    const { found } = await compare(base, { 'chart/templates/a.yaml': cronJob('purge', '0 5 * * *') });
+    expect(found).toEqual(['changed purge']);
+  });
+
+  it.each([
+    ['an invalid', INVALID, 3],
+    ['a valid', cronJob('purge', '0 5 * * *'), 0],
+  ])('%s edit of a manifest that nothing deploys is judged', async (_, text, code) => {
+    expect(await check({ ...WEB, 'jobs/a.yaml': JOB }, { 'jobs/a.yaml': text })).toMatchObject({ code });
+  });
+});
+
+describe('a new schedule that nothing deploys', () => {
+  const overlay = (name: string) => `nameSuffix: -${name}\nresources: [../../base]`;
+  const LIVE = {
+    'base/job.yaml': JOB,
+    'base/kustomization.yaml': 'resources: [job.yaml]',
+    'live/kustomization.yaml': 'resources: [api]\n',
+    'live/api/kustomization.yaml': overlay('api'),
+  };
+  const templated = cronJob('{{ .Values.name }}', '0 4 * * *');
+
+  it.each([
+    ['an unlisted overlay', LIVE, { 'live/docs/kustomization.yaml': overlay('docs') }, 'the directory docs'],
+    ['an unlisted directory', LIVE, { 'live/docs/job.yaml': JOB }, 'the directory docs'],
+    ['a subdirectory without recurse', WEB, { 'web/jobs/purge.yaml': JOB }, 'directory.recurse'],
+    ['a misspelled extension', WEB, { 'web/purge.yam': JOB }, 'end its name with .yaml'],
+    ['a directory outside the path', WEB, { 'jobs/purge.yaml': JOB }, 'nothing was found that deploys it'],
+    ['a template outside templates', OPTIONAL, { 'chart/job.yaml': templated }, 'Helm only renders'],
+    ['a template with an underscore', OPTIONAL, { 'chart/templates/_job.yaml': templated }, 'rename it'],
+    [
+      'a key that no template reads',
+      OPTIONAL,
+      { 'chart/values-prod.yaml': 'purges: {at: "0 4 * * *"}' },
+      'reads it',
+    ],
+  ])('in %s, it fails and is not added', async (_, base, edits, text) => {
+    const { code, stdout } = await check(base, edits);
+    expect([code, stdout]).toEqual([3, expect.stringContaining(text)]);
+    expect(stdout).not.toContain('schedule added');
+  });
+
+  it.each([
+    ['that a comment names', { 'live/kustomization.yaml': 'resources: [api]\n# docs is applied by hand\n' }],
+    [
+      'that builds on the listed one',
+      { 'live/docs/kustomization.yaml': 'nameSuffix: -x\nresources: [../api]' },
+    ],
+  ])('an overlay %s is a target', async (_, edits) => {
+    const { code, stdout } = await check(LIVE, { 'live/docs/kustomization.yaml': overlay('docs'), ...edits });
+    expect([code, stdout]).toEqual([0, expect.stringContaining('1 schedule added')]);
+  });
+});
+
+describe('a change that repairs the build', () => {
+  const BROKEN = { 'kustomization.yaml': 'resources: [job.yaml]' };
+
+  it('fails for an invalid CronJob', async () => {
+    const { code, stdout } = await check(BROKEN, { 'job.yaml': cronJob('x'.repeat(53), '0 4 * * *') });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('52 characters')]);
+  });
+
+  it('passes for a valid one, shows it and prints no error', async () => {
+    const { code, stdout, stderr } = await check(BROKEN, { 'job.yaml': JOB });
+    expect([code, stdout]).toEqual([0, expect.stringMatching(/^\+ +schedule: 0 4/m)]);
+    expect(stderr).not.toMatch(/error/i);
+  });
+});
+
+describe('a new duplicate key in the output of a chart', () => {
+  const twice = JOB.replace('spec:\n', 'spec:\n  suspend: true\n  suspend: false\n');
+  const FLUX = {
+    'clusters/a/sync.yaml': flux('apps'),
+    'apps/shop.yaml': release('shop', { chart: { spec: { chart: './chart', sourceRef: SOURCE } } }),
+  };
+
+  it.each([
+    ['Helm', {}, 'likely-mistake', 'only the last value is used'],
+    ['Flux', FLUX, 'invalid', 'Flux rejects the release'],
+  ])('with %s, it fails', async (_, others, guard, effect) => {
+    const base = { ...others, ...chart({ 'templates/a.yaml': JOB }) };
+    const { code, stdout } = await check(base, { 'chart/templates/a.yaml': twice });
+    expect([code, stdout]).toEqual([3, expect.stringContaining(effect)]);
+    expect(stdout).toContain(guard);
+  });
+
+  it('one that was there before passes', async () => {
+    const edit = { 'chart/templates/a.yaml': twice.replace('Never', 'OnFailure') };
+    expect(await check(chart({ 'templates/a.yaml': twice }), edit)).toMatchObject({ code: 0 });
+  });
+});
+
+describe('inputs that the repository does not have', () => {
+  const remote = (backup: object) => ({
+    'apps/db.yaml': argo('db', {
+      repoURL: 'https://charts.example.invalid',
+      chart: 'db',
+      helm: { valuesObject: { backup: { enabled: true, schedule: '0 4 * * *', ...backup } } },
+    }),
+  });
+
+  it.each([
+    [{ schedule: '0 5 * * *' }, 0],
+    [{ schedule: '0 25 * * *' }, 3],
+    [{ enabled: false }, 3],
+    [{ excludedNamespaces: ['shop'] }, 3],
+  ])("a remote chart's values with %j exit with %i", async (backup, code) => {
+    expect(await check(remote({}), remote(backup))).toMatchObject({ code });
+  });
+
+  it('a chart that starts to require a secret passes', async () => {
+    const secret =
+      'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  a: {{ required "no" .Values.token }}';
+    const base = chart({ 'templates/a.yaml': JOB });
+    expect(await check(base, { 'chart/templates/secret.yaml': secret })).toMatchObject({ code: 0 });
+  });
+
+  it.each([
+    ['a valid', cronJob('purge', '0 5 * * *'), 0],
+    ['an invalid', INVALID, 3],
+  ])('in a chart that never renders for lack of a secret, %s edit is judged', async (_, text, code) => {
+    const base = chart({ 'templates/a.yaml': JOB, 'templates/secret.yaml': '{{ fail "no password" }}' });
+    expect(await check(base, { 'chart/templates/a.yaml': text })).toMatchObject({ code });
+  });
+
+  it('an Application that starts or ceases to name another branch passes', async () => {
+    const main = { ...WEB, 'db/job.yaml': JOB, 'apps/db.yaml': argo('db', { path: 'db' }) };
+    const branch = { ...main, 'apps/web.yaml': argo('web', { path: 'web', targetRevision: 'feature' }) };
+    expect([(await check(main, branch)).code, (await check(branch, main)).code]).toEqual([0, 0]);
+  });
+});
