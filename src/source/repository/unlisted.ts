@@ -1,5 +1,5 @@
 /** Finds the new files and directories that their author meant to deploy, but that no build picks up. */
-import { NOT_FOR_DEPLOYMENT } from './unused-declarations.ts';
+
 import { posix } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { parseIfYaml } from '#source/comparable.ts';
@@ -12,6 +12,7 @@ import { mayDeployUnrenderedFiles } from './entry-points.ts';
 import { textsAt } from './fields.ts';
 import type { RenderedVersion } from './targets.ts';
 import { declaredKinds, definedTemplates, namesIn, valuePathsIn, withoutComments } from './text-search.ts';
+import { NOT_FOR_DEPLOYMENT } from './unused-declarations.ts';
 import type { WalkContext } from './walk.ts';
 
 const DATA_KINDS = ['Secret', 'ExternalSecret', 'SealedSecret', 'PersistentVolumeClaim'];
