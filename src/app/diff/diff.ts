@@ -28,6 +28,7 @@ import { pathsOfSide, withAbsentPaths } from './absent-paths.ts';
 import { readCommitTrailers } from './commit-trailers.ts';
 import { findCoverageChanges } from './coverage-changes.ts';
 import { decideTickForEachSide } from './decide-sides.ts';
+import { encryptionWarnings } from './encryption-changes.ts';
 import { idOf, withDefaultNamespaces } from './live-state.ts';
 import { withNextRuns } from './next-run-changes.ts';
 import { configurationNotices, guardNotices, nothingComparedNotices } from './notices.ts';
@@ -189,7 +190,8 @@ async function decideTarget(
   const more =
     merge && sides.targets ? await unevaluatedProblems(sides.targets, head, ticks[1], request) : [];
   const tried = await trialProblems(sides.trials ?? [], head, ticks[1], request);
-  const diagnostics = [...head.diagnostics, ...more, ...tried, ...(sides.problems ?? [])];
+  const unencrypted = encryptionWarnings(base, head, ticks);
+  const diagnostics = [...head.diagnostics, ...more, ...tried, ...unencrypted, ...(sides.problems ?? [])];
   const [before, after] = await withNextRuns([base, { ...head, diagnostics }], inputs, ticks, sides.targets);
   return { ...sides, ...corrected, base: before, head: after, inputs, ticks, policyErrors };
 }

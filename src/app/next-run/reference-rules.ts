@@ -6,8 +6,8 @@ import { podNeeds } from '#analysis/next-run/pod-needs.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Need } from '#core/run/start-problem.ts';
-import { workflowNeeds } from '#kinds/forecast-only/argo.ts';
 import { SECRET_GENERATORS, secretProviders } from '#operators/references/providers.ts';
+import { workflowNeeds } from '#operators/references/workflow-needs.ts';
 
 const CERTIFICATE = 'Certificate';
 

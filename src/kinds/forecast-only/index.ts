@@ -1,6 +1,6 @@
 import { readPath } from '#operators/forecast/paths.ts';
 import type { ForecastRecord } from '#operators/forecast/record.ts';
-import { workflowNeeds } from './argo.ts';
+import { workflowNeeds } from '#operators/references/workflow-needs.ts';
 import { CLOUD_NATIVE_PG_BACKUP } from './backups/cloud-native-pg.ts';
 import { K8UP_BACKUP } from './backups/k8up.ts';
 import { LONGHORN_BACKUP } from './backups/longhorn.ts';

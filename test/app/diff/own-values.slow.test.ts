@@ -24,11 +24,11 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
       /^( +)backups: .*\n +workloadNamespaces: .*\n/m,
       (_, indent) => VALUES.map((value) => `${indent}${value}\n`).join(''),
     );
+    const side = (name: string, text: string) => ({
+      [`${name}/kustomization.yaml`]: 'resources: [all.yaml]',
+      [`${name}/all.yaml`]: `${text}---\n${APPS}`,
+    });
     async function run(line: string, from: string | RegExp, to: string) {
-      const side = (name: string, text: string) => ({
-        [`${name}/kustomization.yaml`]: 'resources: [all.yaml]',
-        [`${name}/all.yaml`]: `${text}---\n${APPS}`,
-      });
       const cwd = await temporaryFolder({
         ...side('base', release),
         ...side('head', release.replace(from, to)),
@@ -53,6 +53,14 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
         code,
         expect.stringContaining(text),
       ]);
+    });
+
+    test('removing encryptionSecret says that backups stop being encrypted', async () => {
+      const encrypted = release.replace('bucket: production', '$&, parameters: { encryptionSecret: key }');
+      const cwd = await temporaryFolder({ ...side('base', encrypted), ...side('head', release) });
+      const { stdout } = await runMinutehand(['diff', '--repo', 'head', '--base', 'base'], { cwd });
+      expect(stdout).toMatch(/Plan shop\/db.*\n +warning +its backups stop being encrypted/);
+      expect(stdout).not.toContain('Not evaluated');
     });
 
     test.each(['validate', 'coverage', 'next'])(

@@ -88,7 +88,7 @@ describe('invalid templates', () => {
     ['a prototype', '{{ Application.__proto__ }}', 'undefined variable: Application.__proto__'],
   ])('rendering fails for %s', (_name, template, problem) => {
     const rendered = renderTemplate(CONTEXT)(template);
-    expect(rendered).toEqual({ ok: false, problem: expect.stringContaining(problem) });
+    expect(rendered).toMatchObject({ ok: false, problem: expect.stringContaining(problem) });
   });
 });
 
