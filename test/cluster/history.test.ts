@@ -17,8 +17,10 @@ import { create, createNamespace, listAll, patchStatus } from './world/api.ts';
 import { isWrite, requestsSentTo } from './world/sent.ts';
 
 const DAY = 86_400;
-/** A slot of `0 3 * * *` after the objects are created. */
-const SLOT = (Math.floor(Date.now() / 1000 / DAY) + 2) * DAY + 3 * 3600;
+const HOUR = 3600;
+/** The first slot of the daily CronJob. */
+const SLOT = (Math.floor(Date.now() / 1000 / HOUR) + 12) * HOUR;
+const SCHEDULE = `0 ${(SLOT % DAY) / HOUR} * * *`;
 const time = (at: number) => formatInstant(instant(at));
 const kubectl = async (command: string) => mustKubectl(await sharedServer(), command.split(' '));
 let kubeconfig: string;
@@ -100,7 +102,7 @@ describeOnServer('the run history', () => {
       apiVersion: 'batch/v1',
       kind: 'CronJob',
       metadata: { name: 'report', namespace: 'shop' },
-      spec: { schedule: '0 3 * * *', timeZone: 'Etc/UTC', jobTemplate: TEMPLATE },
+      spec: { schedule: SCHEDULE, timeZone: 'Etc/UTC', jobTemplate: TEMPLATE },
     });
     owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: 'report', uid: metadata?.uid, controller: true };
   });

@@ -1,7 +1,8 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { parseAllDocuments } from 'yaml';
 import { PLAN } from '#backups/resources.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { keyOf } from '#core/object/key.ts';
@@ -11,6 +12,7 @@ import { instant } from '#core/time/instant.ts';
 import { STATUS_FIELDS } from '#kinds/backup-plan/status.ts';
 import { BackupCluster, nameOf } from '#test/drivers/job/support/site.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
+import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'minutehand-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -65,17 +67,26 @@ test.each([
 ])(
   'of the Plans that Cozystack scheduled until 04:56:30, these are unhealthy at %s: %j',
   async (time, expected) => {
-    const { stdout } = await run(
-      `status --config observe.yaml --now 2026-12-27T${time}Z -o json`,
-      'observed-plans.yaml',
+    const recorded = parseAllDocuments(readFileSync(fixture('observed-plans.yaml'), 'utf8'));
+    const objects = recorded.flatMap((document) => document.toJS().items ?? document.toJS());
+    const driven = objects.map((one) =>
+      one.kind === 'BackupJob' ? { ...one, status: { phase: 'Pending' } } : one,
     );
-    const rows: { name: string; health: string }[] = JSON.parse(stdout).schedules;
+    const given = { now: `2026-12-27T${time}Z`, config: { backupPlan: 'observe' } };
+    const rows = (await runOnObjects(['status'], driven, given)).json.schedules;
     const unhealthy = rows
       .filter(({ health }) => health !== 'unknown')
       .map(({ name, health }) => [name, health]);
     expect(Object.fromEntries(unhealthy)).toEqual(expected);
   },
 );
+
+test('a BackupJob of Cozystack that no driver has touched makes its Plan stuck', async () => {
+  const line = 'status plan/minutely --config observe.yaml --now 2026-12-27T04:56:30Z -o json';
+  expect(JSON.parse((await run(line, 'observed-plans.yaml')).stdout).schedules).toMatchObject([
+    { health: 'stuck', cause: expect.stringContaining('the driver of its BackupClass') },
+  ]);
+});
 
 test('suspend does not promise that an observed Plan stops', async () => {
   const line = 'suspend plan/db --config observe.yaml --state suspend --now 2026-12-26T12:30:00Z';
