@@ -81,7 +81,10 @@ export function inspectRun(
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
 export function explainRun(track: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
   if (run.recorded?.isGone) return { cause: run.recorded.cause, logTail: run.recordedLog };
-  const { cause } = inspectRun(track, run, evidence);
+  const inspected = inspectRun(track, run, evidence);
+  // A record with a log names the failed container, which says more than the events of its deleted pod.
+  const prefersRecord = inspected.pods?.length === 0 && run.recordedLog !== undefined;
+  const cause = prefersRecord ? undefined : inspected.cause;
   // The history has the cause from the time when the pods existed.
   const ofPods = cause?.text ?? run.recorded?.cause;
   const own = track.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');

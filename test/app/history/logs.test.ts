@@ -167,7 +167,15 @@ describe('ticks', () => {
     }));
     await cluster.ticksAt(every(60, SLOT + 70, 4));
     cluster.store.remove(keyOf(pod));
+    cluster.store.put({
+      apiVersion: 'events.k8s.io/v1',
+      kind: 'Event',
+      metadata: { name: 'back-off', namespace: 'shop' },
+      regarding: { kind: 'Pod', name: pod.metadata.name },
+      ...{ type: 'Warning', reason: 'BackOff', note: 'Back-off restarting failed container main' },
+    });
     await cluster.tickAt(SLOT + 430);
+    expect(cluster.events()[0].cause).toContain('exited with 1');
     expect(cluster.events()).toMatchObject([{ status: 'firing', reason: 'RunFailed', logTail: LINES }]);
     expect(cluster.asked).toMatchObject([{ isPrevious: true }]);
   });
