@@ -43,7 +43,13 @@ describe('the source files', () => {
     expect(filesWith(EVALUATION)).toEqual([]);
   });
 
-  test('contain no requests for pod exec, attach, logs, proxy or port forwarding', () => {
-    expect(filesWith(/\/(?:attach|portforward)\b|pods\/(?:exec|log|proxy)\b|\/log[?`]/)).toEqual([]);
+  test('contain no requests for pod exec, attach, proxy or port forwarding', () => {
+    expect(filesWith(/\/(?:attach|portforward)\b|pods\/(?:exec|proxy)\b/)).toEqual([]);
+  });
+
+  test('request the log of a pod in one file, which one use case calls', () => {
+    expect(filesWith(/subresource: 'log'|\/log[?`]/)).toEqual(['src/store/cluster/read/read-log.ts']);
+    const callers = filesWith(/\breadLog\b/).filter((path) => !path.startsWith('src/store/'));
+    expect(callers).toEqual(['src/app/query/read-logs.ts']);
   });
 });
