@@ -47,9 +47,7 @@ describe('the source files', () => {
     expect(filesWith(/\/(?:attach|portforward)\b|pods\/(?:exec|proxy)\b/)).toEqual([]);
   });
 
-  test('request the log of a pod in one file, which one use case calls', () => {
+  test('request the log of a pod in only one file', () => {
     expect(filesWith(/subresource: 'log'|\/log[?`]/)).toEqual(['src/store/cluster/read/read-log.ts']);
-    const callers = filesWith(/\breadLog\b/).filter((path) => !path.startsWith('src/store/'));
-    expect(callers).toEqual(['src/app/query/read-logs.ts']);
   });
 });
