@@ -10,6 +10,7 @@ import { isKustomization } from './objects/interpret.ts';
 import { declaredKey } from './objects/object-key.ts';
 import { chartPathResolver, mayBeRelevant } from './objects/unrelated.ts';
 import { type DataDocument, parseDocuments } from './parse-data.ts';
+import { namesIn, withoutComments } from './repository/text-search.ts';
 
 /** One side of a comparison that was read as plain manifests. */
 export interface PlainManifests {
@@ -69,7 +70,8 @@ function describe(
   document: DataDocument,
   context: Context,
 ): Description | undefined {
-  const { value, text, lines } = document;
+  const { value, lines } = document;
+  const text = withoutComments(document.text);
   const isEvaluated = context.evaluated
     .get(file)
     ?.some((at) => at && at.line >= lines[0] && at.line <= lines[1]);
@@ -108,6 +110,14 @@ function entriesOf(source: SourceText, context: Context): readonly UnresolvedInp
   });
 }
 
+/** The words of a kustomization, or of a file with a Flux or Argo CD object. */
+function namesUsedBy({ file, text }: SourceText): readonly string[] {
+  const isDriver = (one: string): boolean => KUSTOMIZATION.test(file) || FLUX.test(one) || ARGO.test(one);
+  if (!isDriver(text)) return [];
+  const code = withoutComments(text);
+  return isDriver(code) ? namesIn(code) : [];
+}
+
 /** The changed documents of both sides that can affect schedules and that reading plain manifests does not evaluate. */
 export function changedUnevaluatedInputs(
   base: PlainManifests,
@@ -115,10 +125,7 @@ export function changedUnevaluatedInputs(
   types: readonly ResourceType[],
 ): readonly [base: readonly UnresolvedInput[], head: readonly UnresolvedInput[]] {
   const texts = [...base.texts, ...head.texts];
-  const drivers = texts.filter(
-    ({ file, text }) => KUSTOMIZATION.test(file) || FLUX.test(text) || ARGO.test(text),
-  );
-  const mentioned = new Set(drivers.flatMap(({ text }) => text.match(/[\w.-]+/g) ?? []));
+  const mentioned = new Set(texts.flatMap(namesUsedBy));
   const pathInChart = chartPathResolver(texts.map(({ file }) => file));
   const changedOf = (side: PlainManifests, other: PlainManifests): readonly UnresolvedInput[] => {
     const others = Map.groupBy(other.texts, ({ name }) => name);

@@ -30,6 +30,11 @@ export function declaredKinds(text: string): readonly string[] {
   return text.match(/(?<=^kind: *["']?)\w+/gm) ?? [];
 }
 
+/** The name of the first object in a template, as it is written there. */
+export function declaredName(template: string): string | undefined {
+  return /^ +name: *"?(.*?)"? *$/m.exec(withoutComments(template))?.[1];
+}
+
 export function topLevelKeys(text: string): readonly string[] {
   return text.match(/(?<=^["']?)\w[\w.-]*(?=["']?:(?:\s|$))/gm) ?? [];
 }

@@ -7,6 +7,7 @@ import { isKustomizationFile } from './builders/kustomization-file.ts';
 import { type Checkout, chartOf, filesBelow, joinPaths } from './checkout.ts';
 import { textAt } from './fields.ts';
 import type { RenderedObject } from './rendered-object.ts';
+import { declaredKinds, declaredName, withoutComments } from './text-search.ts';
 
 export interface UnusedFile {
   readonly file: string;
@@ -47,11 +48,6 @@ function findUnlisted(
     .find((file) => declares(checkout.text(file), key));
 }
 
-/** A template is not YAML until it is rendered, so it is searched as text, without its comments. */
-function templateText(file: string, checkout: Checkout): string {
-  return checkout.text(file).replace(/\{\{-? *\/\*.*?\*\/ *-?\}\}|(?:^| )#[^\n]*/gms, '');
-}
-
 /** Whether a name such as `{{ .Release.Name }}-config` can give the wanted one. */
 function canRenderAs(expression: string, name: string): boolean {
   const literals = expression.split(/\{\{.*?\}\}/);
@@ -65,12 +61,12 @@ function findSwitchedOff(user: RenderedObject, key: ObjectKey, checkout: Checkou
   const chart = own === undefined ? undefined : chartOf(own, checkout);
   if (own === undefined || chart === undefined || !checkout.has(own)) return undefined;
   const rendered = new Set(user.output.documents.map(({ file }) => file));
-  const ownText = templateText(own, checkout);
+  const ownText = withoutComments(checkout.text(own));
   return filesBelow(checkout, joinPaths(chart, 'templates')).find((file) => {
     if (rendered.has(file) || !YAML_FILE.test(file) || checkout.isLink(file)) return false;
-    const text = templateText(file, checkout);
-    const [, kind = ''] = /^kind: *(\w+)/m.exec(text) ?? [];
-    const [, name] = /^ +name: *"?(.*?)"? *$/m.exec(text) ?? [];
+    const text = checkout.text(file);
+    const [kind = ''] = declaredKinds(text);
+    const name = declaredName(text);
     if (!declaringKinds(key).includes(kind) || !name || CHOSEN_NAME.test(name)) return false;
     return ownText.includes(name) && canRenderAs(name, key.name);
   });
