@@ -125,11 +125,11 @@ function withoutBase(
       return {
         path,
         place: one.placeOf?.([]) ?? { file: path, line: 1, column: 1 },
-        message: 'its schedule was validated, but not compared',
+        message: 'it was validated but not compared, because the base does not build',
         before: [],
         after: [one],
         isUnedited: !changedFiles?.isChanged(path),
-        related: base.unresolved.filter(({ id }) => one.lineage.includes(id)).map(({ file }) => file),
+        related: [],
         problems: [],
       };
     });

@@ -35,6 +35,11 @@ export function declaredName(template: string): string | undefined {
   return /^ +name: *"?(.*?)"? *$/m.exec(withoutComments(template))?.[1];
 }
 
+/** Whether an object has a field like `spec.schedule`, whatever its kind. */
+export function hasScheduleField(text: string): boolean {
+  return /^spec:.*\n(?:(?:[ #{].*)?\n)*? {2}(?:schedules?|cron):/m.test(text);
+}
+
 export function topLevelKeys(text: string): readonly string[] {
   return text.match(/(?<=^["']?)\w[\w.-]*(?=["']?:(?:\s|$))/gm) ?? [];
 }

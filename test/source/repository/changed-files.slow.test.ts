@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { newRepository } from '#test/source/git/repository.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -82,6 +83,35 @@ describe('a template that is off by default', () => {
   ])('a new one with %s passes and is named', async (_, template, word) => {
     const { code, stdout } = await check(OPTIONAL, { 'chart/templates/other.yaml': template });
     expect([code, stdout]).toEqual([0, expect.stringMatching(new RegExp(`other.yaml.*${word}`))]);
+  });
+
+  it('a new one that renders malformed YAML fails', async () => {
+    const template = guarded(JOB.replace('  jobTemplate', ' jobTemplate'));
+    const { code, stdout } = await check(OPTIONAL, { 'chart/templates/other.yaml': template });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('YAML parse error')]);
+  });
+
+  it.each([
+    [
+      'an unknown kind',
+      'other.yaml',
+      guarded(JOB.replace('batch/v1', 'a.example/v1').replace('CronJob', 'Sweep')),
+    ],
+    ['a named template that nothing calls', '_jobs.tpl', `{{- define "job" }}\n${JOB}{{- end }}`],
+  ])('a schedule in %s is named as not checked', async (_, name, template) => {
+    const { code, stdout } = await check(OPTIONAL, { [`chart/templates/${name}`]: template });
+    expect([code, stdout]).toEqual([0, expect.stringMatching(new RegExp(`${name}.*not checked`))]);
+  });
+
+  it('an invalid one fails next to a dependency that renders a CronJob', async () => {
+    const base = {
+      ...OPTIONAL,
+      'chart/Chart.yaml':
+        'apiVersion: v2\nname: shop\nversion: 1.0.0\ndependencies: [{name: db, version: 1.0.0, repository: "file://../db"}]',
+      'db/Chart.yaml': 'apiVersion: v2\nname: db\nversion: 1.0.0\n',
+      'db/templates/dump.yaml': cronJob('dump', '0 1 * * *'),
+    };
+    expect(await check(base, { 'chart/templates/purge.yaml': guarded(INVALID) })).toMatchObject({ code: 3 });
   });
 
   it('a new comment is no change', async () => {
@@ -235,5 +265,31 @@ describe('inputs that the repository does not have', () => {
     const main = { ...WEB, 'db/job.yaml': JOB, 'apps/db.yaml': argo('db', { path: 'db' }) };
     const branch = { ...main, 'apps/web.yaml': argo('web', { path: 'web', targetRevision: 'feature' }) };
     expect([(await check(main, branch)).code, (await check(branch, main)).code]).toEqual([0, 0]);
+  });
+});
+
+describe('in a clone that was pushed from git init', () => {
+  async function pushed() {
+    const repository = await newRepository();
+    await repository.lay(WEB);
+    repository.git('update-ref', 'refs/remotes/origin/main', repository.commit());
+    return repository;
+  }
+
+  it('a base of origin/HEAD gets the command that creates it', async () => {
+    const { cwd } = await pushed();
+    const { stderr } = await runMinutehand(['diff', '--repo', '.', '--base', 'git:origin/HEAD...'], { cwd });
+    expect(stderr).toContain('git remote set-head origin --auto');
+  });
+
+  it('an Application that names the branch at a detached HEAD is followed', async () => {
+    const { cwd, git, lay, commit } = await pushed();
+    git('checkout', '--quiet', '--detach');
+    await lay({
+      'apps/web.yaml': argo('web', { path: 'web', targetRevision: 'feature' }),
+      'web/job.yaml': cronJob('web', '0 2 * * *'),
+    });
+    git('update-ref', 'refs/remotes/origin/feature', commit());
+    expect((await diffIn(cwd, '--repo', '.', '--base', 'git:origin/main')).found).toEqual(['changed web']);
   });
 });

@@ -1,4 +1,5 @@
 import type { Checkout } from '#source/repository/checkout.ts';
+import { withoutComments } from '#source/repository/text-search.ts';
 
 const found = new WeakMap<Checkout, readonly string[]>();
 
@@ -10,9 +11,9 @@ function versionsIn(document: string): readonly string[] {
   if (kind !== 'CustomResourceDefinition') return [apiVersion, `${apiVersion}/${kind}`];
   const [group, defined] = [
     field(/^ {2}group: *["']?([\w.-]+)/m),
-    field(/^ {2}names:.*?\bkind: *["']?(\w+)/ms),
+    field(/^ {2}names:.*?(?<!#[^\n]*)\bkind: *["']?(\w+)/ms),
   ];
-  const versions = [...document.matchAll(/\bname: *["']?(v\d+(?:(?:alpha|beta)\d+)?)\b/g)];
+  const versions = [...withoutComments(document).matchAll(/\bname: *["']?(v\d+(?:(?:alpha|beta)\d+)?)\b/g)];
   return versions.flatMap(([, version]) =>
     group ? [`${group}/${version}`, `${group}/${version}/${defined}`] : [],
   );

@@ -130,11 +130,13 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
 /** Keeps the files that define named templates too, and those that the template includes for a checksum. */
 function keepOneTemplate(template: string, { files }: ChartCopy): void {
   const textOf = (file: string): string => Buffer.from(files.get(file) ?? '').toString();
-  const text = textOf(template);
-  for (const file of files.keys()) {
-    if (!file.startsWith('templates/') || file === template || text.includes(posix.basename(file))) continue;
-    if (definedTemplates(textOf(file)).length === 0) files.delete(file);
-  }
+  const others = [...files.keys()].filter(
+    (file) =>
+      file.startsWith('templates/') && file !== template && definedTemplates(textOf(file)).length === 0,
+  );
+  const kept = [...files.keys()].filter((file) => file.startsWith('templates/') && !others.includes(file));
+  const text = kept.map(textOf).join('\n');
+  for (const file of others) if (!text.includes(posix.basename(file))) files.delete(file);
 }
 
 /** Runs `helm template` on a chart archive or on the given files. It contacts no cluster and loads no plugin. */

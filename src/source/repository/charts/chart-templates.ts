@@ -7,6 +7,7 @@ import {
   calledTemplates,
   declaredKinds,
   definedTemplates,
+  hasScheduleField,
   valuePathsIn,
 } from '#source/repository/text-search.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
@@ -34,6 +35,12 @@ export function isPartial(file: string): boolean {
   return /^_|^NOTES\.txt$/.test(posix.basename(file));
 }
 
+function mayDeclareSchedule(text: string, context: Context): boolean {
+  if (scheduleKindsIn(text, context).length > 0 || hasScheduleField(text)) return true;
+  // A library supplies the whole object.
+  return declaredKinds(text).length === 0 && calledTemplates(text).some((name) => /cron/i.test(name));
+}
+
 export function scheduleTemplates(chart: string, context: Context): readonly ScheduleTemplate[] {
   const { checkout } = context;
   const files = filesBelow(checkout, joinPaths(chart, 'templates'));
@@ -45,7 +52,7 @@ export function scheduleTemplates(chart: string, context: Context): readonly Sch
       for (const text of texts)
         for (const name of calledTemplates(text)) texts.add(definitions.get(name) ?? '');
       const text = [...texts].join('\n');
-      return scheduleKindsIn(text, context).length > 0 ? { chart, file, text } : [];
+      return mayDeclareSchedule(text, context) ? { chart, file, text } : [];
     });
 }
 

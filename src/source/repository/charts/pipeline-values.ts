@@ -1,17 +1,18 @@
 /** A pipeline passes some values with `--set`, such as an image tag. Placeholders let the chart render without them. */
+
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
 import { at, deepMerge, mapAt } from '#source/repository/fields.ts';
 import type { Scope } from '#source/repository/rendered-object.ts';
+import { withoutComments } from '#source/repository/text-search.ts';
 import { templatesOf } from './values-files.ts';
 
 const REFERENCE = /(?<=\.Values\.)\w+(?:\.\w+)*/g;
 /** A line on which Helm or the API server rejects an empty value. */
 const NEEDS_VALUE = /\b(?:required|b64enc)\b|^[ -]*image:/;
 const CONDITION = /\b(?:if|with|range|default|coalesce|ternary)\b/;
-
 const SECRET = /passw|secret|token|credential|key$/i;
 
 /** The dotted paths of the values that the templates need and no file sets. A value that they test for is optional. */
@@ -27,8 +28,12 @@ function missingValues(chart: string, files: readonly string[], checkout: Checko
       .filter(isUnset);
   const templates = templatesOf(chart, checkout);
   const optional = unsetIn(templates, true);
-  const lines = templates.split('\n').filter((line) => NEEDS_VALUE.test(line));
-  return unsetIn(lines.join('\n'), false).filter(
+  const lines = templates.split('\n').filter((line) => NEEDS_VALUE.test(withoutComments(line)));
+  // Helm fails if the map around a value is missing too, as it is when a whole file of secrets is elsewhere.
+  const secrets = unsetIn(templates, false).filter(
+    (path) => SECRET.test(path) && at(values, ...path.split('.').slice(0, -1)) === undefined,
+  );
+  return [...unsetIn(lines.join('\n'), false), ...secrets].filter(
     (path) => !optional.some((one) => `${path}.`.startsWith(`${one}.`)),
   );
 }

@@ -2,11 +2,14 @@
  * Accounts for every changed file that declares a schedule. If no build of the head produced a schedule from it, it
  * gets a trial: it is rendered only to be validated, or else named as not checked.
  */
+
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
+import { parseIfYaml } from '#source/comparable.ts';
 import { isKustomizationFile } from '#source/repository/builders/kustomization-file.ts';
 import {
   innermostChart,
+  isPartial,
   overlaps,
   type ScheduleTemplate,
   scheduleKindsIn,
@@ -14,10 +17,10 @@ import {
 } from '#source/repository/charts/chart-templates.ts';
 import { isTestData, isWithin, joinPaths } from '#source/repository/checkout.ts';
 import { isFileChanged } from '#source/repository/documents.ts';
-import { at } from '#source/repository/fields.ts';
+import { at, textAt } from '#source/repository/fields.ts';
 import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import type { RenderedVersion } from '#source/repository/targets.ts';
-import { valuePathsIn } from '#source/repository/text-search.ts';
+import { definedTemplates, hasScheduleField, valuePathsIn } from '#source/repository/text-search.ts';
 import { findUnlistedFiles, mayBeManifest } from '#source/repository/unlisted.ts';
 import { type ChangedValues, changedValuesIn, findUnusedValues } from './changed-values.ts';
 import { tryTemplate } from './chart-trial.ts';
@@ -40,13 +43,32 @@ function schedulesOf(version: RenderedVersion): readonly RenderedObject[] {
   return version.roots.flatMap(({ manifests }) => manifests.filter((one) => isScheduleObject(one, version)));
 }
 
-/** An object that kustomize or a dependency renders has no template as its file, so any input may be its source. */
-function textsFrom(file: string, schedules: readonly RenderedObject[]): readonly string[] {
-  return schedules
-    .filter(({ document, inputs }) =>
-      document.file?.includes('templates/') ? document.file === file : inputs.has(file),
-    )
+/** The rendered objects that may come from a template. Those of kustomize or of a dependency do not name it. */
+function textsFrom({ chart, file }: ScheduleTemplate, version: RenderedVersion): readonly string[] {
+  const name = textAt(parseIfYaml(version.context.checkout.text(joinPaths(chart, 'Chart.yaml'))), 'name');
+  const comesFromFile = (object: RenderedObject): boolean => {
+    const { document, inputs } = object;
+    if (!inputs.has(file)) return false;
+    const isSchedule = isScheduleObject(object, version);
+    if (!isSchedule && !hasScheduleField(document.text)) return false;
+    if (document.file?.includes('templates/')) return document.file === file;
+    return document.part === undefined || document.part === name;
+  };
+  return version.roots
+    .filter(({ used }) => used.has(file))
+    .flatMap(({ manifests }) => manifests.filter(comesFromFile))
     .map(({ document }) => document.text);
+}
+
+/** A file of named templates declares a schedule that nothing renders, as in a library without users here. */
+function isUncalled(file: string, templates: readonly ScheduleTemplate[], head: RenderedVersion): boolean {
+  const text = head.context.checkout.text(file);
+  const declaring = definedTemplates(text).filter(
+    ([, body]) => scheduleKindsIn(body, head.context).length > 0,
+  );
+  if (!isPartial(file) || declaring.length === 0) return false;
+  const isCalled = templates.some((one) => declaring.some(([, body]) => one.text.includes(body)));
+  return !isCalled && !schedulesOf(head).some(({ inputs }) => inputs.has(file));
 }
 
 /** The templates with a schedule that the change edits, also through a named template or a value that they read. */
@@ -93,17 +115,18 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
     !checkout.isLink(file) && !isExcluded(file) && (isUsed(file) || !(isScoped || isTestData(file)));
   const mayMatter = (file: string): boolean => mayBeManifest(file) || file.includes('templates/');
   const changed = checkout.files.filter((file) => mayMatter(file) && isChanged(file) && isRelevant(file));
-  const [before, after] = [schedulesOf(base), schedulesOf(head)];
 
-  const needsTrial = ({ file, text }: ScheduleTemplate): boolean => {
+  const needsTrial = (template: ScheduleTemplate): boolean => {
+    const { file, text } = template;
     if (!isRelevant(file) || isInFailedBuild(file, head)) return false;
-    const [old, fresh] = [textsFrom(file, before), textsFrom(file, after)];
+    const [old, fresh] = [textsFrom(template, base), textsFrom(template, head)];
     if (old.length + fresh.length === 0) return true;
     // The edit may be in a second schedule that is off.
     return isChanged(file) && old.join() === fresh.join() && scheduleKindsIn(text, head.context).length > 1;
   };
   const values = changed.flatMap((file) => changedValuesIn(file, versions) ?? []);
-  const templates = affectedTemplates(changed, values, versions).filter(needsTrial);
+  const affected = affectedTemplates(changed, values, versions);
+  const templates = affected.filter(needsTrial);
   const manifests = changed
     .filter((file) => !isUsed(file) && mayBeManifest(file) && !/(?:^|\/)\./.test(file))
     .filter((file) => innermostChart(file, checkout) === undefined || !file.includes('templates/'))
@@ -120,12 +143,15 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
       return isKustomizationFile(file) ? undefined : notChecked(file, TOO_MANY, versions);
     }),
   ]);
-  const trials = results.filter((one) => one !== undefined);
+  const uncalled = changed
+    .filter((file) => file.includes('templates/') && isUncalled(file, affected, head))
+    .map((file) => notChecked(file, 'no template that was rendered calls it', versions));
+  const trials = [...results.filter((one) => one !== undefined), ...uncalled];
   const withSchedules = new Set(trials.flatMap(({ path, after }) => (after.length > 0 ? path : [])));
   const problems = [
     ...findUnlistedFiles(base, head, withSchedules),
     ...values.flatMap((one) => findUnusedValues(one, versions)),
-    ...findDuplicateKeys(before, after, head),
+    ...findDuplicateKeys(schedulesOf(base), schedulesOf(head), head),
     ...trials.flatMap((one) => one.problems),
   ];
   return { trials, problems: distinctBy(problems, ({ place, what }) => `${place?.file} ${what}`), isChanged };

@@ -55,16 +55,7 @@ function environmentsToTry(chart: string, { context }: RenderedVersion): readonl
 }
 
 /** Helm's messages for a template that is malformed, as opposed to one that lacks a value. */
-const SYNTAX_ERROR = /\bparse error at\b/;
-const MALFORMED_OUTPUT = /\bYAML parse error\b/;
-
-function isBroken({ failure }: Attempt, old: Attempt): boolean {
-  if (failure?.reason !== 'build-failed' || old.failure !== undefined) return false;
-  // An empty value can make the output malformed too, which is unlikely if the old template rendered.
-  return (
-    SYNTAX_ERROR.test(failure.message) || (old.schedules.length > 0 && MALFORMED_OUTPUT.test(failure.message))
-  );
-}
+const MALFORMED = /\bparse error at\b|\bYAML parse error\b/;
 
 async function failedTrial(
   template: ScheduleTemplate,
@@ -73,9 +64,11 @@ async function failedTrial(
 ): Promise<Trial> {
   const { failure, values, set } = first;
   if (failure === undefined)
-    return notChecked(template.file, 'it renders nothing with the values in this repository', versions);
+    return notChecked(template.file, 'the values here render no schedule of a known kind', versions);
   const trial = notChecked(template.file, failure.message, versions);
-  if (!isBroken(first, await attemptWith(template, values, versions[0]))) return trial;
+  if (failure.reason !== 'build-failed' || !MALFORMED.test(failure.message)) return trial;
+  const old = await attemptWith(template, values, versions[0]);
+  if (old.failure !== undefined) return trial;
   const what = set.length > 0 ? `with ${set.join(', ')}, ${failure.message}` : failure.message;
   const problem: Diagnostic = { code: 'BuildFailed', severity: 'error', place: trial.place, what };
   return { ...trial, problems: [problem] };
