@@ -247,9 +247,10 @@ const withCron = (schedule: string): Files => ({ 'app/wiki.yaml': remoteChart({ 
 test.each<readonly [string, Files, guards: string, matches: boolean]>([
   ['a new unrendered release', {}, 'recommended', false],
   ['a new unrendered release', {}, 'recommended,unresolved-schedule', true],
-  ['an existing unrendered release', withCron('0 1 * * *'), 'recommended', true],
+  ['an existing unrendered release', withCron('0 1 * * *'), 'recommended', false],
+  ['an existing unrendered release', withCron('0 1 * * *'), 'recommended,unresolved-schedule', true],
 ])(
-  'a cron expression in %s matches unresolved-schedule only if it is old or the guard is named',
+  'a valid cron expression in %s matches unresolved-schedule only if the guard is named',
   async (_, base, guards, matches) => {
     const cwd = await temporaryFolder({
       ...inDirectory('old', repository(base)),
