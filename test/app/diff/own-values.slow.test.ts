@@ -59,7 +59,9 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
       const encrypted = release.replace('bucket: production', '$&, parameters: { encryptionSecret: key }');
       const cwd = await temporaryFolder({ ...side('base', encrypted), ...side('head', release) });
       const { stdout } = await runMinutehand(['diff', '--repo', 'head', '--base', 'base'], { cwd });
-      expect(stdout).toMatch(/Plan shop\/db.*\n +warning +EncryptionRemoved: its backups stop being encrypted/);
+      expect(stdout).toMatch(
+        /Plan shop\/db.*\n +warning +EncryptionRemoved: its backups stop being encrypted/,
+      );
       expect(stdout).not.toContain('Not evaluated');
     });
 
