@@ -8,6 +8,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
+import { nodeProblems } from './node-selection.ts';
 import { containersOf, securityViolation } from './pod-security.ts';
 import { exceedsQuantity, parseQuantity } from './quantity.ts';
 
@@ -152,5 +153,6 @@ export function admissionProblems(
   return [
     ...checked.flatMap((quota) => unstatedAmount(pod, quota, defaults)),
     ...securityDoubts(pod, namespace, live),
+    ...nodeProblems(pod, live),
   ];
 }

@@ -471,6 +471,15 @@ rules:
     when:
       - health=true
   - apiGroups:
+      - ""
+    resources:
+      - nodes
+    verbs:
+      - list
+    scope: Namespaced
+    when:
+      - health=true
+  - apiGroups:
       - scheduling.k8s.io
     resources:
       - priorityclasses

@@ -27,6 +27,8 @@ export interface PlanExplanation<Backup = BackupRow> {
   /** The Plan's own parameters, such as the databases to back up. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly className: string;
+  /** The Service to which the next backup connects, unless its Secret has a host. */
+  readonly service?: string;
   /** Null if the class was not found, or has no entry for the application. */
   readonly strategy: { readonly kind: string; readonly name: string; readonly isJobDriver: boolean } | null;
   /** The start of the next Backup's URI, if the strategy has a template for it. */

@@ -229,7 +229,8 @@ function byCause({ name, started, now }: Suspect, cause: InspectedCause): Diagno
     return { reason: isStuck ? 'RunTooLong' : 'RunNotReady', message, since, ...details };
   }
   if (isStuck) return { ...cannotStart(`${name} has been unable to start a pod`, since, now), ...details };
-  const message = `${name} is ${state === 'failed' ? 'retrying' : 'waiting for its pod'}`;
+  const waiting = `${name} is waiting for its pod, and counts as stuck after ${spanText(TIMEOUT_SECONDS[state])}`;
+  const message = state === 'failed' ? `${name} is retrying` : waiting;
   return { reason: 'RunNotReady', message, ...details };
 }
 

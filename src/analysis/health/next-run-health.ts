@@ -89,10 +89,22 @@ function withRemark(health: Health, doubts: readonly StartProblem[]): Health {
   return { ...health, message: `${health.message}; ${startProblemText(doubts)}` };
 }
 
+/** A schedule that has never succeeded is misconfigured once a tick sees a likely doubt appear. */
+function beforeFirstSuccess(health: Health, doubts: readonly StartProblem[], facts: NextRunFacts): Health {
+  const hasAppeared = ({ isLikely, what }: StartProblem): boolean =>
+    Boolean(isLikely && facts.doubts?.some(({ id, isNew }) => isNew && id === hash32(what)));
+  if (!doubts.some(hasAppeared)) return withRemark(health, doubts);
+  return {
+    ...health,
+    ...withProblem(health, { reason: 'Misconfigured', message: startProblemText(doubts) }),
+  };
+}
+
 function withDoubts(health: Health, facts: NextRunFacts): Health {
-  const { lastSuccess } = health;
   const doubts = facts.problems.filter(({ effect }) => effect === 'doubt');
-  if (lastSuccess === undefined || isUnhealthyReason(health)) return withRemark(health, doubts);
+  if (isUnhealthyReason(health)) return withRemark(health, doubts);
+  const { lastSuccess } = health;
+  if (lastSuccess === undefined) return beforeFirstSuccess(health, doubts, facts);
   const open = doubts.filter((one) => ageOf(one, lastSuccess, facts) !== 'settled');
   const likely = open.filter(({ isLikely }) => isLikely);
   const message = startProblemText(open);

@@ -1,4 +1,5 @@
 import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
+import type { Session } from '#app/load/session.ts';
 import { resolveBackupClass } from '#backups/backup-class.ts';
 import { withObservations } from '#backups/observed-losses.ts';
 import { annotatedParameters, type Parameters } from '#backups/parameters.ts';
@@ -14,6 +15,7 @@ import type { Referents } from '#core/model/referents.ts';
 import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { readServiceName } from './plan-server.ts';
 
 const LATEST = 5;
 
@@ -45,13 +47,14 @@ function whyRetentionIsPaused(plan: KubeObject, settings: Settings, hasDriver: b
  * Says what a Plan backs up, where to, what it keeps, and which Backups it has.
  * @param hasDriver false if the ticks are known to run without the Job driver
  */
-export function explainPlan(
+export async function explainPlan(
+  session: Pick<Session, 'store'>,
   plan: KubeObject,
   referents: Referents,
   settings: Settings,
   hasDriver: boolean,
   templates: RenderTemplate | undefined,
-): PlanExplanation<RestorePoint> {
+): Promise<PlanExplanation<RestorePoint>> {
   const { name, namespace = '' } = plan.metadata;
   const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
   const className = textMember(plan.spec, 'backupClassName') ?? '';
@@ -63,8 +66,16 @@ export function explainPlan(
   const backups = (index?.byPlan.get(name) ?? []).map(restorePointOf).sort(compareRestorePoints);
   const retention = planSettingText(plan, settings, 'retention') ?? 'keep-all';
   const own = annotatedParameters(plan);
+  const key = { group: application.apiGroup, kind: application.kind, namespace, name: application.name };
+  const request = isJobDriver && {
+    application: key,
+    strategyName: strategyRef.name,
+    parameters: { ...own, ...parameters },
+  };
+  const service = request && (await readServiceName(session, request));
   return {
     application,
+    ...(service && { service }),
     parameters: Object.fromEntries(
       Object.entries(own).map(([key, text]) => [key, maskText(text, newMask())]),
     ),

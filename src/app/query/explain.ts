@@ -180,7 +180,7 @@ async function readPlan(
     tick.settings.writers['job-driver'] === 'manage' || !(hasConfig || installation.state === 'found');
   const referents = referentsOf(new Map([...tick.observed, ...listed]));
   const templates = await loadTemplatesFor([{ kind, schedule }], ports.drivers);
-  return explainPlan(schedule.object, referents, tick.settings, hasDriver, templates?.render);
+  return explainPlan({ store }, schedule.object, referents, tick.settings, hasDriver, templates?.render);
 }
 
 async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {

@@ -85,6 +85,9 @@ export function backupFacts(plan: PlanExplanation): readonly Fact[] {
   return [
     { label: 'application', text: `${application.kind} ${application.name}` },
     ...Object.entries(parameters).map(([name, value]) => ({ label: '', text: `${name}: ${value}` })),
+    ...(plan.service
+      ? [{ label: 'server', text: `Service ${plan.service}, unless a Secret has the host` }]
+      : []),
     { label: 'class', text: strategy ? `${className}, with ${strategy.kind} ${strategy.name}` : className },
     { label: 'destination', text: destination ?? unknown },
     ...(encryptionSecret ? [{ label: 'encrypted', text: `with the Secret ${encryptionSecret}` }] : []),

@@ -70,6 +70,26 @@ describe('a Plan that has succeeded', () => {
     expect((await cluster.status(later(1)))['pa']).toContain('StatefulSet pa has 0 replicas');
   });
 
+  test('names its Service in explain, also after a rename', async () => {
+    const renamed = { ...service, metadata: { ...service.metadata, name: 'postgres' } };
+    const { stdout } = await (await clusterWith([...objects, renamed], { config })).run(
+      'explain plan/pa -n lab',
+      NOW,
+    );
+    expect(stdout).toMatch(/server +Service postgres,/);
+  });
+
+  test('without that success, is misconfigured once a tick sees its Service go, but not from the start', async () => {
+    const fresh = objects
+      .filter(({ kind }) => !/^(BackupJob|Backup)$/.test(kind))
+      .map((one) => (one.kind === 'Plan' ? { ...one, status: { lastScheduleTime: NOW } } : one));
+    expect((await (await clusterWith(fresh, { config })).tick(NOW)).health).toEqual({ pa: 'unknown' });
+    const cluster = await clusterWith([...fresh, service], { config });
+    expect((await cluster.tick(NOW)).health).toEqual({ pa: 'unknown' });
+    cluster.server.remove(keyOf(service));
+    expect((await cluster.tick(later(1))).health).toEqual({ pa: 'invalid' });
+  });
+
   test.each([
     ['2026-12-29T17:40:00Z', /^Misconfigured: NetworkPolicy closed blocks/],
     ['2026-12-29T17:31:00Z', /^Succeeded/],

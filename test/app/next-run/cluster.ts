@@ -8,9 +8,9 @@ import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-const CLUSTER_SCOPED = /Class$|^Namespace$/;
+const CLUSTER_SCOPED = /Class$|^Namespace$|^Node$/;
 const BUILT_IN = [
-  ...['Namespace', 'Secret', 'Service', 'ServiceAccount', 'ResourceQuota', 'LimitRange', 'Pod'].map(
+  ...['Namespace', 'Node', 'Secret', 'Service', 'ServiceAccount', 'ResourceQuota', 'LimitRange', 'Pod'].map(
     (kind) => `v1 ${kind}`,
   ),
   'apps/v1 StatefulSet',

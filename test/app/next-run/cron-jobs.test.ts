@@ -37,6 +37,18 @@ test.each(STOPPING_CHANGES)(
   },
 );
 
+test.each([
+  ['a node without the label', {}, {}, "Misconfigured: no node matches its pod's nodeSelector disk=ssd"],
+  ['a K3s node without the label', {}, { providerID: 'k3s://a' }, 'Misconfigured'],
+  ['a node with the label', { disk: 'ssd' }, {}, HEALTHY],
+  ["a cloud provider's node without the label", {}, { providerID: 'aws:///eu-west-1a/i-1' }, HEALTHY],
+])('a CronJob with a nodeSelector and %s has the expected health', async (_, labels, spec, expected) => {
+  const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'a', labels }, spec };
+  const cluster = await clusterWith([working('a', { pod: { nodeSelector: { disk: 'ssd' } } }), node]);
+  expect((await cluster.status(NOW))['a']).toContain(expected);
+  expect((await cluster.tick(NOW)).health).toEqual({ a: expected === HEALTHY ? 'healthy' : 'invalid' });
+});
+
 test('CronJobs that only look broken stay healthy', async () => {
   const cluster = await clusterWith(LOOK_ALIKES.flatMap(([name, situation]) => changed(name, situation)));
   expect(await cluster.status(NOW)).toEqual(Object.fromEntries(LOOK_ALIKES.map(([name]) => [name, HEALTHY])));
