@@ -389,7 +389,10 @@ function uninstalling(): void {
     await install('handover: [cronJob]', { orchard: true });
     const reports = await listAll(server, CRON_JOB, 'orchard');
     const report = reports.find(({ metadata }) => metadata?.name === 'report') as { status?: JsonObject };
-    // The times follow the last slot and not the clock, because its Job never starts and is stuck after an hour.
+    // No Job controller runs, and a Job without a status would soon be stuck.
+    for (const name of namesOf(await listAll(server, JOB, 'orchard')))
+      await patchStatus(server, { type: JOB, namespace: 'orchard', name }, { active: 1, ready: 1 });
+    // The times follow the last slot and not the clock, because its Job never ends.
     const lastSlot = Date.parse(String(report.status?.['lastScheduleTime']));
     const after = (minutes: number) => explain('--now', new Date(lastSlot + minutes * 60_000).toISOString());
     expect(await after(2)).not.toContain('Nothing is scheduling it');

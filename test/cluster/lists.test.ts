@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Listing } from '#core/model/observed.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
 import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
 import { openClusterStore } from '#store/cluster/open-cluster-store.ts';
@@ -244,13 +245,17 @@ describeOnServer(
         expect((await sent.next()).filter(isWrite)).toEqual([]);
       });
 
-      test('lists each configured namespace separately', async () => {
+      const SERVED = [CRON_JOB.plural, POLICY.plural];
+
+      test('lists each configured namespace separately, and a kind that is not served only once', async () => {
         const { code, stderr } = await tick(NOW, '--config', await configFor(OURS));
         expect([code, unreadableIn(stderr)]).toEqual([0, []]);
         const lists = (await sent.next()).filter(({ verb }) => verb === 'list').map(placeOf);
-        expect(lists.sort()).toEqual(
-          OURS.flatMap((namespace) => [...FIRST, DEFRAG.plural].map((one) => `${namespace}/${one}`)).sort(),
+        const served = OURS.flatMap((namespace) =>
+          [...SERVED, DEFRAG.plural].map((one) => `${namespace}/${one}`),
         );
+        const absent = FIRST.filter((one) => !SERVED.includes(one)).map((one) => `${OURS[0]}/${one}`);
+        expect(lists.sort()).toEqual([...served, ...absent].sort());
         expect(await runs()).toEqual(OURS.map((namespace) => `${namespace}/nightly-${SLOT}`));
       });
 
@@ -268,7 +273,7 @@ describeOnServer(
         const { code, stdout, stderr } = await tick(daysAfter(NOW, 2), '--config', config);
         expect(code).toBe(3);
         expect(stdout).toContain('Some input could not be read, so this report is incomplete.');
-        expect(unreadableIn(stderr)).toEqual([`${FIRST.join(', ')} of namespace gamma`]);
+        expect(unreadableIn(stderr)).toEqual([`${SERVED.join(', ')} of namespace gamma`]);
         const run = `alpha/nightly-${daysAfter(SLOT, 2)}`;
         expect(await runs()).toEqual([...before, run].sort());
       });

@@ -91,8 +91,14 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     totals,
     days,
     unresolved: unresolved.map(
-      ({ object, edit: _edit, looksHarmless: _harmless, isValidated: _validated, ...one }) =>
-        omitUndefined({ ...one, object: object && toKeyDocument(object) }),
+      ({
+        object,
+        edit: _edit,
+        looksHarmless: _harmless,
+        isValidated: _validated,
+        isOnlyListed: _listed,
+        ...one
+      }) => omitUndefined({ ...one, object: object && toKeyDocument(object) }),
     ),
     now: formatInstant(now),
     until: formatInstant(comparison.until),

@@ -74,7 +74,7 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
   'likely-mistake': (diff) => problemMatches(diff, isLikelyMistake),
   'never-fires': ({ schedules }) => schedules.filter(({ neverFires }) => neverFires),
   stops: ({ schedules }) => schedules.filter(stopsFiring),
-  unresolved: (diff) => unresolvedMatches(diff, () => true),
+  unresolved: (diff) => unresolvedMatches(diff, ({ isOnlyListed }) => !isOnlyListed),
   'unresolved-schedule': (diff) => unresolvedMatches(diff, ({ touchesSchedule }) => touchesSchedule),
   'loses-data': ({ deletions = [] }) => deletions.filter(({ isDeclared }) => isDeclared),
   'deletes-data': ({ deletions = [] }) => deletions.filter(({ effect }) => effect === 'deletes-data'),
@@ -105,8 +105,8 @@ const LENIENT: readonly GuardName[] = [
 ];
 
 /**
- * Leaves out new unresolved objects, harmless edits of inputs from outside, new files that are reported as unlisted, retained volumes, the old names of
- * renamed schedules, and the impossible dates of manual CronJobs.
+ * Leaves out new unresolved objects, harmless edits of inputs from outside, new files that are reported as unlisted,
+ * retained volumes, the old names of renamed schedules, and the impossible dates of manual CronJobs.
  */
 function withoutHarmless(diff: Diff): Diff {
   const added = new Set(diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])));

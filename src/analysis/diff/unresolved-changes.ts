@@ -33,6 +33,8 @@ export interface UnresolvedChange extends Unresolved {
   readonly looksHarmless?: boolean;
   /** Its schedules were rendered only to be validated. */
   readonly isValidated?: boolean;
+  /** It was validated, and no build depends on it. It is listed to show its lines, and matches no guard. */
+  readonly isOnlyListed?: boolean;
   /** Set for a schedule that is not forecast, because of its kind or because nothing deploys it. */
   readonly edit?: ManifestEdit;
 }

@@ -57,7 +57,7 @@ export function withTrials(
     const index = result.findIndex((one) => changes.includes(one) && !one.edit && isRelated(one, trial));
     const listed = result[index];
     if (listed === undefined) {
-      if (isNew) result.push(change);
+      if (isNew) result.push({ ...change, isOnlyListed: trial.after.length > 0 });
       continue;
     }
     const source = listed.file === change.file ? '' : `${trial.path}: `;

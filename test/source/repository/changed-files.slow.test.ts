@@ -9,8 +9,8 @@ function sides(base: Files, edits: Files): Promise<string> {
   return temporaryFolder({ ...inDirectory('old', base), ...inDirectory('new', { ...base, ...edits }) });
 }
 
-async function check(base: Files, edits: Files) {
-  const flags = ['--repo', 'new', '--base', 'old', '--fail-on', 'recommended', '-o', 'markdown', ...NOW];
+async function check(base: Files, edits: Files, guards = 'recommended') {
+  const flags = ['--repo', 'new', '--base', 'old', '--fail-on', guards, '-o', 'markdown', ...NOW];
   return runMinutehand(['diff', ...flags], { cwd: await sides(base, edits) });
 }
 
@@ -32,7 +32,7 @@ const WEB = { 'web/job.yaml': cronJob('web', '0 1 * * *'), 'apps/web.yaml': argo
 describe('a template that is off by default', () => {
   it('a valid edit passes, shows its lines and is no change of a schedule', async () => {
     const edit = { 'chart/templates/purge.yaml': guarded(JOB.replace('Never', 'OnFailure')) };
-    const { code, stdout } = await check(OPTIONAL, edit);
+    const { code, stdout } = await check(OPTIONAL, edit, 'recommended,unresolved');
     expect(code).toBe(0);
     expect(stdout).toMatch(/purge.enabled=true and validated, but does not count as deployed/);
     expect(stdout).toMatch(/^\+ +restartPolicy: OnFailure$/m);
