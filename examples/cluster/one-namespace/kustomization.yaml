@@ -29,7 +29,7 @@ patches:
         name: minutehand
   - target:
       kind: ClusterRole
-      name: minutehand-(applications|applications-cozystack|coverage|cron-jobs|handover|job-driver|managed-jobs|plan|read)
+      name: minutehand-(applications|applications-cozystack|config-maps|coverage|cron-jobs|handover|job-driver|managed-jobs|plan|read)
     patch: |-
       $patch: delete
       apiVersion: rbac.authorization.k8s.io/v1
