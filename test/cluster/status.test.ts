@@ -1,6 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { HealthState } from '#analysis/health/health.ts';
 import { HEALTH_STATES, isUnhealthy } from '#analysis/health/health.ts';
+import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
 import { BACKUP, BACKUP_CLASS } from '#backups/resources.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
@@ -39,6 +40,12 @@ async function plant(namespace: HealthState) {
   const cron = CRON[namespace] ?? DAILY;
   const suspend = namespace === 'suspended';
   await createNamespace(server, namespace);
+  await create(server, PERSISTENT_VOLUME_CLAIM, {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'disk', namespace },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  });
   for (const object of [
     repository('nas'),
     snapshotPolicy('data', ['nas']),
@@ -129,7 +136,8 @@ describeOnServer('status', () => {
   test.each(HEALTH_STATES)('reports a %s schedule of each kind', async (health) => {
     const { code, stdout } = await run(now, ['status', '-n', health, '-o', 'json', '--fail-on', 'unhealthy']);
     const consecutiveFailures = health === 'failing' ? 2 : 0;
-    expect(JSON.parse(stdout).schedules).toMatchObject(KINDS.map(() => ({ health, consecutiveFailures })));
+    const expected = KINDS.map(() => ({ health, consecutiveFailures }));
+    expect(JSON.parse(stdout).schedules, stdout).toMatchObject(expected);
     expect(code).toBe(isUnhealthy(health) ? 3 : 0);
   });
 
