@@ -102,7 +102,8 @@ export async function readNextRuns(
     observed,
     ownScheduler ? withoutSecrets(reader.live.object) : reader.live.object,
   );
-  const findListed = origin === 'manifests' ? undefined : withListed(observed, NO_LIVE_READS.object);
+  // Files need not contain the objects that a schedule names.
+  const findListed = origin === 'cluster' ? withListed(observed, NO_LIVE_READS.object) : undefined;
   const thorough: NextRunInput = isCluster
     ? { ...quick, live: reader.live, findNeeded, admit: admissionProblems }
     : { ...quick, live: { ...NO_LIVE_READS, object: reader.live.object } };

@@ -1,5 +1,6 @@
 import type { SinkSettings } from '#app/config/config.ts';
 import { urlProblem } from '#app/config/parsers.ts';
+import type { Ports } from '#app/ports.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { PushRequest } from '#core/model/push.ts';
 import { alertmanagerRequest } from '#render/notify/alertmanager.ts';
@@ -15,6 +16,8 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { cut } from '#render/text/wrap.ts';
 import { ownTemplate, renderBody, templateProblem } from './templated-body.ts';
 
+export type DeliveryPorts = SinkPorts & Pick<Ports, 'renderJson'>;
+
 /** Why a notification was not delivered. The reason never includes the URL, which may be secret. */
 export interface DeliveryFailure {
   readonly reason: string;
@@ -26,7 +29,7 @@ export interface DeliveryFailure {
 export const SEND_TIMEOUT_MS = 5000;
 
 async function templatedRequest(
-  ports: SinkPorts,
+  ports: DeliveryPorts,
   template: BodyTemplate,
   notification: Notification,
   address: string,
@@ -41,7 +44,7 @@ async function templatedRequest(
 }
 
 async function requestOf(
-  ports: SinkPorts,
+  ports: DeliveryPorts,
   sink: SinkSettings,
   notification: Notification,
   url: string,
@@ -85,7 +88,7 @@ async function readUrl(
 
 /** Sends one request. Without a notification it only checks the URL and the template, so that a mistake is noticed early. */
 export async function deliver(
-  ports: SinkPorts,
+  ports: DeliveryPorts,
   sink: SinkSettings,
   notification: Notification | undefined,
   timeoutMs: PushRequest['timeoutMs'] = SEND_TIMEOUT_MS,

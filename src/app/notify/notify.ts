@@ -6,17 +6,16 @@ import type { SinkReport, TickOutcome } from '#analysis/telemetry/tick-record.ts
 import type { SinkSettings } from '#app/config/config.ts';
 import { type LeaseName, readReminder, readSelector } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
-import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { WriteFailure } from '#store/port.ts';
-import { type DeliveryFailure, deliver, SEND_TIMEOUT_MS } from './deliver.ts';
+import { type DeliveryFailure, type DeliveryPorts, deliver, SEND_TIMEOUT_MS } from './deliver.ts';
 import { MAX_ALERT_STATE_BYTES, openState, type StateFile } from './state.ts';
 
 export interface NotifyRequest {
   readonly session: Session;
-  readonly ports: SinkPorts;
+  readonly ports: DeliveryPorts;
   readonly lease: LeaseName;
   readonly shard: Shard | undefined;
   readonly outcome: TickOutcome;

@@ -5,7 +5,7 @@ import type { PushReply, PushRequest } from '#core/model/push.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-export interface SinkPorts extends Pick<Ports, 'clock' | 'readText' | 'renderJson'> {
+export interface SinkPorts extends Pick<Ports, 'clock' | 'readText'> {
   readonly env: Environment;
   /** Sends a request. Never rejects. */
   readonly push: (request: PushRequest) => Promise<PushReply>;
