@@ -81,7 +81,6 @@ describe('the manifests of a Git revision', () => {
       [['m'], true],
       [['n'], true],
       [['n/state', 'empty'], true],
-      [['empty'], false],
       [['m', 'm/values.yaml', 'm/'], false],
     ] as const) {
       const disk = await readManifests({ paths, recursive, cwd });
@@ -95,6 +94,15 @@ describe('the manifests of a Git revision', () => {
       expect(summarize(commit).objects).toEqual(summarize(disk).objects);
     }
     expect((await read(repository, ['m', 'n', 'empty'], { recursive: true })).objects).toHaveLength(6);
+  });
+
+  it('with manifests only in a subdirectory get a warning that names -R', async () => {
+    const repository = await newRepository();
+    await repository.lay({ 'm/sub/h.yaml': cronJob('h') });
+    repository.commit();
+    expect((await readAll(repository, ['m'], { recursive: false })).diagnostics).toMatchObject([
+      { code: 'EmptyFolder', severity: 'warning', fix: 'add -R to read its subdirectories' },
+    ]);
   });
 
   it('are named revision:path, relative to the repository root', async () => {

@@ -46,7 +46,7 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
       ['daily=30', 'dayly=30', 3, 'stops every tick'],
       ['Asia/Tokyo', 'UTC', 3, 'extra-run: CronJob shop/invoice'],
       ['suspend: false', 'suspend: true', 3, 'CronJob minutehand/minutehand'],
-      ['daily=30', 'daily=60', 0, 'config.plan.retention: daily=30 → daily=60'],
+      ['daily=30', 'daily=60', 0, '- retention: daily=30 + retention: daily=60'],
       [/\bmain\b/, 'next', 0, 'Not evaluated: 1 change'],
     ])('changing %s to %s makes diff exit with %i and print "%s"', async (from, to, code, text) => {
       expect(await run('diff --base base --fail-on recommended', from, to)).toEqual([
