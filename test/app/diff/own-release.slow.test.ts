@@ -41,7 +41,7 @@ describe.skipIf(!HELM)("a pull request to Minutehand's release (needs helm)", ()
   test("cronJob: manage exits with 0, although ticks may not create Jobs in the release's namespace", async () => {
     const base = readTree('argo-cd');
     const head = edited(base, 'argocd/minutehand.yaml', /^( *)config:$/m, '$&\n$1  cronJob: manage');
-    expect(await diff(base, head)).toEqual({ code: 0, text: expect.stringContaining('config.cronJob') });
+    expect(await diff(base, head)).toEqual({ code: 0, text: expect.stringContaining('+ cronJob: manage') });
   });
 
   test("removing a Plan's class exits with 3, and suggests no class of another version", async () => {

@@ -27,5 +27,5 @@ test.skipIf(!actionlint)('the Action and all workflows pass actionlint', async (
     }),
   });
   const { stderr } = await execa(actionlint ?? '', ['-verbose'], { cwd });
-  expect(stderr).toContain('Found 0 errors in 6 files');
+  expect(stderr).toContain(`Found 0 errors in ${workflows.length + 1} files`);
 });
