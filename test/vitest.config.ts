@@ -21,6 +21,7 @@ const COMMON = {
   // Sharing a worker between files avoids loading the sources again for each file.
   isolate: false,
   setupFiles: [
+    'test/support/record-cpu-time.ts',
     'test/support/reset-zod.ts',
     'test/support/seed-properties.ts',
     'test/support/skip-outside-sample.ts',

@@ -43,17 +43,20 @@ function count(modules: readonly TestModule[]): Counts {
   return counts;
 }
 
-/** Names the three slowest files that took more than a minute. */
-function reportSlowest(modules: readonly TestModule[]): void {
-  const times = modules.map((one) => [one.diagnostic().duration / 1000, one.relativeModuleId] as const);
-  for (const [seconds, name] of times.sort(([one], [other]) => other - one).slice(0, 3))
-    if (seconds > 60) console.log(`${Math.round(seconds)} s: ${name}`);
+const COSTLY_SECONDS = 10;
+
+/** Lists the files that used much CPU time, most costly first. */
+function reportCostly(modules: readonly TestModule[]): void {
+  const costs = modules.map((one) => ({ name: one.relativeModuleId, seconds: one.meta().cpuSeconds ?? 0 }));
+  const costly = costs.filter(({ seconds }) => seconds >= COSTLY_SECONDS);
+  costly.sort((one, other) => other.seconds - one.seconds);
+  for (const { name, seconds } of costly) console.log(`${Math.round(seconds)} s of CPU time: ${name}`);
 }
 
 /** Prints a final summary line for people and scripts, such as `412 passed, 0 failed`. */
 export class ClosingLine implements Reporter {
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
-    reportSlowest(modules);
+    reportCostly(modules);
     const { passed, failed, skipped } = count(modules);
     const tail = skipped > 0 ? `, ${skipped} skipped` : '';
     process.on('exit', () => {
