@@ -42,6 +42,8 @@ export interface Image {
   readonly hasPasswdEntry?: boolean;
   /** A file that replaces /etc/hosts. */
   readonly hosts?: string;
+  /** Whether the storage containers get quick-rclone.sh, for a test that is not about the storage. */
+  readonly isStorageQuick?: boolean;
   /** Kills all processes of the container. */
   readonly signal?: AbortSignal;
 }
@@ -75,12 +77,14 @@ function expand(text: string, variables: Record<string, string>): string {
 }
 
 /** Returns a PATH with only rclone and busybox, as in the rclone image. */
-async function rcloneImage(root: string): Promise<string> {
+async function rcloneImage(root: string, isQuick = false): Promise<string> {
   const bin = await mkdtemp(join(root, 'bin-'));
   await chmod(bin, 0o755);
   // The original may be in a home directory that the pod's user cannot enter.
   const rclone = await realpath(locate('rclone') ?? 'rclone');
-  await link(rclone, join(bin, 'rclone')).catch(() => copyFile(rclone, join(bin, 'rclone')));
+  const copy = join(bin, isQuick ? 'real-rclone' : 'rclone');
+  await link(rclone, copy).catch(() => copyFile(rclone, copy));
+  if (isQuick) await copyFile(join(import.meta.dirname, 'quick-rclone.sh'), join(bin, 'rclone'));
   await execa(locate('busybox') ?? 'busybox', ['--install', '-s', bin]);
   return bin;
 }
@@ -162,7 +166,7 @@ async function runContainer(
     return expand(word, variables).replaceAll('/dev/termination-log', log);
   });
   const { path = PATH, hasPasswdEntry = true }: Image = container.image.includes('rclone')
-    ? { path: await rcloneImage(root), hasPasswdEntry: false }
+    ? { path: await rcloneImage(root, image.isStorageQuick), hasPasswdEntry: false }
     : image;
   const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
   if (container.securityContext?.readOnlyRootFilesystem) readOnly.push('/');

@@ -64,10 +64,11 @@ export function describeContract<S extends Subject>(
   roles: readonly Role[] = ['the administrator', "the application's user"],
 ): void {
   describe.each(roles)(`the class ${name}, as %s`, (role) => {
-    async function backedUp<Result>(before?: (subject: S) => Promise<Result>) {
+    async function backedUp<Result>(before?: (subject: S) => Promise<Result>, isStorageQuick = true) {
       const subject = await engine.prepare(role);
       const expected = await before?.(subject);
       const site = await ChartSite.open(subject.setup, await directory());
+      site.isStorageQuick = isStorageQuick;
       succeeds(await site.take());
       const restore = async (kill?: AbortSignal) => {
         await site.use(subject.setup);
@@ -97,7 +98,7 @@ export function describeContract<S extends Subject>(
     }
 
     test('1, 3, 4: a complete Backup lists its databases, is healthy, passes its test and restores exactly', async () => {
-      const { subject, site, changed, restoresExactly } = await backedUp();
+      const { subject, site, changed, restoresExactly } = await backedUp(undefined, false);
       succeeds(await site.verify(engine.checks[0]));
       const health = await site.health();
       expect(health.state, JSON.stringify(health)).toBe('healthy');

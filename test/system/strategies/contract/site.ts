@@ -66,6 +66,8 @@ function isRetried({ spec }, { name, exitCode }): boolean {
 export class ChartSite extends StorageCluster {
   setup: Setup;
   storage: string;
+  /** The round trip of each class and the storage tests run the real rclone. */
+  isStorageQuick = true;
   /** The Job and the containers of the latest pod. */
   last;
   #signal: AbortSignal | undefined;
@@ -106,7 +108,7 @@ export class ChartSite extends StorageCluster {
       { ...spec, annotations: metadata.annotations },
       secrets,
       { ...claims, backups: this.storage },
-      { ...image, signal: this.#signal },
+      { ...image, signal: this.#signal, isStorageQuick: this.isStorageQuick },
     );
     this.last = { job, results };
     return results;
