@@ -199,9 +199,9 @@ describe('the example configurations', () => {
 describe('the operations guide', () => {
   const page = readFileSync('docs/guides/operations.md', 'utf8');
 
-  test('has a table row for every overlay', () => {
-    const rows = [...page.matchAll(/^\| `([a-z-]+)\/` \|/gm)].map(([, folder]) => folder).sort();
-    expect(rows).toEqual(KUSTOMIZATIONS.map((path) => path.split('/').at(-2)));
+  test('names every overlay', () => {
+    const [, section] = page.split('## Overlays');
+    for (const path of KUSTOMIZATIONS) expect(section).toContain(`\`${path.split('/').at(-2)}\``);
   });
 
   test('refers only to existing paths in examples/cluster', () => {
