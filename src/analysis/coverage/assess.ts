@@ -9,6 +9,7 @@ import { textMember } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { placeOf } from './absent-sources.ts';
 import { backupSettings } from './annotations.ts';
 import {
   type BackupSchedule,
@@ -25,7 +26,7 @@ import { type DataStore, fromTemplate, isScratchClaim } from './data.ts';
 import { type Assessment, assessDataStore } from './judge.ts';
 import { unknownBackupFinder } from './links.ts';
 import { type GapMeter, longestGapFinder } from './longest-gap.ts';
-import { placeOf, type ReferenceInput, type ResolvedBackups, resolveBackups } from './resolve-backups.ts';
+import { type ReferenceInput, type ResolvedBackups, resolveBackups } from './resolve-backups.ts';
 import { type BackupLink, backupLinkEvaluator, type EvaluatedSchedules } from './schedules.ts';
 import type { UnrenderedInput } from './unrendered.ts';
 

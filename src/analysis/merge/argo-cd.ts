@@ -9,6 +9,7 @@ import { builtInResource } from '#core/object/built-in-resources.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
+import { matchesGlob } from '#core/text/name-glob.ts';
 import { changedChildren, fieldOf, hasSameContent, itemsOf, type Sides } from './inventory.ts';
 import {
   type Condition,
@@ -31,19 +32,15 @@ function optionsOf(application: Manifest): readonly string[] {
 
 /** The object's own option wins over the Application's. */
 function option(wanted: string): Condition {
-  const prefix = wanted.replace(/(?<==).*/, '');
+  const [name] = wanted.split('=');
+  const isRecent = name === 'Prune' || name === 'Delete';
+  const version = isRecent ? ', which applies to its objects from Argo CD 3.4' : '';
   return (owner, object) => {
-    const own = markOf(object, SYNC_OPTIONS)
-      .split(/\s*,\s*/)
-      .find((one) => one.startsWith(prefix));
-    if (own !== undefined)
-      return own === wanted ? `${keyText(object.key)} has ${SYNC_OPTIONS}: ${own}` : undefined;
-    const version = /^(?:Prune|Delete)=/.test(wanted)
-      ? ', which applies to its objects from Argo CD 3.4'
-      : '';
-    return optionsOf(owner).includes(wanted)
-      ? `${keyText(owner.key)} has the sync option ${wanted}${version}`
-      : undefined;
+    const ownOptions = markOf(object, SYNC_OPTIONS).split(/\s*,\s*/);
+    const own = ownOptions.find((one) => one.startsWith(`${name}=`));
+    if (own === wanted) return `${keyText(object.key)} has ${SYNC_OPTIONS}: ${own}`;
+    if (own !== undefined || !optionsOf(owner).includes(wanted)) return undefined;
+    return `${keyText(owner.key)} has the sync option ${wanted}${version}`;
   };
 }
 
@@ -64,42 +61,61 @@ function automates(application: Manifest, action: string): boolean {
 function cascades(application: Manifest): boolean {
   const finalizers = itemsOf(application, 'metadata.finalizers').map(String);
   const { parent } = application;
-  return finalizers.length === 0 && parent?.key.kind === 'ApplicationSet'
-    ? fieldOf(parent, 'spec.syncPolicy.preserveResourcesOnDeletion') !== true
-    : finalizers.some((one) => one.startsWith('resources-finalizer.argocd.argoproj.io'));
+  if (finalizers.length === 0 && parent?.key.kind === 'ApplicationSet')
+    return fieldOf(parent, 'spec.syncPolicy.preserveResourcesOnDeletion') !== true;
+  return finalizers.some((one) => one.startsWith('resources-finalizer.argocd.argoproj.io'));
+}
+
+/** A rule without a group is for the core group. Any other field that it omits matches everything. */
+function isRuleFor(rule: Json, { key }: Manifest): boolean {
+  const fits = (field: keyof Manifest['key'], fallback: string): boolean => {
+    const pattern = String(memberAt(rule, field) ?? fallback);
+    return pattern === '*' || pattern === key[field];
+  };
+  return fits('group', '') && fits('kind', '*') && fits('namespace', '*') && fits('name', '*');
 }
 
 /** Paths that are given as jq expressions are not understood. */
-function ignoredPointers(application: Manifest, { key }: Manifest): readonly string[] {
-  return itemsOf(application, 'spec.ignoreDifferences').flatMap((rule) => {
-    const isTarget = (['group', 'kind', 'namespace', 'name'] as const).every((field) =>
-      ['*', key[field]].includes(String(memberAt(rule, field) ?? (field === 'group' ? '' : '*'))),
-    );
-    return isTarget ? [memberAt(rule, 'jsonPointers') ?? []].flat().map(String) : [];
-  });
+function ignoredPointers(application: Manifest, object: Manifest): readonly string[] {
+  const rules = itemsOf(application, 'spec.ignoreDifferences').filter((rule) => isRuleFor(rule, object));
+  return rules.flatMap((rule) => memberAt(rule, 'jsonPointers') ?? []).map(String);
+}
+
+/** With `ApplyOutOfSyncOnly`, a sync leaves an unchanged object alone. */
+function isLeftAlone(owner: Manifest, object: Manifest, { base }: Sides): boolean {
+  if (!optionsOf(owner).includes('ApplyOutOfSyncOnly=true')) return false;
+  const old = base.get(object);
+  return old !== undefined && hasSameContent(old, object);
 }
 
 /** Only the object's own annotation can force a replacement. */
 const forced = mark(SYNC_OPTIONS, /\bForce=true\b/);
+const replaced = option('Replace=true');
 
 const forcedReplace: Condition = (owner, object, sides) => {
-  const old = sides.base.get(object);
-  const isLeft = optionsOf(owner).includes('ApplyOutOfSyncOnly=true') && old && hasSameContent(old, object);
-  return !isLeft && forced(owner, object, sides) ? option('Replace=true')(owner, object, sides) : undefined;
+  if (isLeftAlone(owner, object, sides) || !forced(owner, object, sides)) return undefined;
+  return replaced(owner, object, sides);
 };
 
 const IGNORED = ignoredFields(ignoredPointers);
 const EXTRANEOUS = mark('argocd.argoproj.io/compare-options', /\bIgnoreExtraneous\b/);
 
-/** Some changes do not make an Application out of sync. They are applied only when another one starts a sync. */
+/** A change to a hook or an ignored field, or the removal of an ignored object, leaves an Application in sync. */
+function startsSync(owner: Manifest, changed: Manifest, sides: Sides): boolean {
+  if (HOOKS.some((isHook) => isHook(owner, changed, sides))) return false;
+  const isIgnored = sides.head.get(changed) ? IGNORED : EXTRANEOUS;
+  return !isIgnored(owner, changed, sides);
+}
+
+/** A change that starts no sync is applied only when another one does. */
 function withoutSync(condition: Condition): Condition {
   return (owner, object, sides) => {
-    const why = sides.base.get(owner) && condition(owner, object, sides);
-    const isQuiet = (one: Manifest): boolean =>
-      [...HOOKS, sides.head.get(one) ? IGNORED : EXTRANEOUS].some((quiet) => quiet(owner, one, sides));
-    return why && changedChildren(owner, sides).every(isQuiet)
-      ? `${why}, and no other change starts a sync`
-      : undefined;
+    const isNew = sides.base.get(owner) === undefined;
+    if (isNew) return undefined;
+    const why = condition(owner, object, sides);
+    if (!why) return undefined;
+    if (changedChildren(owner, sides).some((one) => startsSync(owner, one, sides))) return undefined;
+    return `${why}, and no other change starts a sync`;
   };
 }
 
@@ -107,18 +123,22 @@ const respected: Condition = (...args) =>
   option('RespectIgnoreDifferences=true')(...args) && IGNORED(...args);
 
 /** The whole sync waits for the confirmation. */
-const unconfirmed: Condition = (owner, _, sides) =>
-  (automates(owner, 'prune') ? changedChildren(owner, sides) : [])
-    .map((one) => (sides.head.get(one) ? undefined : option('Prune=confirm')(owner, one, sides)))
-    .find(Boolean);
+const unconfirmed: Condition = (owner, _, sides) => {
+  if (!automates(owner, 'prune')) return undefined;
+  const removed = changedChildren(owner, sides).filter((one) => !sides.head.get(one));
+  const reasons = removed.map((one) => option('Prune=confirm')(owner, one, sides));
+  return reasons.find(Boolean);
+};
 
-function permits(patterns: readonly Json[], wanted: Readonly<Record<string, string>>): boolean {
-  const fits = (pattern: string, text: string): boolean =>
-    /^!|[?[{]|\*./.test(pattern) ||
-    (pattern.endsWith('*') ? text.startsWith(pattern.slice(0, -1)) : pattern === text);
-  return patterns.some((one) =>
-    Object.entries(wanted).every(([field, text]) => fits(String(memberAt(one, field) ?? ''), text)),
-  );
+/** A negation, a list of alternatives or a wildcard before the end. Such a pattern is taken to allow everything. */
+const COMPLEX_PATTERN = /^!|[?[{]|\*./;
+
+function permits(entries: readonly Json[], wanted: Readonly<Record<string, string>>): boolean {
+  const allows = (entry: Json, [field, text]: readonly [string, string]): boolean => {
+    const pattern = String(memberAt(entry, field) ?? '');
+    return COMPLEX_PATTERN.test(pattern) || matchesGlob(pattern, text);
+  };
+  return entries.some((entry) => Object.entries(wanted).every((field) => allows(entry, field)));
 }
 
 function hasUnknownValue(object: Manifest): boolean {
@@ -126,17 +146,22 @@ function hasUnknownValue(object: Manifest): boolean {
   return JSON.stringify(object.value).includes(PLACEHOLDER_PREFIX);
 }
 
-/** Checks the namespaces and the cluster-scoped kinds that a project allows. Complex patterns allow everything. */
-const outsideProject: Condition = (owner, { key, lacksNamespace }, { head }) => {
+/** Checks the namespaces and the cluster-scoped kinds that a project allows. Only built-in kinds have a known scope. */
+function isInProject(project: Manifest, { key, lacksNamespace }: Manifest): boolean {
+  const { group, kind, namespace } = key;
+  const resource = builtInResource(group, kind);
+  if (resource === undefined) return true;
+  if (!resource.namespaced)
+    return permits(itemsOf(project, 'spec.clusterResourceWhitelist'), { group, kind });
+  return lacksNamespace || permits(itemsOf(project, 'spec.destinations'), { namespace });
+}
+
+const outsideProject: Condition = (owner, object, { head }) => {
   const name = String(fieldOf(owner, 'spec.project'));
   const project = head.get({ cluster: owner.cluster, key: { ...owner.key, kind: 'AppProject', name } });
   if (project === undefined || hasUnknownValue(project)) return undefined;
-  const { group, kind, namespace } = key;
-  const scope = builtInResource(group, kind);
-  const isPermitted = scope?.namespaced
-    ? lacksNamespace || permits(itemsOf(project, 'spec.destinations'), { namespace })
-    : !scope || permits(itemsOf(project, 'spec.clusterResourceWhitelist'), { group, kind });
-  return isPermitted ? undefined : `${keyText(project.key)} does not permit ${keyText(key)}`;
+  if (isInProject(project, object)) return undefined;
+  return `${keyText(project.key)} does not permit ${keyText(object.key)}`;
 };
 
 const becomesEmpty = when(
@@ -146,28 +171,24 @@ const becomesEmpty = when(
 );
 
 function refusedWipe(owner: Manifest, sides: Sides): SyncFailure | undefined {
-  const why = sides.base.childrenOf(owner).length > 0 && becomesEmpty(owner, owner, sides);
-  return why && automates(owner, 'prune')
-    ? {
-        what: `Argo CD refuses to sync, because ${why}`,
-        fix: 'remove the Application, or set allowEmpty: true',
-      }
-    : undefined;
+  if (sides.base.childrenOf(owner).length === 0 || !automates(owner, 'prune')) return undefined;
+  const why = becomesEmpty(owner, owner, sides);
+  if (!why) return undefined;
+  return {
+    what: `Argo CD refuses to sync, because ${why}`,
+    fix: 'remove the Application, or set allowEmpty: true',
+  };
 }
 
 /** A replacement would clear the volume name of a bound claim, which is immutable. */
+function cannotBeReplaced(owner: Manifest, object: Manifest, sides: Sides): boolean {
+  if (object.key.kind !== 'PersistentVolumeClaim' || !sides.base.get(object)) return false;
+  if (!replaced(owner, object, sides) || forced(owner, object, sides)) return false;
+  return !fieldOf(object, 'spec.volumeName') && !isLeftAlone(owner, object, sides);
+}
+
 function replacedClaim(owner: Manifest, sides: Sides): SyncFailure | undefined {
-  const rejected = sides.head
-    .childrenOf(owner)
-    .find(
-      (one) =>
-        one.key.kind === 'PersistentVolumeClaim' &&
-        sides.base.get(one) &&
-        option('Replace=true')(owner, one, sides) &&
-        !forced(owner, one, sides) &&
-        !fieldOf(one, 'spec.volumeName') &&
-        !(optionsOf(owner).includes('ApplyOutOfSyncOnly=true') && hasSameContent(sides.base.get(one), one)),
-    );
+  const rejected = sides.head.childrenOf(owner).find((one) => cannotBeReplaced(owner, one, sides));
   if (rejected === undefined || changedChildren(owner, sides).length === 0) return undefined;
   return {
     what: `the sync fails, because Replace=true cannot replace ${keyText(rejected.key)} once it is bound`,
@@ -176,18 +197,36 @@ function replacedClaim(owner: Manifest, sides: Sides): SyncFailure | undefined {
   };
 }
 
-/** The phase of a sync: before, with or after the ordinary objects. Argo CD maps Helm's hooks to its own. */
+/** The phases of a sync, in order. */
+const PHASE = { before: -1, main: 0, after: 1 };
+
+/** Argo CD maps Helm's hooks to its own. */
 function phaseOf(object: Manifest): number {
   const hook = markOf(object, 'argocd.argoproj.io/hook') || markOf(object, 'helm.sh/hook');
-  if (/PreSync|pre-(?:install|upgrade)/.test(hook)) return -1;
-  return /^$|\bSync\b/.test(hook) ? 0 : 1;
+  if (/PreSync|pre-(?:install|upgrade)/.test(hook)) return PHASE.before;
+  if (hook === '' || /\bSync\b/.test(hook)) return PHASE.main;
+  return PHASE.after;
+}
+
+function isSyncedBefore(first: Manifest, second: Manifest): boolean {
+  if (phaseOf(first) !== phaseOf(second)) return phaseOf(first) < phaseOf(second);
+  return waveOf(first) < waveOf(second);
 }
 
 /** A hook runs in every sync, and another Job only when it is created. */
-const waitsForJob: NonNullable<Controller['waitsForJob']> = (job, object, _, sides) =>
-  (HOOKS.some((hook) => hook(job, job, sides)) || !hasSameContent(sides.base.get(job), job)) &&
-  phaseOf(job) <= 0 &&
-  (phaseOf(job) - phaseOf(object) || waveOf(job) - waveOf(object)) < 0;
+const waitsForJob: NonNullable<Controller['waitsForJob']> = (job, object, _, sides) => {
+  const isHook = HOOKS.some((hook) => hook(job, job, sides));
+  if (!isHook && hasSameContent(sides.base.get(job), job)) return false;
+  return phaseOf(job) !== PHASE.after && isSyncedBefore(job, object);
+};
+
+/** A sync finishes the wave in which an object fails. */
+const continuesAfterRejection: Controller['continuesAfterRejection'] = (object, step, rejected, owner) => {
+  if (waveOf(object) > waveOf(rejected)) return false;
+  if (step !== 'prune') return true;
+  const options = [...optionsOf(owner), markOf(object, SYNC_OPTIONS)];
+  return !options.some((one) => one.includes('PruneLast=true'));
+};
 
 function preserve({ key }: Manifest): string {
   return `set syncPolicy.preserveResourcesOnDeletion: true on ${keyText(key)}`;
@@ -228,10 +267,7 @@ export const APPLICATION: Controller = {
   ],
   racesWithOwnSpec: true,
   forces: [forced],
-  // A sync finishes the wave in which an object fails.
-  continuesAfterRejection: (object, step, rejected, owner) =>
-    waveOf(object) <= waveOf(rejected) &&
-    !(step === 'prune' && `${optionsOf(owner)} ${markOf(object, SYNC_OPTIONS)}`.includes('PruneLast=true')),
+  continuesAfterRejection,
   forbids: outsideProject,
   failsSync: (owner, sides) => refusedWipe(owner, sides) ?? replacedClaim(owner, sides),
   waitsForJob,
@@ -245,10 +281,10 @@ export const APPLICATION: Controller = {
   protection: (owner, object, step) => {
     if (step === 'prune') return `annotate ${keyText(object.key)} with ${SYNC_OPTIONS}: Prune=false`;
     const { parent } = owner;
-    return parent?.key.kind === 'ApplicationSet' &&
-      fieldOf(parent, 'spec.template.metadata.finalizers') === undefined
-      ? preserve(parent)
-      : `remove the resources finalizer from ${keyText(owner.key)}`;
+    const isGenerated = parent?.key.kind === 'ApplicationSet';
+    if (isGenerated && fieldOf(parent, 'spec.template.metadata.finalizers') === undefined)
+      return preserve(parent);
+    return `remove the resources finalizer from ${keyText(owner.key)}`;
   },
 };
 
