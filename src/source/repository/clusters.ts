@@ -24,7 +24,7 @@ export function targetName({ path, destination }: Pick<Delivery, 'path' | 'desti
 }
 
 /** The words of a path that name a cluster or stage, such as `east` in `clusters/east/apps`. */
-function environmentOf({ path, destination }: Delivery): string {
+export function environmentOf({ path, destination }: Pick<Delivery, 'path' | 'destination'>): string {
   if (destination !== '') return '';
   return [
     ...new Set([ENVIRONMENT_DIRECTORY, ENVIRONMENT_WORD].flatMap((one) => path.match(one) ?? [])),

@@ -7,7 +7,7 @@ import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#co
 import { readObject } from '#source/objects/read-object.ts';
 import { registeredClusters } from './argo-cd/destination.ts';
 import { isOwnChart } from './builders/own-chart.ts';
-import { type Delivery, nameClusters, targetName } from './clusters.ts';
+import { type Delivery, environmentOf, nameClusters, targetName } from './clusters.ts';
 import { isFailed, type RenderedEntryPoint } from './entry-point.ts';
 import { at, mapAt, omit } from './fields.ts';
 import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
@@ -111,8 +111,32 @@ function sharesOf(root: RenderedEntryPoint): readonly TargetShare[] {
   }));
 }
 
-/** Groups the shares by entry point and destination. Entry points of one group are joined unless they collide. */
-function groupShares(context: Context): ReadonlyMap<string, readonly PlacedShare[]> {
+/** The shares that have an ID in common with another one. */
+function colliding(
+  shares: readonly PlacedShare[],
+  idsOf: (share: TargetShare) => readonly string[],
+): readonly PlacedShare[] {
+  const entries = shares.flatMap((share) => [...new Set(idsOf(share))].map((id) => ({ id, share })));
+  const repeated = [...Map.groupBy(entries, ({ id }) => id).values()].filter(({ length }) => length > 1);
+  return [...new Set(repeated.flat().map(({ share }) => share))];
+}
+
+/**
+ * Whether entry points that define the same schedule are alternatives. Applications that share a cluster in the base
+ * are not, unless something else shows it: one of their schedules would replace the other.
+ * @param joined the shares that the base has in their group
+ */
+function areAlternatives(rivals: readonly PlacedShare[], joined: readonly PlacedShare[]): boolean {
+  const wasJoined = (share: PlacedShare): boolean => joined.some(({ root }) => root.name === share.root.name);
+  if (!rivals.every((one) => isArgoCd(one) && wasJoined(one))) return true;
+  const environments = rivals.map(({ root, cluster }) =>
+    environmentOf({ path: root.name, destination: cluster }),
+  );
+  return new Set(environments).size > 1 || colliding(rivals, workloadIds).length > 0;
+}
+
+/** Groups the shares by entry point and destination. Entry points of one group are joined unless they are alternatives. */
+function groupShares(context: Context, base: Side | undefined): Side['groups'] {
   const placed = (share: TargetShare, path: string): PlacedShare => ({ ...share, path });
   const byName = (shares: readonly PlacedShare[]) =>
     Map.groupBy(shares, ({ path, cluster }) => targetName({ path, destination: cluster }));
@@ -120,11 +144,10 @@ function groupShares(context: Context): ReadonlyMap<string, readonly PlacedShare
     context.roots.flatMap(sharesOf).map((one) => placed(one, one.root.group ?? one.root.name)),
   );
   return byName(
-    [...groups.values()].flatMap((shares) => {
-      const ids = shares.flatMap(({ objects }) => [
-        ...new Set(objects.filter((one) => isSchedule(one, context)).map(idOf)),
-      ]);
-      return new Set(ids).size < ids.length ? shares.map((one) => placed(one, one.root.name)) : shares;
+    [...groups].flatMap(([name, shares]) => {
+      const rivals = colliding(shares, (one) => scheduleIds(one, context));
+      if (!areAlternatives(rivals, base?.groups.get(name) ?? [])) return shares;
+      return shares.map((one) => placed(one, one.root.name));
     }),
   );
 }
@@ -135,14 +158,20 @@ function isArgoCd({ root }: TargetShare): boolean {
   return has('argoproj.io', 'Application') && !has('kustomize.toolkit.fluxcd.io', 'Kustomization');
 }
 
-/** Two entry points that both define one of these objects are alternatives. Namespaces and settings are often repeated. */
-function exclusiveIds({ root, cluster, objects }: TargetShare, context: Context): readonly string[] {
+function scheduleIds({ objects }: TargetShare, context: Context): readonly string[] {
+  return objects.filter((one) => isSchedule(one, context)).map(idOf);
+}
+
+function workloadIds({ root, cluster }: TargetShare): readonly string[] {
   const isExclusive = (one: RenderedObject): boolean =>
     one.cluster === cluster &&
     /^(?:Application(?:Set)?|Deployment|StatefulSet|PersistentVolumeClaim)$/.test(one.key.kind);
-  return [...objects.filter((one) => isSchedule(one, context)), ...root.manifests.filter(isExclusive)].map(
-    idOf,
-  );
+  return root.manifests.filter(isExclusive).map(idOf);
+}
+
+/** Two entry points that both define one of these objects are alternatives. Namespaces and settings are often repeated. */
+function exclusiveIds(share: TargetShare, context: Context): readonly string[] {
+  return [...scheduleIds(share, context), ...workloadIds(share)];
 }
 
 /** Finds the clusters of all sides together, so that a diff compares targets with the same entry points. */
@@ -395,12 +424,13 @@ function targetsOf({ context, groups }: Side, clusters: ReadonlyMap<string, stri
     }));
 }
 
-/** Groups the rendered objects of all entry points into clusters and overlays. Returns one list per version. */
+/** Groups the rendered objects of all entry points into clusters and overlays. Returns one list per version, the base first. */
 export function groupIntoTargets(versions: readonly RenderedVersion[]): readonly (readonly Target[])[] {
-  const sides = versions.map(({ context: walkContext, roots, shown }): Side => {
+  const sides: Side[] = [];
+  for (const { context: walkContext, roots, shown } of versions) {
     const context = { ...walkContext, roots, shown, places: createSourceLocator(walkContext.checkout) };
-    return { context, groups: groupShares(context) };
-  });
+    sides.push({ context, groups: groupShares(context, sides[0]) });
+  }
   const clusters = clustersOf(sides);
   return sides.map((side) => targetsOf(side, clusters));
 }

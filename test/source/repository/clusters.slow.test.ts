@@ -111,6 +111,23 @@ it.each(['argocd', 'argocd/apps', 'apps'])('--target %s selects the whole cluste
   expect((await next(SHOP, '--target', target)).found).toEqual(['flux-system/nightly 02:00']);
 });
 
+it.each<readonly [string, string, string, Files, boolean]>([
+  ['that share a cluster', 'a', 'b', {}, true],
+  ['for two stages', 'prod', 'staging', {}, false],
+  ['with the same workload', 'a', 'b', { 'a/web.yaml': WEB, 'b/web.yaml': WEB }, false],
+])(
+  'a schedule of one name that is added to two Applications %s',
+  async (_, first, second, files, collides) => {
+    const applications = { [`argo/${first}.yaml`]: app('a', 'a'), [`argo/${second}.yaml`]: app('b', 'b') };
+    const added = {
+      'a/check.yaml': cronJob('check', '0 3 * * *'),
+      'b/check.yaml': cronJob('check', '0 4 * * *'),
+    };
+    const { broken } = await diff({ ...JOBS, ...applications, ...files }, added);
+    expect(broken.some(({ code }) => code === 'DuplicateObject')).toBe(collides);
+  },
+);
+
 it('an Application that moves to a new directory changes no schedule', async () => {
   const cwd = await temporaryFolder({
     ...Object.fromEntries(
