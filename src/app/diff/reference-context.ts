@@ -34,8 +34,16 @@ function takesOver(input: UnrenderedInput, key: ObjectKey): boolean {
   return canDeployToNamespace(input, key) && input.chartNames.includes(key.name);
 }
 
+/** An Application keeps to its destination. If that is Argo CD's namespace, it may add Applications for any other. */
+function isForOtherNamespace({ input, destination }: UnrenderedInput, key: ObjectKey): boolean {
+  if (input.reason !== 'unknown-values' && input.reason !== 'build-failed') return false;
+  if (key.kind !== 'ServiceAccount' && key.kind !== 'ConfigMap') return false;
+  return ![undefined, key.namespace, input.object?.namespace].includes(destination);
+}
+
 function creates(input: UnrenderedInput, key: ObjectKey): boolean {
   if (takesOver(input, key)) return true;
+  if (isForOtherNamespace(input, key)) return false;
   return key.kind !== CLAIM && key.kind !== 'Secret' && mayCreate(input, key);
 }
 
@@ -67,6 +75,7 @@ export function referenceContext(
     ...REFERENCE_RULES,
     mayLackValues: head.isGuess === true,
     findUnused: (user, key) => head.findUnused?.(user as RenderedObject, key),
+    isUsedByChart: (key) => unresolved.some((one) => inspectUnrendered(one).uses(key)),
     mayTakeOver: (user, key) =>
       (user.parent === undefined && isMoved(user, key)) ||
       unresolved.some((one) => takesOver(inspectUnrendered(one), key)),

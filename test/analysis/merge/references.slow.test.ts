@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { diffIn, type Files, flux, NOW, release } from '#test/source/repository/support.ts';
+import { argo, diffIn, type Files, flux, NOW, release } from '#test/source/repository/support.ts';
 import { inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -140,6 +140,12 @@ test.each([
     'did you mean export-settings?',
   ],
   [
+    'an unused ServiceAccount has a related name',
+    account('archive-writer'),
+    account('archive-writer') + runsAs('storage-writer'),
+    'did you mean archive-writer?',
+  ],
+  [
     'only its ServiceAccount is undeclared',
     ACCOUNTS,
     ACCOUNTS + runsAs('janitor'),
@@ -163,6 +169,11 @@ test.each([
     'another pod has an undeclared account too',
     ACCOUNTS + runsAs('cloud', 'sync'),
     ACCOUNTS + runsAs('cloud', 'sync') + runsAs('janitor'),
+  ],
+  [
+    'another pod runs as the ServiceAccount with a related name',
+    account('archive-writer') + runsAs('archive-writer', 'archive'),
+    account('archive-writer') + runsAs('archive-writer', 'archive') + runsAs('storage-writer'),
   ],
   [
     'the base lacks its key too',
@@ -202,6 +213,40 @@ test.each([
   ],
 ])('a schedule has no missing reference if %s', async (_, before, after) => {
   expect((await compare(plain(before), plain(after))).missing).toEqual([]);
+});
+
+const RESTARTER = account('wiki-restarter');
+
+test.each([
+  ['the change adds an unused one', '', {}, 1],
+  ['the unused one is old', RESTARTER, {}, 0],
+  ['the chart uses the added one', '', { serviceAccount: { name: 'wiki-restarter' } }, 0],
+])('an account that is named like a remote chart, when %s', async (_, before, valuesObject, count) => {
+  const destination = { server: 'https://kubernetes.default.svc', namespace: 'shop' };
+  const chart = { repoURL: 'https://charts.example.invalid', chart: 'wiki', targetRevision: '1.0.0' };
+  const applications = {
+    'argo/jobs.yaml': argo('jobs', { path: 'deploy' }, { destination }),
+    'argo/wiki.yaml': argo('wiki', { ...chart, helm: { valuesObject } }, { destination }),
+  };
+  const base = { ...applications, ...plain(before) };
+  const { missing } = await compare(base, { ...applications, ...plain(RESTARTER + runsAs('wiki-server')) });
+  expect(missing).toHaveLength(count);
+});
+
+test.each([
+  ['another namespace', 'wiki', 1],
+  ['its namespace', 'shop', 0],
+])('a misspelled account, while a chart for %s lacks its values file', async (_, namespace, count) => {
+  const server = 'https://kubernetes.default.svc';
+  const source = { path: 'wiki', helm: { valueFiles: ['absent.yaml'] } };
+  const base = {
+    'argo/jobs.yaml': argo('jobs', { path: 'deploy' }, { destination: { server, namespace: 'shop' } }),
+    'argo/wiki.yaml': argo('wiki', source, { destination: { server, namespace } }),
+    'wiki/Chart.yaml': 'apiVersion: v2\nname: wiki\nversion: 1.0.0\n',
+    ...plain(account('janitor')),
+  };
+  const { missing } = await compare(base, { ...base, ...plain(account('janitor') + runsAs('janiter')) });
+  expect(missing).toHaveLength(count);
 });
 
 test('a ServiceAccount that moves to another overlay is not missing', async () => {

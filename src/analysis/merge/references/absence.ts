@@ -1,5 +1,6 @@
 /** A name that nothing declares may be created outside of the repository. These rules find evidence that it is not. */
 
+import { isReferenceTo } from '#analysis/coverage/unrendered.ts';
 import { fieldOf, isSameObject, type Sides } from '#analysis/merge/inventory.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
@@ -21,12 +22,16 @@ export interface Absence extends Sides {
   readonly before: Declarations;
   readonly after: Declarations;
   readonly findUnused: (user: Manifest, key: ObjectKey) => UnusedDeclaration | undefined;
+  /** Whether the values of a chart that was not rendered refer to the object. */
+  readonly isUsedByChart: (key: ObjectKey) => boolean;
 }
 
 export interface Evidence {
   /** Follows "which" in a sentence about the object. */
   readonly clause: string;
   readonly fix: string;
+  /** It counts even if the name shares a word with a chart that was not rendered. */
+  readonly isStrong?: boolean;
 }
 
 type Rule = (absence: Absence) => Evidence | undefined;
@@ -89,13 +94,37 @@ const lacksAffix: Rule = ({ user, key, after }) => {
   return didYouMean(found?.key.name);
 };
 
+/** Whether the declared name has at least half of the words of the wanted one. */
+function isRelated(declared: string, wanted: string): boolean {
+  const words = wanted.split('-');
+  const shared = declared.split('-').filter((word) => words.includes(word));
+  return shared.length * 2 >= words.length;
+}
+
+function isReferredTo(key: ObjectKey, { head, isUsedByChart }: Absence): boolean {
+  const candidates = head.all.filter(({ text }) => text.includes(key.name));
+  const refers = ({ value }: Manifest): boolean => leavesOf(value['spec'] ?? null).some(isReferenceTo(key));
+  return candidates.some(refers) || isUsedByChart(key);
+}
+
+/** Programs often read a ConfigMap or a Secret that no pod names, but an account exists for pods to run as. */
+const unusedAccount: Rule = (absence) => {
+  const { user, key, base, after } = absence;
+  if (key.kind !== 'ServiceAccount' || BUILT_IN_ACCOUNTS.includes(key.name)) return undefined;
+  const found = after
+    .visible(user, key)
+    .filter((one) => isOfSameBuild(one, user) && isRelated(one.key.name, key.name))
+    .find((one) => !isReferredTo(one.key, absence));
+  if (found === undefined) return undefined;
+  const isAdded = base.get(found.source) === undefined;
+  return { clause: UNDECLARED, fix: `did you mean ${found.key.name}?`, isStrong: isAdded };
+};
+
 /** The change adds an object with a related name next to the user, and nothing uses that object. */
 const addedUnderOtherName: Rule = ({ user, key, base, after }) => {
-  const words = key.name.split('-');
   const found = after.visible(user, key).find((one) => {
     if (base.get(one.source) || !isOfSameBuild(one, user)) return false;
-    const shared = one.key.name.split('-').filter((word) => words.includes(word));
-    if (shared.length * 2 < words.length) return false;
+    if (!isRelated(one.key.name, key.name)) return false;
     return !after.users.some((other) => mentions(other, one.key.name));
   });
   return didYouMean(found?.key.name);
@@ -146,15 +175,14 @@ const SCHEDULE_RULES: readonly Rule[] = [
   misspelled,
   lacksAffix,
   inOtherNamespace,
+  unusedAccount,
   addedUnderOtherName,
   claimOutsideGit,
   onlyUndeclaredAccount,
 ];
 
 export function evidenceOfAbsence(absence: Absence, isSchedule: boolean): Evidence | undefined {
-  for (const rule of isSchedule ? SCHEDULE_RULES : WORKLOAD_RULES) {
-    const evidence = rule(absence);
-    if (evidence !== undefined) return evidence;
-  }
-  return undefined;
+  const rules = isSchedule ? SCHEDULE_RULES : WORKLOAD_RULES;
+  const found = rules.flatMap((rule) => rule(absence) ?? []);
+  return found.find(({ isStrong }) => isStrong) ?? found[0];
 }

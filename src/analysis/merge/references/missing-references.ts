@@ -22,7 +22,7 @@ import {
 } from './declarations.ts';
 import { CLAIM } from './workload-needs.ts';
 
-export interface ReferenceContext extends ReferenceRules, Pick<Absence, 'findUnused'> {
+export interface ReferenceContext extends ReferenceRules, Pick<Absence, 'findUnused' | 'isUsedByChart'> {
   /** Whether a chart or another input that was not rendered may create an object that left Git. */
   readonly mayTakeOver: (user: Manifest, key: ObjectKey) => boolean;
   /** Whether such an input, or another overlay, may create an object that was never declared here. */
@@ -141,9 +141,12 @@ function evidenceFor(gap: Gap, comparison: Comparison): Evidence | undefined {
   const { before, references } = comparison;
   if (before.find(user, key).length > 0) return evidenceOfRemoval(gap, comparison);
   if (isDoubtful(gap) || isOldGap(gap, comparison)) return undefined;
-  const absence = { ...comparison, user, key, findUnused: references.findUnused };
+  const { findUnused, isUsedByChart } = references;
+  const absence = { ...comparison, user, key, findUnused, isUsedByChart };
   const evidence = evidenceOfAbsence(absence, references.scheduleNeeds.has(user.key.kind));
-  return evidence && !references.mayCreate(user, key) ? evidence : undefined;
+  if (evidence === undefined) return undefined;
+  const mayExist = evidence.isStrong ? references.mayTakeOver : references.mayCreate;
+  return mayExist(user, key) ? undefined : evidence;
 }
 
 function judge(gap: Gap, comparison: Comparison): Problem | undefined {
