@@ -91,8 +91,10 @@ const OUTSIDE_INPUTS: readonly UnresolvedChange['reason'][] = [
   'other-repository',
 ];
 
-function isTolerated({ looksHarmless, isValidated, reason }: UnresolvedChange): boolean {
-  return looksHarmless === true && (isValidated === true || OUTSIDE_INPUTS.includes(reason));
+function isTolerated({ looksHarmless, isValidated, reason, change }: UnresolvedChange): boolean {
+  if (looksHarmless !== true) return false;
+  // A removed file leaves nothing to validate.
+  return isValidated === true || change === 'removed' || OUTSIDE_INPUTS.includes(reason);
 }
 
 /** The guards that match less in the preset than when they are named. */

@@ -158,13 +158,19 @@ export function looksHarmless(
   const sides = [before, after].filter((one) => one !== undefined);
   // The other side renders the schedule, and this one names another branch or repository.
   if (sides.some((one) => one.holdsSchedule)) return sides.every((one) => one.reason === 'other-repository');
-  if (after === undefined) return false;
+  if (after === undefined) return before?.isMoved === true;
   // The author of a new file that nothing deploys may have forgotten to list it.
   if (before === undefined) return after.use !== 'unused';
+  if (sides.every(({ use }) => use === 'unused')) return true;
   const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);
   const isShown = (leaf: JsonLeaf | undefined): boolean =>
     leaf !== undefined && !isShifted(leaf, edits) && isEvidence(leaf, marks);
   const evidence = edits.filter((edit) => edit.some(isShown));
+  // A schedule that nothing deploys protects no data, so it may select other data.
+  if (sides.every(({ hasNoDeployer }) => hasNoDeployer))
+    return evidence.every(
+      (edit) => keepsRunning(edit) || edit.some((leaf) => leaf && setsSelection(leaf, marks)),
+    );
   // A key that is new next to an old expression can narrow the data that the schedule selects.
   const narrows = (leaf: JsonLeaf | undefined): boolean =>
     leaf !== undefined &&

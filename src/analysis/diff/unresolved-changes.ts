@@ -8,6 +8,7 @@ import {
 } from '#core/model/unresolved.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyText } from '#core/object/key.ts';
+import type { Json } from '#core/object/object.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 import { looksHarmless, touchesSchedule } from './schedule-evidence.ts';
@@ -87,6 +88,21 @@ function withMovedFiles(
   return { ...before, content: Object.fromEntries(entries) };
 }
 
+/** A file with several documents is a list. If it has only one on the other side, that becomes a list too. */
+function withListsOfDocuments(
+  input: UnresolvedInput | undefined,
+  other: UnresolvedInput | undefined,
+): Json | undefined {
+  const [own, theirs] = [input?.content, other?.content];
+  if (!isObject(own) || !isObject(theirs)) return own;
+  const entries = Object.entries(own).map(([key, value]) => {
+    const documents = theirs[key];
+    const isSingle = /\.ya?ml$/.test(key) && isObject(value) && Array.isArray(documents) && documents.length > 1;
+    return [key, isSingle ? [value] : value];
+  });
+  return Object.fromEntries(entries);
+}
+
 /** Lists the empty maps and lists. They have no leaves to compare, but they can override a chart's defaults. */
 function emptiesOf(input: UnresolvedInput | undefined): string {
   return (JSON.stringify(input?.content)?.match(/"[^"]*":(?:\{\}|\[\])/g) ?? []).toSorted().join();
@@ -96,7 +112,9 @@ function relevantEdits(
   before: UnresolvedInput | undefined,
   after: UnresolvedInput | undefined,
 ): readonly LeafEdit[] {
-  const edits = contentEdits(before?.content, after?.content).filter((edit) => !isContainerChange(edit));
+  const edits = contentEdits(withListsOfDocuments(before, after), withListsOfDocuments(after, before)).filter(
+    (edit) => !isContainerChange(edit),
+  );
   if (before && after) return edits;
   // An entry on only one side is no evidence that its shared variables or the files of its failed build changed.
   if ([before, after].some((one) => one?.reason === 'build-failed' && one.holdsSchedule)) return [];

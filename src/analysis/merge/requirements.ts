@@ -144,6 +144,11 @@ function homeless(side: Inventory): readonly Manifest[] {
   );
 }
 
+/** An object in the namespace of its own operator, such as a Schedule in `velero`. The operator's installer creates that. */
+function isInOperatorNamespace({ key: { group, namespace } }: Manifest): boolean {
+  return group.startsWith(`${namespace}.`);
+}
+
 /** A new namespace is missing only in a repository that declares all the others that it uses. */
 function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly Problem[] {
   const used = new Set(base.all.map(({ key }) => (key.kind === 'Namespace' ? key.name : key.namespace)));
@@ -152,7 +157,9 @@ function missingNamespaces({ base, head, mayHide }: RequirementInput): readonly 
   );
   if (!declaresSome || head.all.every(({ key }) => used.has(key.namespace)) || homeless(base).length > 0)
     return [];
-  return homeless(head)
+  const undeclared = homeless(head);
+  if (undeclared.some(isInOperatorNamespace)) return [];
+  return undeclared
     .filter((one) => !used.has(one.key.namespace) && !mayHide('Namespace', one))
     .map((one) => {
       const what = `it cannot be created, because nothing declares the Namespace ${one.key.namespace}`;

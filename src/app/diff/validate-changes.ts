@@ -3,8 +3,9 @@ import { readPolicies } from '#app/load/read-policies.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { buildCheckContext, checkObject, checkUpdate } from '#app/validate/check-object.ts';
+import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
 import type { Driver } from '#core/kind/driver.ts';
-import { typesOf } from '#core/kind/types-of.ts';
+import { knownTypes, typesOf } from '#core/kind/types-of.ts';
 import {
   type Diagnostic,
   type DiagnosticCode,
@@ -199,9 +200,12 @@ export async function trialProblems(
   tick: Tick,
   request: DiffRequest,
 ): Promise<readonly Diagnostic[]> {
+  const types = knownTypes(request.read);
   const check = async (sources: readonly SourcedObject[]): Promise<readonly Diagnostic[]> => {
     const found: Diagnostic[] = [];
     for (const source of sources.filter((one) => isInScope(one, request))) {
+      const wrongType = misspelledKindDiagnostic(source, types);
+      if (wrongType?.severity === 'error' && !lacksValue(wrongType, source)) found.push(wrongType);
       const { diagnostics } = await validateSide([source], { ...head, diagnostics: [] }, tick, request);
       found.push(...diagnostics.filter((one) => TRIAL_CODES.includes(one.code) && !lacksValue(one, source)));
     }

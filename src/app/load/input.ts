@@ -205,9 +205,11 @@ function misspelledForecasts(
     ({ object: { apiVersion, kind } }) =>
       !isKnown(types, groupOf(apiVersion), kind) && !guessIntendedType(kind, groupOf(apiVersion), own),
   );
+  // An object in the group of a forecast-only kind may also be meant as a built-in one.
+  const all = [...types, ...own];
   return {
-    diagnostics: others.flatMap((source) => misspelledKindDiagnostic(source, types) ?? []),
-    unusable: others.flatMap((source) => misnamedAsUnusable(source, types)),
+    diagnostics: others.flatMap((source) => misspelledKindDiagnostic(source, all) ?? []),
+    unusable: others.flatMap((source) => misnamedAsUnusable(source, all)),
   };
 }
 

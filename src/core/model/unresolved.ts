@@ -48,6 +48,10 @@ export interface UnresolvedInput extends Unresolved {
    * an unresolved schedule may refer to it.
    */
   readonly use?: 'unused' | 'optional' | 'referent';
+  /** No Flux or Argo CD object was found that could deploy the file, although a pipeline still might. */
+  readonly hasNoDeployer?: boolean;
+  /** The head has the same file in another place. */
+  readonly isMoved?: boolean;
   /** The file belongs to a tool that only `--renderer` runs. */
   readonly needsRenderer?: boolean;
   readonly placeOf?: (path: FieldPath) => Place | undefined;

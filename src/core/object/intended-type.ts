@@ -22,6 +22,16 @@ function isTypoOf(group: string, known: string): boolean {
   return nearestName(group, [known]) !== undefined;
 }
 
+/** A kind of the batch API under the `apiVersion` of an operator, unless the group imitates that API. */
+function misplacedBatchType(
+  kind: string,
+  group: string,
+  types: readonly ResourceType[],
+): ResourceType | undefined {
+  if (group.includes('batch')) return undefined;
+  return types.find((type) => type.group === 'batch' && type.kind === kind);
+}
+
 /** The known type that the kind and group were probably meant to be. */
 export function guessIntendedType(
   kind: string,
@@ -30,6 +40,6 @@ export function guessIntendedType(
 ): ResourceType | undefined {
   // The core group has many unrelated kinds with similar names.
   const inGroup = group === '' ? [] : types.filter((type) => type.group === group);
-  if (inGroup.length > 0) return closestKind(kind, inGroup);
+  if (inGroup.length > 0) return closestKind(kind, inGroup) ?? misplacedBatchType(kind, group, types);
   return types.find((type) => isFormOf(kind, type) && isTypoOf(group, type.group));
 }

@@ -39,7 +39,7 @@ import {
   totalsLines,
   unchangedHeadline,
 } from './totals-lines.ts';
-import { isRoutine, unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
+import { isRoutine, showsSchedule, unresolvedHeadline, unresolvedLines } from './unresolved-lines.ts';
 
 export interface CommentOptions extends FitOptions {
   /** Distinguishes multiple comments on one pull request. */
@@ -124,7 +124,7 @@ function headline(comparison: Diff, tripped: readonly Tripped[]): string {
   ];
   if (parts.length === 0 && referents.length > 0)
     parts.push(`${plural(referents.length, 'related object')} changed`);
-  const isQuiet = comparison.unresolved.every(({ touchesSchedule }) => !touchesSchedule);
+  const isQuiet = !comparison.unresolved.some(showsSchedule);
   if (parts.length === 0 && isQuiet) parts.push('No schedule change found');
   const changes = parts.length > 0 ? [`${parts.join(', ')}.`] : [];
   const deletesData = comparison.deletions?.some(({ effect }) => effect !== 'resets-schedule');

@@ -4,6 +4,7 @@ import {
   unresolvedSentence,
   valueChangeText,
 } from '#analysis/diff/unresolved-changes.ts';
+import { looksLikeCron } from '#core/model/unresolved.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 
@@ -17,11 +18,16 @@ export interface UnresolvedLine {
   readonly edit?: UnresolvedChange['edit'];
 }
 
+/** A new cron expression that had no effect matches no guard, but the reader must see it. */
+export function showsSchedule({ touchesSchedule, reason, values }: UnresolvedChange): boolean {
+  return touchesSchedule || (reason === 'unknown-values' && values.some(({ after }) => looksLikeCron(after)));
+}
+
 export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   if (unresolved.length === 0) return [];
   if (unresolved.every(({ change }) => change === 'unknown'))
     return [`Not evaluated: ${plural(unresolved.length, 'input')} that can affect schedules.`];
-  const touching = unresolved.filter((one) => one.touchesSchedule || (one.edit && !one.versionOnly)).length;
+  const touching = unresolved.filter((one) => showsSchedule(one) || (one.edit && !one.versionOnly)).length;
   const others = unresolved.length - touching;
   const parts = [
     ...(touching > 0
@@ -33,8 +39,9 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
 }
 
 /** Whether the change only edits versions or values that show no sign of a schedule. */
-export function isRoutine({ touchesSchedule, versionOnly, keys, edit }: UnresolvedChange): boolean {
-  return !touchesSchedule && (versionOnly || (keys.length > 0 && edit === undefined));
+export function isRoutine(one: UnresolvedChange): boolean {
+  const { versionOnly, keys, edit } = one;
+  return !showsSchedule(one) && (versionOnly || (keys.length > 0 && edit === undefined));
 }
 
 function keysText({ keys }: UnresolvedChange): string {
@@ -58,7 +65,7 @@ function lineOf(one: UnresolvedChange): UnresolvedLine {
       edit: one.edit,
     };
   }
-  if (!one.touchesSchedule && one.keys.length > 0)
+  if (!showsSchedule(one) && one.keys.length > 0)
     return {
       place,
       text: maskedText(`${unresolvedSentence({ ...one, message: keysText(one) })} (${one.reason})`),

@@ -2,6 +2,7 @@
 
 import { posix } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { keyText } from '#core/object/key.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
 import { innermostChart, isPartial, scheduleKindsIn } from './charts/chart-templates.ts';
@@ -36,7 +37,7 @@ function isUsed(file: string, { roots }: Side): boolean {
   return roots.some(({ used }) => used.has(file));
 }
 
-function resourcesOf(kustomization: string, checkout: Checkout): readonly string[] {
+export function resourcesOf(kustomization: string, checkout: Checkout): readonly string[] {
   const value = parseIfYaml(checkout.text(kustomization));
   return ['resources', 'bases']
     .flatMap((field) => textsAt(value, field))
@@ -124,7 +125,24 @@ function skippedInDirectory(file: string, side: Side): Omission | undefined {
   };
 }
 
-function isMoved(file: string, before: Checkout, checkout: Checkout): boolean {
+/** The file is in a new directory, and the same change points an Application at a path that does not exist. */
+function missedByApplication(file: string, base: Side, head: Side): Omission | undefined {
+  if (base.context.checkout.has(posix.dirname(file))) return undefined;
+  const missingIn = ({ roots }: Side) =>
+    roots
+      .flatMap(({ unresolvedRenders }) => unresolvedRenders)
+      .filter(({ reason }) => reason === 'missing-path');
+  const known = new Set(missingIn(base).map(({ id }) => id));
+  const { owner, message } = missingIn(head).find(({ id }) => !known.has(id)) ?? {};
+  if (owner === undefined) return undefined;
+  return {
+    cause: `${keyText(owner.key)} names another path: ${message}`,
+    fix: 'correct the path, or move the directory there',
+  };
+}
+
+/** Whether `before` has the same file in a place where `checkout` does not. */
+export function isMoved(file: string, before: Checkout, checkout: Checkout): boolean {
   const content = (text: string): string => JSON.stringify(parseIfYaml(text));
   return before.files
     .filter(
@@ -154,10 +172,11 @@ export function withoutForgotten(
  * @param withSchedules the unused kustomizations that render a schedule by themselves
  */
 export function findUnlistedFiles(
-  { context: { checkout: before } }: RenderedVersion,
+  base: RenderedVersion,
   head: RenderedVersion,
   withSchedules: ReadonlySet<string>,
 ): readonly Diagnostic[] {
+  const before = base.context.checkout;
   const { context, shown } = head;
   const { checkout, workspace } = context;
   const isData = (kind: string): boolean =>
@@ -171,7 +190,11 @@ export function findUnlistedFiles(
     if (misplaced !== undefined || isUsed(file, head)) return misplaced;
     const omitted = omittedFile(file, head);
     if (omitted !== undefined || !hasSchedule) return omitted;
-    return omittedDirectory(file, before, head) ?? skippedInDirectory(file, head);
+    return (
+      omittedDirectory(file, before, head) ??
+      skippedInDirectory(file, head) ??
+      missedByApplication(file, base, head)
+    );
   };
   return added.flatMap((file): Diagnostic | [] => {
     const text = checkout.text(file);

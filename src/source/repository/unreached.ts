@@ -11,6 +11,7 @@ import type { RenderedEntryPoint } from './entry-point.ts';
 import { manifestFiles, mayDeployUnrenderedFiles, rendersOrDeploysFile } from './entry-points.ts';
 import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
 import { mentionsFluxKustomization, withoutComments } from './text-search.ts';
+import { isMoved } from './unlisted.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import type { WalkContext } from './walk.ts';
 
@@ -125,11 +126,16 @@ export function findUnrenderedFiles(
     const chart = chartOf(file, checkout);
     return chart === undefined || used.has(joinPaths(chart, 'Chart.yaml')) ? file : chart;
   });
+  const hasNoDeployer = !isScoped && !mayBeDeployed;
+  const head = workspace.sides.at(-1) ?? checkout;
+  const movesAway = (path: string): boolean => !head.has(path) && isMoved(path, head, checkout);
   return [...new Set(units)].map((path) => ({
     id: path,
     isUnlisted: used.has(findKustomizationFile(posix.dirname(path), checkout) ?? ''),
     ...(!isScoped && isCommentedOut(path, used, context) && { use: 'unused' }),
     ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
+    hasNoDeployer,
+    ...(hasNoDeployer && movesAway(path) && { isMoved: true }),
     reason: 'not-rendered',
     message: `${path} may hold a schedule, but nothing was found that deploys it; ${adviceFor(path, checkout)}`,
     file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),

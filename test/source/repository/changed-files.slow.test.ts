@@ -190,6 +190,119 @@ describe('a new schedule that nothing deploys', () => {
   });
 });
 
+describe('a new schedule in a directory that no Application names', () => {
+  it('names the Application of the same change whose path does not exist', async () => {
+    const edits = { 'purge/job.yaml': JOB, 'apps/purge.yaml': argo('purge', { path: 'jobs/purge' }) };
+    const { code, stdout } = await check(WEB, edits);
+    expect([code, stdout]).toEqual([3, expect.stringMatching(/UnlistedFile.*jobs\/purge does not exist/)]);
+  });
+
+  it('a syntax error is reported with its line, unless the file is a template', async () => {
+    const broken = JOB.replace('spec:\n', 'spec:\n\tsuspend: true\n');
+    const line = broken.split('\n').indexOf('\tsuspend: true') + 1;
+    const { code, stdout } = await check(WEB, { 'jobs/a.yaml': broken }, 'invalid');
+    expect([code, stdout]).toEqual([3, expect.stringMatching(`a.yaml:${line}.*not valid YAML`)]);
+    const template = `{% if purge %}\n${JOB}{% endif %}\n`;
+    expect(await check(WEB, { 'jobs/a.yaml': template }, 'invalid')).toMatchObject({ code: 0 });
+  });
+});
+
+describe('a Velero Schedule that nothing deploys, next to an Application for another repository', () => {
+  const backup = (namespace: string, more = '') =>
+    `apiVersion: velero.io/v1\nkind: Schedule\nmetadata: {name: a, namespace: velero}\nspec:\n  schedule: 0 3 * * *\n${more}  template: {includedNamespaces: [${namespace}]}\n`;
+  const others = {
+    ...WEB,
+    'apps/b.yaml': argo('b', { repoURL: 'https://git.example.invalid/b.git', path: 'b' }),
+  };
+  const base = { ...others, 'backups/a.yaml': backup('shop') };
+
+  it.each([
+    ['another namespace', 'recommended', backup('blog'), 0],
+    ['another namespace', 'unresolved-schedule', backup('blog'), 3],
+    ['a pause', 'recommended', backup('shop', '  paused: true\n'), 3],
+  ])('%s is judged by %s', async (_, guard, text, code) => {
+    expect(await check(base, { 'backups/a.yaml': text }, guard)).toMatchObject({ code });
+  });
+
+  it.each([
+    ['velero', 0],
+    ['backups', 3],
+  ])('deploying one in the undeclared namespace %s exits with %i', async (namespace, code) => {
+    const declared = { ...WEB, 'web/job.yaml': 'apiVersion: v1\nkind: Namespace\nmetadata: {name: web}\n' };
+    const text = backup('web').replace('namespace: velero', `namespace: ${namespace}`);
+    expect(await check(declared, { 'web/a.yaml': text }, 'invalid')).toMatchObject({ code });
+  });
+
+  it('a move to a directory that is deployed passes', async () => {
+    const head = { ...others, 'web/a.yaml': backup('shop') };
+    const cwd = await temporaryFolder({ ...inDirectory('old', base), ...inDirectory('new', head) });
+    const flags = ['--repo', 'new', '--base', 'old', '--fail-on', 'recommended', ...NOW];
+    expect(await runMinutehand(['diff', ...flags], { cwd })).toMatchObject({ code: 0 });
+  });
+});
+
+describe('a kustomization that another file broke before the change', () => {
+  const base = {
+    'clusters/a/sync.yaml': flux('apps'),
+    'apps/kustomization.yaml': 'resources: [job.yaml, missing.yaml]',
+    'apps/job.yaml': JOB,
+  };
+
+  it.each([
+    ['a new time', cronJob('purge', '0 5 * * *'), 0, 'validated'],
+    ['a second CronJob', `${JOB}---\n${cronJob('mail', '0 5 * * *')}`, 0, 'validated'],
+    ['an invalid CronJob', INVALID, 3, 'restartPolicy'],
+    ['a suspension', JOB.replace('spec:\n', 'spec:\n  suspend: true\n'), 3, 'unresolved-schedule'],
+  ])('%s is judged by itself', async (_, text, expected, word) => {
+    const { code, stdout } = await check(base, { 'apps/job.yaml': text });
+    expect([code, stdout]).toEqual([expected, expect.stringContaining(word)]);
+  });
+});
+
+describe('a CronJob with the apiVersion of an operator', () => {
+  const wrong = JOB.replace('batch/v1', 'argoproj.io/v1alpha1');
+
+  it.each([
+    ['deployed', wrong],
+    ['off', guarded(wrong)],
+  ])('fails if it is %s', async (_, template) => {
+    const { code, stdout } = await check(OPTIONAL, { 'chart/templates/a.yaml': template });
+    expect([code, stdout]).toEqual([3, expect.stringContaining('use apiVersion: batch/v1')]);
+  });
+});
+
+describe('the values of a chart with a map of jobs', () => {
+  const job = cronJob('{{ $name }}', 'CRON').replace(/["']?CRON["']?/, '{{ $job.schedule }}');
+  const jobs = `{{- range $name, $job := .Values.jobs }}\n{{- if and $job.schedule (eq (print $.Values.site) (print $.Values.primary)) }}\n---\n${job}{{- end }}\n{{- end }}\n`;
+  const base = chart({ 'values.yaml': 'site: a\nprimary: a\njobs: {}\n', 'templates/jobs.yaml': jobs });
+  const service = (values: string) => ({
+    'services/shop/values.yaml': values,
+    'services/shop/prod.yaml': 'site: b\n',
+  });
+
+  it.each([
+    ['an expression that needs quotes', 'jobs: {purge: {schedule: "*/5 * * * *"}}', 3, 'YAML parse error'],
+    ['an invalid name', 'jobs: {purge_all: {schedule: "0 4 * * *"}}', 3, 'InvalidMetadata'],
+    [
+      'an extra level',
+      'jobs: {crons: {purge: {schedule: "0 4 * * *"}}}',
+      3,
+      'move it to jobs.purge.schedule',
+    ],
+    ['a valid job', 'jobs: {purge: {schedule: "0 4 * * *"}}', 0, 'touches a schedule'],
+  ])('%s is judged, although no environment renders it', async (_, values, expected, word) => {
+    const { code, stdout } = await check(base, service(values));
+    expect([code, stdout]).toEqual([expected, expect.stringContaining(word)]);
+  });
+
+  it('values-base.yaml is an environment if it states its name as the others do', async () => {
+    const values = (hour: number) => `name: base\njobs: {purge: {schedule: "0 ${hour} * * *"}}\n`;
+    const sites = { ...base, 'chart/values-base.yaml': values(4), 'chart/values-prod.yaml': 'name: prod\n' };
+    const { stdout } = await check(sites, { 'chart/values-base.yaml': values(5) });
+    expect(stdout).toMatch(/Target: .*base/);
+  });
+});
+
 describe('a change that repairs the build', () => {
   const BROKEN = { 'kustomization.yaml': 'resources: [job.yaml]' };
 

@@ -122,6 +122,22 @@ export function namesEnvironment(file: string): boolean {
   return file.search(ENVIRONMENT_WORD) >= 0;
 }
 
+/**
+ * Whether a file with a shared name is an environment, such as a site called "base". It then states its name under the
+ * same key as another environment does.
+ */
+function statesOwnName(file: string, files: readonly string[], { workspace }: Context): boolean {
+  const keysWithName = (one: string): readonly string[] => {
+    const name = posix.basename(one).replace(/^values[-._]|(?:[-._]values)?\.ya?ml$/g, '');
+    return workspace.sides
+      .flatMap(({ text }) => [...withoutComments(text(one)).matchAll(/^(\w+): *["']?([\w-]+)["']?\s*$/gm)])
+      .flatMap(([, key = '', value]) => (value === name ? key : []));
+  };
+  const keys = keysWithName(file);
+  if (keys.length === 0) return false;
+  return files.some((other) => other !== file && keysWithName(other).some((key) => keys.includes(key)));
+}
+
 /** The values files of each environment of a chart: first those that it shares with others, and then its own. */
 export function environmentsOf(chart: string, context: Context): readonly (readonly string[])[] {
   // Secrets and other overrides are only applied on top of an environment.
@@ -135,9 +151,12 @@ export function environmentsOf(chart: string, context: Context): readonly (reado
   const files = valuesFilesOf(chart, context).filter(
     (file) => !isOverride(file) && !context.isExcluded(file),
   );
-  const scopeOf = (file: string): string => file.replace(SHARED, '') || '.';
+  const sharedFiles = new Set(
+    files.filter((file) => SHARED.test(file) && !statesOwnName(file, files, context)),
+  );
+  const scopeOf = (file: string): string => (sharedFiles.has(file) ? file.replace(SHARED, '') || '.' : file);
   const isBelow = (shared: string, file: string): boolean =>
-    SHARED.test(shared) && scopeOf(shared) !== scopeOf(file) && isWithin(scopeOf(shared), file);
+    sharedFiles.has(shared) && scopeOf(shared) !== scopeOf(file) && isWithin(scopeOf(shared), file);
   return files
     .filter((file) => !files.some((other) => isBelow(file, other)))
     .map((file) => [

@@ -4,6 +4,7 @@
  */
 
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { JsonLeaf } from '#core/model/unresolved.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { isKustomizationFile } from '#source/repository/builders/kustomization-file.ts';
@@ -22,7 +23,13 @@ import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import type { RenderedVersion } from '#source/repository/targets.ts';
 import { definedTemplates, hasScheduleField, valuePathsIn } from '#source/repository/text-search.ts';
 import { findUnlistedFiles, mayBeManifest } from '#source/repository/unlisted.ts';
-import { type ChangedValues, changedValuesIn, findUnusedValues } from './changed-values.ts';
+import type { UnresolvedRender } from '#source/repository/unresolved-render.ts';
+import {
+  type ChangedValues,
+  changedValuesIn,
+  findNestedTooDeep,
+  findUnusedValues,
+} from './changed-values.ts';
 import { tryTemplate } from './chart-trial.ts';
 import { findDuplicateKeys } from './duplicate-keys.ts';
 import { tryManifest } from './manifest-trial.ts';
@@ -71,6 +78,16 @@ function isUncalled(file: string, templates: readonly ScheduleTemplate[], head: 
   return !isCalled && !schedulesOf(head).some(({ inputs }) => inputs.has(file));
 }
 
+/** The values files in which the change edits a value that the template reads. */
+function editedValuesOf(
+  { chart, text }: ScheduleTemplate,
+  values: readonly ChangedValues[],
+): readonly string[] {
+  const read = valuePathsIn(text);
+  const isRead = ({ path }: JsonLeaf): boolean => read.some((one) => overlaps(one, path.join('.')));
+  return values.filter((one) => one.chart === chart && one.leaves.some(isRead)).map(({ file }) => file);
+}
+
 /** The templates with a schedule that the change edits, also through a named template or a value that they read. */
 function affectedTemplates(
   changed: readonly string[],
@@ -83,26 +100,27 @@ function affectedTemplates(
   });
   return [...new Set([...edited, ...values.map(({ chart }) => chart)])].flatMap((chart) => {
     const old = new Map(scheduleTemplates(chart, base.context).map(({ file, text }) => [file, text]));
-    const paths = values
-      .flatMap((one) => (one.chart === chart ? one.leaves : []))
-      .map(({ path }) => path.join('.'));
     return scheduleTemplates(chart, context).filter(
-      ({ file, text }) =>
-        old.get(file) !== text ||
-        valuePathsIn(text).some((read) => paths.some((path) => overlaps(read, path))),
+      (one) => old.get(one.file) !== one.text || editedValuesOf(one, values).length > 0,
     );
   });
 }
 
-/** Whether the change breaks a build that reads the file. That is an error already. */
-function isInFailedBuild(file: string, { roots }: RenderedVersion): boolean {
-  return roots.some(
-    ({ mayLackValues, unresolvedRenders }) =>
-      !mayLackValues &&
-      unresolvedRenders.some(
-        ({ reason, content }) => reason === 'build-failed' && at(content, file) !== undefined,
-      ),
+function failedBuilds({ roots }: RenderedVersion): readonly UnresolvedRender[] {
+  return roots
+    .flatMap(({ mayLackValues, unresolvedRenders }) => (mayLackValues ? [] : unresolvedRenders))
+    .filter(({ reason }) => reason === 'build-failed');
+}
+
+/** Whether a build that reads the file fails, and if so, whether it failed in the same way before the change. */
+function failureAround(file: string, [base, head]: Versions): 'new' | 'old' | undefined {
+  const failures = failedBuilds(head).filter(({ content }) => at(content, file) !== undefined);
+  if (failures.length === 0) return undefined;
+  const known = failedBuilds(base);
+  const isOld = failures.every(({ id, message }) =>
+    known.some((one) => one.id === id && one.message === message),
   );
+  return isOld ? 'old' : 'new';
 }
 
 /** @param isScoped the user named the entry points, so the files that they do not read are left out */
@@ -118,7 +136,8 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
 
   const needsTrial = (template: ScheduleTemplate): boolean => {
     const { file, text } = template;
-    if (!isRelevant(file) || isInFailedBuild(file, head)) return false;
+    // A build that the change breaks is an error already.
+    if (!isRelevant(file) || failureAround(file, versions) === 'new') return false;
     const [old, fresh] = [textsFrom(template, base), textsFrom(template, head)];
     if (old.length + fresh.length === 0) return true;
     // The edit may be in a second schedule that is off.
@@ -127,8 +146,13 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
   const values = changed.flatMap((file) => changedValuesIn(file, versions) ?? []);
   const affected = affectedTemplates(changed, values, versions);
   const templates = affected.filter(needsTrial);
+  const isHiddenByOldFailure = (file: string): boolean =>
+    !isKustomizationFile(file) &&
+    failureAround(file, versions) === 'old' &&
+    !schedulesOf(head).some(({ document }) => document.file === file);
   const manifests = changed
-    .filter((file) => !isUsed(file) && mayBeManifest(file) && !/(?:^|\/)\./.test(file))
+    .filter((file) => !isUsed(file) || isHiddenByOldFailure(file))
+    .filter((file) => mayBeManifest(file) && !/(?:^|\/)\./.test(file))
     .filter((file) => innermostChart(file, checkout) === undefined || !file.includes('templates/'))
     .filter(
       (file) => isKustomizationFile(file) || scheduleKindsIn(checkout.text(file), head.context).length > 0,
@@ -136,7 +160,9 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
 
   const results = await Promise.all([
     ...templates.map((one, index) =>
-      index < MAX_TRIALS ? tryTemplate(one, versions) : notChecked(one.file, TOO_MANY, versions),
+      index < MAX_TRIALS
+        ? tryTemplate(one, editedValuesOf(one, values), versions)
+        : notChecked(one.file, TOO_MANY, versions),
     ),
     ...manifests.map((file, index) => {
       if (index < MAX_TRIALS) return tryManifest(file, versions);
@@ -151,6 +177,7 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
   const problems = [
     ...findUnlistedFiles(base, head, withSchedules),
     ...values.flatMap((one) => findUnusedValues(one, versions)),
+    ...values.flatMap((one) => findNestedTooDeep(one, affected, versions)),
     ...findDuplicateKeys(schedulesOf(base), schedulesOf(head), head),
     ...trials.flatMap((one) => one.problems),
   ];

@@ -2,12 +2,16 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type JsonLeaf, leavesOf, looksLikeCron } from '#core/model/unresolved.ts';
 import { parseIfYaml } from '#source/comparable.ts';
-import { innermostChart, valueReader } from '#source/repository/charts/chart-templates.ts';
-import { ownerOfValues } from '#source/repository/charts/values-files.ts';
+import {
+  innermostChart,
+  type ScheduleTemplate,
+  valueReader,
+} from '#source/repository/charts/chart-templates.ts';
+import { ownerOfValues, templatesOf } from '#source/repository/charts/values-files.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import { at, mapAt } from '#source/repository/fields.ts';
 import { createSourceLocator } from '#source/repository/source-locator.ts';
-import { topLevelKeys, withoutComments } from '#source/repository/text-search.ts';
+import { actionsIn, namesIn, topLevelKeys, withoutComments } from '#source/repository/text-search.ts';
 import type { Versions } from './trial.ts';
 
 export interface ChangedValues {
@@ -55,4 +59,49 @@ export function findUnusedValues(
       what: `${label} has no effect, because no template of the chart reads it`,
       fix: 'move it under the key that the template of the schedule reads',
     }));
+}
+
+/** Whether the template makes a schedule of each entry of a map, and reads only fixed keys of the entries. */
+function rangesOver(map: string, { text }: ScheduleTemplate): boolean {
+  const actions = actionsIn(text).map(({ code }) => code);
+  const hasComputedKey = (code: string): boolean =>
+    /^range\b.*(?:\$\w+|\s\.)$/s.test(code) ||
+    (/\b(?:index|get|pluck|dig)\b/.test(code) && !code.includes('.Values'));
+  return (
+    actions.some((code) => code.startsWith('range') && code.endsWith(`.Values.${map}`)) &&
+    !actions.some(hasComputedKey)
+  );
+}
+
+/** The new cron expressions at `jobs.extra.NAME.schedule`, where the template reads `jobs.NAME.schedule`. */
+export function findNestedTooDeep(
+  { chart, file, leaves }: ChangedValues,
+  templates: readonly ScheduleTemplate[],
+  [base, head]: Versions,
+): readonly Diagnostic[] {
+  const { checkout } = head.context;
+  const crons = leaves.filter(({ path, value }) => path.length > 3 && looksLikeCron(value));
+  if (crons.length === 0 || /\s&\w/.test(withoutComments(checkout.text(file)))) return [];
+  const old = parseIfYaml(base.context.checkout.text(file));
+  const code = actionsIn(templatesOf(chart, checkout)).map((action) => action.code);
+  const keys = new Set(namesIn(code.join(' ')).flatMap((word) => word.split('.')));
+  return crons.flatMap(({ path, label }): Diagnostic | [] => {
+    const map = path.slice(0, -3).join('.');
+    const [extra, name, field] = path.slice(-3);
+    if (typeof extra !== 'string' || typeof name !== 'string' || at(old, ...path) !== undefined) return [];
+    if (keys.has(name) || !keys.has(String(field))) return [];
+    if (!templates.some((one) => one.chart === chart && rangesOver(map, one))) return [];
+    return {
+      code: 'UnusedValue',
+      severity: 'warning',
+      place: {
+        line: 1,
+        column: 1,
+        ...createSourceLocator(checkout).inFile(file, path),
+        file: head.shown(file),
+      },
+      what: `${label} has no effect, because the chart reads the entries directly under ${map}`,
+      fix: `move it to ${map}.${name}.${field}`,
+    };
+  });
 }

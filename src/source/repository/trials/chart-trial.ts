@@ -1,5 +1,6 @@
 /** Renders one template of a chart with the switches that guard it turned on. */
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { guessedEntry } from '#source/repository/charts/chart-entries.ts';
 import type { ScheduleTemplate } from '#source/repository/charts/chart-templates.ts';
@@ -21,7 +22,7 @@ import {
   type Versions,
 } from './trial.ts';
 
-const MAX_ENVIRONMENTS = 3;
+const MAX_ENVIRONMENTS = 4;
 
 interface ChartAttempt extends Attempt {
   readonly values: readonly string[];
@@ -46,12 +47,22 @@ async function attemptWith(
   return { ...(await attempt(render, version)), values, set };
 }
 
-/** The changed environments come first, and then the defaults. */
-function environmentsToTry(chart: string, { context }: RenderedVersion): readonly (readonly string[])[] {
+/**
+ * A changed environment comes first. Next is an edited values file without the files above it, because those can
+ * depend on values from outside the repository. The defaults follow.
+ */
+function environmentsToTry(
+  chart: string,
+  edited: readonly string[],
+  { context }: RenderedVersion,
+): readonly (readonly string[])[] {
   const { changed = [], others = [] } = Object.groupBy(environmentsOf(chart, context), (files) =>
     files.some((file) => isFileChanged(file, context.workspace)) ? 'changed' : 'others',
   );
-  return [...changed.slice(0, 1), [], ...others].slice(0, MAX_ENVIRONMENTS);
+  const affected = changed.filter((files) => files.some((file) => edited.includes(file)));
+  const [first = []] = [...affected, ...changed];
+  const upToEdit = first.slice(0, first.findIndex((file) => edited.includes(file)) + 1);
+  return distinctBy([first, upToEdit, [], ...others], (files) => files.join()).slice(0, MAX_ENVIRONMENTS);
 }
 
 /** Helm's messages for a template that is malformed, as opposed to one that lacks a value. */
@@ -59,30 +70,36 @@ const MALFORMED = /\bparse error at\b|\bYAML parse error\b/;
 
 async function failedTrial(
   template: ScheduleTemplate,
-  first: ChartAttempt,
+  reported: ChartAttempt,
   versions: Versions,
 ): Promise<Trial> {
-  const { failure, values, set } = first;
+  const { failure, values, set } = reported;
   if (failure === undefined)
     return notChecked(template.file, 'the values here render no schedule of a known kind', versions);
   const trial = notChecked(template.file, failure.message, versions);
   if (failure.reason !== 'build-failed' || !MALFORMED.test(failure.message)) return trial;
   const old = await attemptWith(template, values, versions[0]);
   if (old.failure !== undefined) return trial;
-  const what = set.length > 0 ? `with ${set.join(', ')}, ${failure.message}` : failure.message;
+  const inputs = [...values, ...set];
+  const what = inputs.length > 0 ? `with ${inputs.join(', ')}, ${failure.message}` : failure.message;
   const problem: Diagnostic = { code: 'BuildFailed', severity: 'error', place: trial.place, what };
   return { ...trial, problems: [problem] };
 }
 
-export async function tryTemplate(template: ScheduleTemplate, versions: Versions): Promise<Trial> {
+/** @param edited the values files in which the change edits a value that the template reads */
+export async function tryTemplate(
+  template: ScheduleTemplate,
+  edited: readonly string[],
+  versions: Versions,
+): Promise<Trial> {
   const [base, head] = versions;
   const { chart, file } = template;
-  const environments = environmentsToTry(chart, head);
+  const environments = environmentsToTry(chart, edited, head);
   const related = [chart, ...environmentsOf(chart, head.context).flat()].map(head.shown);
-  let first: ChartAttempt | undefined;
+  const attempts: ChartAttempt[] = [];
   for (const files of environments) {
     const fresh = await attemptWith(template, files, head);
-    first ??= fresh;
+    attempts.push(fresh);
     const after = toSourced(fresh, file, head);
     if (after.length === 0) continue;
     const old = await attemptWith(template, files, base);
@@ -97,8 +114,9 @@ export async function tryTemplate(template: ScheduleTemplate, versions: Versions
       problems: findDuplicateKeys(old.schedules, fresh.schedules, head),
     };
   }
-  return {
-    ...(await failedTrial(template, first ?? { ...NO_ATTEMPT, values: [], set: [] }, versions)),
-    related,
-  };
+  // A later attempt counts only if it has the edit, and the earlier ones rendered nothing.
+  const failed = attempts.find(({ failure }) => failure !== undefined);
+  const hasEdit = failed?.values.some((one) => edited.includes(one));
+  const reported = (hasEdit ? failed : attempts[0]) ?? { ...NO_ATTEMPT, values: [], set: [] };
+  return { ...(await failedTrial(template, reported, versions)), related };
 }

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import { guessIntendedType } from '#core/object/intended-type.ts';
 import type { Place, SourcedObject } from '#core/object/object.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import type { RenderedObject, RenderStep } from '#source/repository/rendered-object.ts';
@@ -39,6 +40,16 @@ export function isScheduleObject({ key }: RenderedObject, { context }: RenderedV
   return context.workspace.scheduleTypes.some(({ group, kind }) => group === key.group && kind === key.kind);
 }
 
+/** Includes a wrong group and a misspelled kind, so that validation reports them. */
+function isMeantAsSchedule(object: RenderedObject, version: RenderedVersion): boolean {
+  const { types, scheduleTypes } = version.context.workspace;
+  const { group, kind } = guessIntendedType(object.key.kind, object.key.group, types) ?? object.key;
+  return (
+    isScheduleObject(object, version) ||
+    scheduleTypes.some((type) => type.group === group && type.kind === kind)
+  );
+}
+
 /** Renders without following Flux and Argo CD objects. */
 export async function attempt(render: RenderStep, version: RenderedVersion): Promise<Attempt> {
   const { manifests, unresolvedRenders } = await renderRecursively(render, {
@@ -46,7 +57,7 @@ export async function attempt(render: RenderStep, version: RenderedVersion): Pro
     follows: false,
   });
   return {
-    schedules: manifests.filter((one) => isScheduleObject(one, version)),
+    schedules: manifests.filter((one) => isMeantAsSchedule(one, version)),
     failure: unresolvedRenders.find(({ owner }) => owner === undefined),
   };
 }
