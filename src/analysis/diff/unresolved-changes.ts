@@ -97,7 +97,8 @@ function withListsOfDocuments(
   if (!isObject(own) || !isObject(theirs)) return own;
   const entries = Object.entries(own).map(([key, value]) => {
     const documents = theirs[key];
-    const isSingle = /\.ya?ml$/.test(key) && isObject(value) && Array.isArray(documents) && documents.length > 1;
+    const isSingle =
+      /\.ya?ml$/.test(key) && isObject(value) && Array.isArray(documents) && documents.length > 1;
     return [key, isSingle ? [value] : value];
   });
   return Object.fromEntries(entries);

@@ -122,9 +122,9 @@ function colliding(
 }
 
 /**
- * Whether entry points that define the same schedule are alternatives. Applications that share a cluster in the base
- * are not, unless something else shows it: one of their schedules would replace the other.
- * @param joined the shares that the base has in their group
+ * Whether entry points that define the same schedule are alternatives. Applications that share a cluster on the other
+ * side of a diff are not, unless something else shows it: one of their schedules would replace the other.
+ * @param joined the shares that the other side has in their group
  */
 function areAlternatives(rivals: readonly PlacedShare[], joined: readonly PlacedShare[]): boolean {
   const wasJoined = (share: PlacedShare): boolean => joined.some(({ root }) => root.name === share.root.name);
@@ -136,7 +136,7 @@ function areAlternatives(rivals: readonly PlacedShare[], joined: readonly Placed
 }
 
 /** Groups the shares by entry point and destination. Entry points of one group are joined unless they are alternatives. */
-function groupShares(context: Context, base: Side | undefined): Side['groups'] {
+function groupShares(context: Context, other: Side['groups'] | undefined): Side['groups'] {
   const placed = (share: TargetShare, path: string): PlacedShare => ({ ...share, path });
   const byName = (shares: readonly PlacedShare[]) =>
     Map.groupBy(shares, ({ path, cluster }) => targetName({ path, destination: cluster }));
@@ -146,7 +146,7 @@ function groupShares(context: Context, base: Side | undefined): Side['groups'] {
   return byName(
     [...groups].flatMap(([name, shares]) => {
       const rivals = colliding(shares, (one) => scheduleIds(one, context));
-      if (!areAlternatives(rivals, base?.groups.get(name) ?? [])) return shares;
+      if (!areAlternatives(rivals, other?.get(name) ?? [])) return shares;
       return shares.map((one) => placed(one, one.root.name));
     }),
   );
@@ -172,6 +172,15 @@ function workloadIds({ root, cluster }: TargetShare): readonly string[] {
 /** Two entry points that both define one of these objects are alternatives. Namespaces and settings are often repeated. */
 function exclusiveIds(share: TargetShare, context: Context): readonly string[] {
   return [...scheduleIds(share, context), ...workloadIds(share)];
+}
+
+/** The head's groups, without the entry points that lose a schedule. A conflict in the base must not hide a removal. */
+function groupsWithoutRemovals(base: Context, head: Context): Side['groups'] {
+  const count = ({ objects }: RenderedEntryPoint): number =>
+    objects.filter((one) => isSchedule(one, head)).length;
+  const before = new Map(base.roots.map((root) => [root.name, count(root)]));
+  const roots = head.roots.filter((root) => count(root) >= (before.get(root.name) ?? 0));
+  return groupShares({ ...head, roots }, undefined);
 }
 
 /** Finds the clusters of all sides together, so that a diff compares targets with the same entry points. */
@@ -426,10 +435,18 @@ function targetsOf({ context, groups }: Side, clusters: ReadonlyMap<string, stri
 
 /** Groups the rendered objects of all entry points into clusters and overlays. Returns one list per version, the base first. */
 export function groupIntoTargets(versions: readonly RenderedVersion[]): readonly (readonly Target[])[] {
+  const contexts = versions.map(({ context, roots, shown }) => ({
+    ...context,
+    roots,
+    shown,
+    places: createSourceLocator(context.checkout),
+  }));
+  const [base, head] = contexts;
   const sides: Side[] = [];
-  for (const { context: walkContext, roots, shown } of versions) {
-    const context = { ...walkContext, roots, shown, places: createSourceLocator(walkContext.checkout) };
-    sides.push({ context, groups: groupShares(context, sides[0]) });
+  let other = base && head && groupsWithoutRemovals(base, head);
+  for (const context of contexts) {
+    other = groupShares(context, other);
+    sides.push({ context, groups: other });
   }
   const clusters = clustersOf(sides);
   return sides.map((side) => targetsOf(side, clusters));

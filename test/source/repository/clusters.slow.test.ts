@@ -128,6 +128,34 @@ it.each<readonly [string, string, string, Files, boolean]>([
   },
 );
 
+it('giving the schedules of two Applications names of their own keeps one target', async () => {
+  const base = {
+    ...JOBS,
+    'argo/a.yaml': app('a', 'a'),
+    'argo/b.yaml': app('b', 'b'),
+    'a/check.yaml': cronJob('check', '0 3 * * *'),
+    'b/check.yaml': cronJob('check', '0 3 * * *'),
+  };
+  const { schedules } = await diff(base, {
+    'a/check.yaml': cronJob('a-check', '0 3 * * *'),
+    'b/check.yaml': cronJob('b-check', '0 3 * * *'),
+  });
+  const removed = schedules.filter(({ change }) => change === 'removed');
+  expect(removed.map(({ renamedTo }) => renamedTo?.name)).toEqual(['a-check']);
+});
+
+it('removing one of two schedules of one name is a removal', async () => {
+  const base = {
+    ...JOBS,
+    'argo/a.yaml': app('a', 'a'),
+    'argo/b.yaml': app('b', 'b'),
+    'a/check.yaml': cronJob('check', '0 3 * * *'),
+    'b/check.yaml': cronJob('check', '0 4 * * *'),
+  };
+  const { schedules } = await diff(base, { 'b/check.yaml': WEB });
+  expect(schedules.map(({ change }) => change)).toContain('removed');
+});
+
 it('an Application that moves to a new directory changes no schedule', async () => {
   const cwd = await temporaryFolder({
     ...Object.fromEntries(
