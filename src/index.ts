@@ -43,8 +43,8 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { nodePorts } from './node-ports.ts';
 import { nodeProblem } from './node-version.ts';
 
-export type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 export type { Guard, GuardName, GuardPreset } from '#analysis/diff/diff.ts';
+export type { Acknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
 export type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
 export type { LeaseName } from '#app/config/parsers.ts';
 export type { StatusSource } from '#app/diff/request.ts';

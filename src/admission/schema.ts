@@ -1,7 +1,7 @@
 import type { Labels } from '#api/label-selector.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { asObject } from '#core/object/value-at.ts';
+import { objectAt } from '#core/object/value-at.ts';
 
 /** A structural schema, as a CustomResourceDefinition holds it. */
 export type Schema = JsonObject;
@@ -20,11 +20,6 @@ export function propertySchema(schema: Schema, name: string): Schema | undefined
 
 export function stringItems(value: Json | undefined): readonly string[] {
   return Array.isArray(value) ? value.filter((one): one is string => typeof one === 'string') : [];
-}
-
-/** Returns an empty object if the member is missing or is not an object. */
-export function objectAt(holder: JsonObject, key: string): JsonObject {
-  return asObject(holder[key]);
 }
 
 export function labelsOf(object: JsonObject): Labels {

@@ -5,9 +5,9 @@
  */
 
 import type { Finding } from '#core/kind/kind.ts';
-import { sameValue, textMember } from '#core/object/canonical.ts';
+import { sameValue } from '#core/object/canonical.ts';
 import type { FieldPath, Json } from '#core/object/object.ts';
-import { itemsAt } from '#core/object/value-at.ts';
+import { itemsAt, textMember } from '#core/object/value-at.ts';
 import { pathText } from './issue.ts';
 
 interface Word {

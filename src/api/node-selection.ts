@@ -2,10 +2,9 @@
 
 import type { Live } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
-import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { memberAt, textAt } from '#core/object/value-at.ts';
+import { memberAt, textAt, textMembers } from '#core/object/value-at.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 
 const NODE = resourceType('', 'v1', 'Node', 'nodes', { namespaced: false });

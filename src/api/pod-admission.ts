@@ -3,10 +3,9 @@
 import type { Live } from '#core/kind/driver.ts';
 import { lastWrittenAt } from '#core/kind/edited-at.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
-import { textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, textAt, textMembers, valueAt } from '#core/object/value-at.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 import { nodeProblems } from './node-selection.ts';
 import { containersOf, securityViolation } from './pod-security.ts';

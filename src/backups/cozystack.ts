@@ -1,7 +1,7 @@
 import type { Finding } from '#core/kind/kind.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { BackupClassSpec } from './backup-class.ts';
 
 const STRATEGY_GROUP = 'strategy.backups.cozystack.io';

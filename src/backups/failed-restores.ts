@@ -1,8 +1,7 @@
 import type { Referents } from '#core/model/referents.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { textMember, valueAt } from '#core/object/value-at.ts';
 import { backupNameOf } from './open-restores.ts';
 import { orderPhase } from './order-phase.ts';
 import type { ReadyBackup } from './plan-backups.ts';

@@ -1,8 +1,8 @@
 import { objectsIfRead } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { artifactLossInMessage, laterObservation, type Observation } from './artifact-state.ts';
 import { backupNameOf } from './open-restores.ts';

@@ -4,12 +4,12 @@ import {
   MANUAL_ANNOTATION,
   OWNER_UID_ANNOTATION,
 } from '#core/object/annotations.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { BlockedTarget } from '#core/run/plan.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { CONFIRM_ANNOTATION, IMPORTED_ANNOTATION } from './annotations.ts';

@@ -1,10 +1,10 @@
 import type { Referents } from '#core/model/referents.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
-import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember, textMembers } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { resolveBackupClass } from './backup-class.ts';

@@ -1,8 +1,9 @@
 import type { Referents } from '#core/model/referents.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { backupStatus, isJobBackup } from './backup-status.ts';
 import { withObservations } from './observed-losses.ts';

@@ -1,7 +1,6 @@
 import * as z from 'zod/mini';
-import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 
 /** The default apiGroup of an application reference. */
 export const APPLICATION_GROUP = 'apps.cozystack.io';

@@ -1,10 +1,10 @@
 import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { compareText, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { asObject } from '#core/object/value-at.ts';
+import { asObject, textMember } from '#core/object/value-at.ts';
 import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';
 import { IMPORTED_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from './annotations.ts';
 import { isLost, type StorageState, storageStateOf } from './artifact-state.ts';

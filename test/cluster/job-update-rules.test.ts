@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { simulateApply } from '#analysis/diff/live-state.ts';
+import { simulateApply } from '#analysis/diff/compare/live-state.ts';
 import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import { checkJobUpdate } from '#api/job-update.ts';
 import { JOB } from '#api/resources.ts';

@@ -35,6 +35,7 @@ const EXCEPTIONS = {
   '#core/change/schema-parts.ts': 'zod',
   '#core/change/*-schema.ts': 'zod',
   '#analysis/*/*-schema.ts': 'zod',
+  '#analysis/diff/documents/*-schema.ts': 'zod',
   '#core/time/zone.ts': 'luxon',
   '#core/slot/extended-days.ts': 'cron-parser',
   '#core/change/field-diff.ts': 'rfc6902',
@@ -46,6 +47,7 @@ const EXCEPTIONS = {
 
 /** Within these layers, a directory may import only the directories to its left. */
 const ORDER = {
+  '#analysis/diff/': 'compare guards documents',
   '#core/':
     'text time object slot model run kind checks change decide forecast reconcile read-plan manual capture',
   '#analysis/':
@@ -92,6 +94,7 @@ test.each([
   ['#analysis/health/a.ts', '#analysis/diff/b.ts'],
   ['#analysis/history/a.ts', '#analysis/health/b.ts'],
   ['#analysis/diff/a.ts', 'node:fs'],
+  ['#analysis/diff/compare/a.ts', '#analysis/diff/guards/b.ts'],
   ['#api/a.ts', '#kinds/index.ts'],
   ['#api/a.ts', '#backups/resources.ts'],
   ['#core/change/a.ts', 'zod'],

@@ -1,4 +1,4 @@
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { COMMANDS } from '#test/support/commands.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

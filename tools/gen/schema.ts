@@ -1,5 +1,5 @@
 import { coverageJsonSchema } from '#analysis/coverage/coverage-schema.ts';
-import { diffJsonSchema } from '#analysis/diff/diff-schema.ts';
+import { diffJsonSchema } from '#analysis/diff/documents/diff-schema.ts';
 import { statusJsonSchema } from '#analysis/health/status-schema.ts';
 import { notificationJsonSchema } from '#analysis/notify/notification-schema.ts';
 import { logLineJsonSchema } from '#analysis/telemetry/log-line-schema.ts';

@@ -5,10 +5,10 @@ import type { Settings } from '#core/kind/kind.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { allObjects, typeId } from '#core/model/observed.ts';
 import { toUnresolved } from '#core/model/unresolved.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { placeOf } from './absent-sources.ts';
 import { backupSettings } from './annotations.ts';
 import {

@@ -9,10 +9,9 @@ import {
 } from '#core/kind/backup-rules.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { itemsAt, memberAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, textMember } from '#core/object/value-at.ts';
 import { backupSettings, CRON_JOB } from './annotations.ts';
 import type { MountingJob } from './coverage.ts';
 import type { DataStore } from './data.ts';

@@ -47,7 +47,7 @@ export function isReferenceTo({ kind, name }: ObjectKey): (leaf: JsonLeaf) => bo
   return ({ label, value }) => value === name && label.toLowerCase().includes(word);
 }
 
-function textsAt(leaves: readonly JsonLeaf[], pattern: RegExp): readonly string[] {
+function textsOfLeaves(leaves: readonly JsonLeaf[], pattern: RegExp): readonly string[] {
   return leaves.flatMap(({ label, value }) =>
     typeof value === 'string' && pattern.test(label) ? value : [],
   );
@@ -59,7 +59,7 @@ function chartNamesOf(
 ): UnrenderedInput['chartNames'] {
   if (reason !== 'remote-chart' && object?.kind !== 'HelmRelease') return undefined;
   const chart = /\bchart \S+\/([\w.-]+)/.exec(message)?.[1];
-  return [object?.name, chart, ...textsAt(leaves, CHART_NAME)].flatMap((name) => name || []);
+  return [object?.name, chart, ...textsOfLeaves(leaves, CHART_NAME)].flatMap((name) => name || []);
 }
 
 /** The label of each block of values that requests a volume. */
@@ -86,7 +86,7 @@ function backupScope(
   leaves: readonly JsonLeaf[],
 ): UnrenderedInput['backups'] {
   // The contents of another repository are unknown, so guess from its name and URL.
-  const address = [object?.name, ...textsAt(leaves, /\.(?:path|url|repoURL)$/)].join(' ');
+  const address = [object?.name, ...textsOfLeaves(leaves, /\.(?:path|url|repoURL)$/)].join(' ');
   if (reason === 'other-repository' && BACKUP_APP.test(address))
     return CLUSTER_WIDE.test(address) ? 'cluster' : 'namespace';
   const texts = leaves.flatMap(({ label, value }) => {
@@ -135,7 +135,7 @@ export function inspectUnrendered(input: UnresolvedInput): UnrenderedInput {
     programs: deploys ? (chartNames ?? [object?.name ?? '']) : [],
     leaves,
     hasHiddenValues: chartNames === undefined || leaves.some(({ label }) => HIDDEN_VALUES.test(label)),
-    objectNames: textsAt(leaves, OBJECT_NAME),
+    objectNames: textsOfLeaves(leaves, OBJECT_NAME),
   };
 }
 

@@ -1,4 +1,11 @@
 import type { CoverageChange } from '#analysis/coverage/changes.ts';
+import type { DeletedObject } from '#analysis/diff/compare/deleted-objects.ts';
+import type { DayCount, FiringChanges } from '#analysis/diff/compare/firing-changes.ts';
+import type { ManifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
+import type { MergeEffects } from '#analysis/diff/compare/merge-effects.ts';
+import type { ObjectResult } from '#analysis/diff/compare/object-results.ts';
+import type { PeakChange } from '#analysis/diff/compare/peaks.ts';
+import type { UnresolvedChange } from '#analysis/diff/compare/unresolved-changes.ts';
 import type { FieldDiff } from '#core/change/field-diff.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Undeployed } from '#core/model/undeployed.ts';
@@ -6,13 +13,6 @@ import type { Verdict } from '#core/model/verdict.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { DeletedObject } from './deleted-objects.ts';
-import type { DayCount, FiringChanges } from './firing-changes.ts';
-import type { ManifestEdit } from './manifest-edit.ts';
-import type { MergeEffects } from './merge-effects.ts';
-import type { ObjectResult } from './object-results.ts';
-import type { PeakChange } from './peaks.ts';
-import type { UnresolvedChange } from './unresolved-changes.ts';
 
 /** `affected`: the schedule is unchanged, but a changed referent alters its behaviour. */
 export const OBJECT_CHANGES = ['added', 'removed', 'changed', 'affected'] as const;

@@ -2,10 +2,9 @@ import { isLivePod, isStarting, type PodCause, reasonText } from '#core/decide/p
 import { createdAt, findStuckRun, longestSuccessSeconds, startOfRun } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';

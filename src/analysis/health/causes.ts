@@ -8,10 +8,10 @@ import {
   warningsAbout,
 } from '#core/decide/pod-cause.ts';
 import type { LogTail } from '#core/model/container-log.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Diagnosis, Evidence } from './health.ts';

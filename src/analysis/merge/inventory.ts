@@ -1,7 +1,7 @@
 import type { Manifest } from '#core/model/manifest.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { fieldAt } from '#core/object/value-at.ts';
 
 export type ManifestRef = Pick<Manifest, 'key' | 'cluster'>;
 
@@ -68,7 +68,7 @@ export function changedChildren(owner: Manifest, { base, head }: Sides): readonl
 }
 
 export function fieldOf({ value }: Pick<Manifest, 'value'>, path: string): Json | undefined {
-  return valueAt(value, path.split('.')) ?? undefined;
+  return fieldAt(value, ...path.split('.'));
 }
 
 export function itemsOf(object: Pick<Manifest, 'value'>, path: string): readonly Json[] {

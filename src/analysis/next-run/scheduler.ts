@@ -5,7 +5,7 @@ import { isHandedOver } from '#core/kind/handover.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isCertainProblem, type Need, type StartProblem } from '#core/run/start-problem.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** What is known about the installed ticks. An undefined field cannot be seen. */

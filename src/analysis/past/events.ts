@@ -1,6 +1,6 @@
-import { textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { failedJobsIn, slotInJobName } from './failed-jobs.ts';
 

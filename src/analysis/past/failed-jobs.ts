@@ -1,8 +1,8 @@
 /** Reads the failures of a schedule's Jobs from events, which outlast the Jobs by an hour. */
 
 import { createdAt } from '#core/decide/stuck-run.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 
 /** The reasons with which the Job controller fails a Job. */

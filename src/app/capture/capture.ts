@@ -14,7 +14,7 @@ import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
-import { omit } from '#source/repository/fields.ts';
+import { omit } from '#source/repository/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
 import { openCapture } from './read-capture.ts';
 

@@ -3,7 +3,7 @@ import { dnsLabelProblem } from '#api/metadata.ts';
 import { quoted } from '#api/shown-value.ts';
 import type { Registry } from '#app/ports.ts';
 import { typeId } from '#core/model/observed.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { REQUIRED_SETTINGS, recordSchema } from '#operators/forecast/record.ts';
 import {

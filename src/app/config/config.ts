@@ -8,7 +8,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject, Place } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { asObject, memberAt } from '#core/object/value-at.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import { parseData } from '#source/parse-data.ts';

@@ -8,11 +8,10 @@ import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { observedOf } from '#core/model/referents.ts';
-import { textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMembers } from '#core/object/value-at.ts';
 import type { Collected } from '#source/repository/targets.ts';
 import type { Store } from '#store/port.ts';
 

@@ -1,4 +1,4 @@
-import { readTrailers, type Trailers } from '#analysis/diff/trailers.ts';
+import { readTrailers, type Trailers } from '#analysis/diff/guards/trailers.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import type { DiffRequest } from './request.ts';

@@ -2,10 +2,10 @@ import { assessCoverage, type CoverageInput } from '#analysis/coverage/assess.ts
 import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes.ts';
 import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
-import { type DeletedObject, deletedObjects, removalOf } from '#analysis/diff/deleted-objects.ts';
+import { type DeletedObject, deletedObjects, removalOf } from '#analysis/diff/compare/deleted-objects.ts';
+import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
+import { shortenedRetention } from '#analysis/diff/compare/shortened-retention.ts';
 import type { ScheduleDiff } from '#analysis/diff/diff.ts';
-import type { ComparedSide } from '#analysis/diff/lookup.ts';
-import { shortenedRetention } from '#analysis/diff/shortened-retention.ts';
 import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import {
   fromCollected,

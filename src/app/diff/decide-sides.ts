@@ -1,5 +1,5 @@
-import { type AssumedState, assumeLatestSlotsRan } from '#analysis/diff/assume-settled.ts';
-import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import { type AssumedState, assumeLatestSlotsRan } from '#analysis/diff/compare/assume-settled.ts';
+import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { diagnosticError } from '#app/result.ts';

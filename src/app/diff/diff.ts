@@ -1,11 +1,11 @@
-import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
-import { compareSides } from '#analysis/diff/compare.ts';
+import { compareSides } from '#analysis/diff/compare/compare.ts';
+import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
+import { objectResults } from '#analysis/diff/compare/object-results.ts';
+import { unresolvedChanges } from '#analysis/diff/compare/unresolved-changes.ts';
 import type { Diff, StatusBasis, Tripped } from '#analysis/diff/diff.ts';
-import { toDiffDocument } from '#analysis/diff/diff-document.ts';
-import { acceptedFindings, trippedGuards } from '#analysis/diff/guard.ts';
-import type { ComparedSide } from '#analysis/diff/lookup.ts';
-import { objectResults } from '#analysis/diff/object-results.ts';
-import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
+import { toDiffDocument } from '#analysis/diff/documents/diff-document.ts';
+import type { Acknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
+import { acceptedFindings, trippedGuards } from '#analysis/diff/guards/guard.ts';
 import { type Input, NO_INPUT, readInput } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import { distinctDiagnostics } from '#app/load/repository.ts';

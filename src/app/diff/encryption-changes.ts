@@ -1,6 +1,6 @@
 /** The parameter that encrypts backups is one line of a class, so the report states its effect on each Plan. */
 
-import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { resolveBackupClass } from '#backups/backup-class.ts';
 import { annotatedParameters } from '#backups/parameters.ts';

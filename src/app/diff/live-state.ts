@@ -1,5 +1,5 @@
-import type { AssumedState } from '#analysis/diff/assume-settled.ts';
-import { simulateApply, withLiveState } from '#analysis/diff/live-state.ts';
+import type { AssumedState } from '#analysis/diff/compare/assume-settled.ts';
+import { simulateApply, withLiveState } from '#analysis/diff/compare/live-state.ts';
 import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import type { Input } from '#app/load/input.ts';
 import { typeId } from '#core/model/observed.ts';

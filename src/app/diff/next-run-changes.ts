@@ -1,5 +1,5 @@
 import { inspectUnrendered, mayCreate } from '#analysis/coverage/unrendered.ts';
-import type { ComparedSide } from '#analysis/diff/lookup.ts';
+import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
 import { type Scheduler, schedulerFor } from '#analysis/next-run/scheduler.ts';
 import { fromCollected } from '#app/coverage/objects.ts';
 import { NOT_DECLARED } from '#app/load/installation.ts';

@@ -1,6 +1,10 @@
-import { type Acknowledgement, acknowledgementText, isGuardName } from '#analysis/diff/acknowledgement.ts';
 import type { Diff, Guard } from '#analysis/diff/diff.ts';
-import type { TrailerAcknowledgement } from '#analysis/diff/trailers.ts';
+import {
+  type Acknowledgement,
+  acknowledgementText,
+  isGuardName,
+} from '#analysis/diff/guards/acknowledgement.ts';
+import type { TrailerAcknowledgement } from '#analysis/diff/guards/trailers.ts';
 import { isConfigGiven } from '#app/config/settings.ts';
 import { sourceNotices } from '#app/load/installed-settings.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';

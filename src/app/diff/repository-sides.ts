@@ -1,4 +1,8 @@
-import { byEvidence, type UnresolvedChange, unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
+import {
+  byEvidence,
+  type UnresolvedChange,
+  unresolvedChanges,
+} from '#analysis/diff/compare/unresolved-changes.ts';
 import type { RenderedSource, RepositorySource } from '#app/load/manifest-source.ts';
 import {
   buildErrors,

@@ -1,6 +1,6 @@
-import type { Acknowledgement } from '#analysis/diff/acknowledgement.ts';
 import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
-import { expandGuards } from '#analysis/diff/guard.ts';
+import type { Acknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
+import { expandGuards } from '#analysis/diff/guards/guard.ts';
 import { openCapture } from '#app/capture/read-capture.ts';
 import { isConfigGiven, readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';

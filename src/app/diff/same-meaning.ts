@@ -1,4 +1,4 @@
-import type { ValueEquivalence } from '#analysis/diff/declared-fields.ts';
+import type { ValueEquivalence } from '#analysis/diff/compare/declared-fields.ts';
 import { compareQuantity, parseQuantity } from '#api/quantity.ts';
 import { parseDuration, parseJitter } from '#core/time/duration.ts';
 import { parseInstant } from '#core/time/instant.ts';

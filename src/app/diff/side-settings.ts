@@ -5,7 +5,7 @@ import { chooseInstallation, foundIn } from '#app/load/releases.ts';
 import { namespaceOf } from '#app/load/select.ts';
 import type { Json, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { asObject } from '#core/object/value-at.ts';
-import { omit, pick } from '#source/repository/fields.ts';
+import { omit, pick } from '#source/repository/copies.ts';
 import type { DiffRequest } from './request.ts';
 import type { SideInput } from './side.ts';
 

@@ -1,4 +1,4 @@
-import { problemsNotIn } from '#analysis/diff/lookup.ts';
+import { problemsNotIn } from '#analysis/diff/compare/lookup.ts';
 import type { Input } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import type { ClusterStoreRef } from '#app/load/session.ts';

@@ -1,7 +1,7 @@
 /** Puts the schedules that were validated but not compared into the list of unresolved changes. */
-import { contentEdits } from '#analysis/diff/content-edits.ts';
-import { manifestEdit } from '#analysis/diff/manifest-edit.ts';
-import { isContainerChange, type UnresolvedChange } from '#analysis/diff/unresolved-changes.ts';
+import { contentEdits } from '#analysis/diff/compare/content-edits.ts';
+import { manifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
+import { isContainerChange, type UnresolvedChange } from '#analysis/diff/compare/unresolved-changes.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
 import type { Trial } from '#source/repository/trials/trial.ts';

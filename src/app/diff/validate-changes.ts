@@ -1,4 +1,4 @@
-import { type ComparedSide, problemsNotIn } from '#analysis/diff/lookup.ts';
+import { type ComparedSide, problemsNotIn } from '#analysis/diff/compare/lookup.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import { isSelected } from '#app/load/select.ts';
 import type { Tick } from '#app/tick/tick.ts';

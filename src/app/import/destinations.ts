@@ -8,10 +8,10 @@ import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/re
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
-import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { textMember, textMembers, valueAt } from '#core/object/value-at.ts';
 import type { StoredFiles } from '#source/backup-storage.ts';
 
 /** Where a Plan stores its artifacts. */

@@ -17,7 +17,7 @@ import { diagnosticsAbout, isError } from '#core/model/diagnostic.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import { assertCovered, exclusionText, isCovered } from './covered.ts';
 

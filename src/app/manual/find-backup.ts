@@ -8,7 +8,7 @@ import { recoveryAdvice } from '#backups/backup-status.ts';
 import { overrideProblem, type Parameters } from '#backups/parameters.ts';
 import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { ListOptions } from '#store/port.ts';
 

@@ -8,10 +8,10 @@ import { listWarnings } from '#app/query/read-health.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { textMember } from '#core/object/value-at.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */

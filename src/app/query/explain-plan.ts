@@ -12,9 +12,8 @@ import { maskText, newMask } from '#core/change/mask.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { readServiceName } from './plan-server.ts';
 
 const LATEST = 5;

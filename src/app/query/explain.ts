@@ -45,7 +45,7 @@ import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
 import { explainPlan } from './explain-plan.ts';

@@ -10,7 +10,7 @@ import { diagnosticsForName, isError } from '#core/model/diagnostic.ts';
 import { objectsOf, typeId } from '#core/model/observed.ts';
 import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { plural } from '#core/text/plural.ts';
 import {
   ambiguousName,

@@ -1,11 +1,11 @@
 /** Chooses the Service through which a pod reaches an application's server. */
 
 import type { Parameters } from '#backups/parameters.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { podNamesOf } from '#core/object/stateful-set.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { type Protocol, STANDARD_PORTS } from './engine.ts';
 import { operatedServer } from './operators/index.ts';
 import { isHeadless, type Route, reachOf, replicasOf, routeOf, serverPort, servicePorts } from './routes.ts';

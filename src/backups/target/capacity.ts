@@ -1,6 +1,5 @@
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, textAt, textMember } from '#core/object/value-at.ts';
 import { operatedServer } from './operators/index.ts';
 import { bytesAt, type Capacity, requestOf } from './sizes.ts';
 

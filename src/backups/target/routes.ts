@@ -1,9 +1,8 @@
 /** Works out which of a workload's pods a Service leads to, and on which port. */
 
-import { textMember, textMembers } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { firstOrdinal } from '#core/object/stateful-set.ts';
-import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, textAt, textMember, textMembers, valueAt } from '#core/object/value-at.ts';
 import { type Protocol, STANDARD_PORTS } from './engine.ts';
 import { serverContainer } from './server.ts';
 import { serverImage } from './server-image.ts';

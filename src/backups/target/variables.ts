@@ -1,8 +1,7 @@
 /** Follows a container's variables to the Secrets, ConfigMaps and texts that they come from. */
 
-import { textMember } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
-import { itemsAt, textAt } from '#core/object/value-at.ts';
+import { itemsAt, textAt, textMember } from '#core/object/value-at.ts';
 
 export interface KeySource {
   readonly kind: 'Secret' | 'ConfigMap';

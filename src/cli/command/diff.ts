@@ -1,6 +1,6 @@
-import { readAcknowledgement } from '#analysis/diff/acknowledgement.ts';
 import { GUARD_NAMES, RECOMMENDED_GUARDS } from '#analysis/diff/diff.ts';
-import { diffDiagnostics, diffNotices } from '#analysis/diff/diff-diagnostics.ts';
+import { diffDiagnostics, diffNotices } from '#analysis/diff/documents/diff-diagnostics.ts';
+import { readAcknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
 import { type DiffResult, diff, UnreadableSidesError } from '#app/diff/diff.ts';
 import { revisionOf, sideName } from '#app/diff/side.ts';

@@ -1,11 +1,12 @@
 import type { LiveObject } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type ListError, type Listing, typeId } from '#core/model/observed.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ManagedFieldsEntry, SourcedObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { EVENT } from '#core/object/resource.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import {
   CAPTURE_FORMAT,

@@ -1,6 +1,7 @@
-import { isObject, sameValue, textMember, textMembers } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { textMember, textMembers } from '#core/object/value-at.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { ChangeSetDocument } from './change-set-schema.ts';
 

@@ -1,12 +1,12 @@
 import { maskText, newMask } from '#core/change/mask.ts';
 import type { FailedLog } from '#core/model/container-log.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { fnv1a64 } from '#core/object/hash.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { createdAt } from './stuck-run.ts';
 

@@ -1,6 +1,7 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { readTime, readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Finding } from './kind.ts';
 

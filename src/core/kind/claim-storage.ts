@@ -1,7 +1,6 @@
-import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Inventory } from './backup-rules.ts';
 
 export const STORAGE_CLASS = resourceType('storage.k8s.io', 'v1', 'StorageClass', 'storageclasses', {

@@ -1,5 +1,5 @@
 import { compareText } from './key.ts';
-import type { Json, JsonObject } from './object.ts';
+import type { JsonObject } from './object.ts';
 
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -44,17 +44,4 @@ function sorted(value: unknown): unknown {
 /** JSON with sorted keys: the same value gives the same bytes whatever the order of its members. */
 export function canonicalJson(value: unknown, indent = 0): string {
   return JSON.stringify(sorted(value), undefined, indent);
-}
-
-export function textMembers(value: unknown): Readonly<Record<string, string>> {
-  if (!isObject(value)) return {};
-  return Object.fromEntries(
-    Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-  );
-}
-
-/** The value of a member that is a string, else undefined. */
-export function textMember(value: Json | undefined, key: string): string | undefined {
-  const member = isObject(value) ? value[key] : undefined;
-  return typeof member === 'string' ? member : undefined;
 }

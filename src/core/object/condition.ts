@@ -1,6 +1,7 @@
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { isObject, textMember } from './canonical.ts';
+import { isObject } from './canonical.ts';
 import type { Json, JsonObject } from './object.ts';
+import { textMember } from './value-at.ts';
 
 export interface ConditionDraft {
   readonly type: string;

@@ -1,3 +1,8 @@
+/**
+ * Reads the fields of objects that nothing has validated. A missing field, or one of another type, is never an error.
+ * The accessors for dotted paths in `operators` and `analysis/merge` are built on these.
+ */
+
 import { isObject } from './canonical.ts';
 import type { FieldPath, Json, JsonObject } from './object.ts';
 
@@ -11,7 +16,16 @@ export function valueAt(root: Json | undefined, path: FieldPath): Json | undefin
   return path.reduce<Json | undefined>(memberAt, root);
 }
 
-export function itemsAt(root: Json | undefined, ...path: string[]): readonly Json[] {
+/** Treats null as unset, as Kubernetes does. */
+export function fieldAt(root: Json | undefined, ...path: FieldPath): Json | undefined {
+  return valueAt(root, path) ?? undefined;
+}
+
+export function objectAt(root: Json | undefined, ...path: FieldPath): JsonObject {
+  return asObject(valueAt(root, path));
+}
+
+export function itemsAt(root: Json | undefined, ...path: FieldPath): readonly Json[] {
   const value = valueAt(root, path);
   return Array.isArray(value) ? value : [];
 }
@@ -19,6 +33,31 @@ export function itemsAt(root: Json | undefined, ...path: string[]): readonly Jso
 export function textAt(root: Json | undefined, ...path: string[]): string | undefined {
   const value = valueAt(root, path);
   return typeof value === 'string' ? value : undefined;
+}
+
+/** Also reads a number or a boolean as text, for YAML that omits the quotes. Empty if there is no such value. */
+export function scalarTextAt(root: Json | undefined, ...path: FieldPath): string {
+  const value = valueAt(root, path);
+  return value === undefined || typeof value === 'object' ? '' : String(value);
+}
+
+export function scalarTextsAt(root: Json | undefined, ...path: FieldPath): readonly string[] {
+  const texts = itemsAt(root, ...path).map((item) => scalarTextAt(item));
+  return texts.filter((text) => text !== '');
+}
+
+/** The members that are strings. */
+export function textMembers(value: unknown): Readonly<Record<string, string>> {
+  if (!isObject(value)) return {};
+  return Object.fromEntries(
+    Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+  );
+}
+
+/** `textAt` for one step. It allocates nothing, because ticks call it for every object. */
+export function textMember(value: Json | undefined, key: string): string | undefined {
+  const member = isObject(value) ? value[key] : undefined;
+  return typeof member === 'string' ? member : undefined;
 }
 
 /** Treats anything but an object as an empty one. */

@@ -5,7 +5,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type ListError, listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 
 /** The `why` of every diagnostic about an unreadable list. */
 export const UNREADABLE_LIST_REASON = 'objects that depend on an incomplete list are skipped';

@@ -9,9 +9,9 @@ import type { DriverInput, OrderFact, OrderPlan, OrderStep } from '#core/kind/dr
 import { fact, orderApply, planOf } from '#core/kind/order-parts.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { findJob, isTerminating } from './job-state.ts';
 import type { Order } from './order.ts';
 import { orderPlan } from './order-plan.ts';

@@ -4,7 +4,7 @@ import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { phaseText } from '#core/kind/run-fields.ts';
 import { statusWriter } from '#core/kind/writer.ts';
-import { textMember } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Order, OrderKindInfo } from './order.ts';
 import { orderPlan } from './order-plan.ts';
 import { finishedOrderFacts } from './past-facts.ts';

@@ -6,9 +6,9 @@ import { BACKUP, BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { restoreTargetOf } from '#backups/restore-job.ts';
 import type { DriverInput, OrderFact } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
-import { isObject, textMember, textMembers } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { memberAt, textAt, textMember, textMembers, valueAt } from '#core/object/value-at.ts';
 import { findJob } from './job-state.ts';
 import type { Order } from './order.ts';
 

@@ -2,10 +2,10 @@ import * as z from 'zod/mini';
 import { zodFindings } from '#api/zod-findings.ts';
 import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
 import { JOB_DRIVER_GROUP } from '#backups/resources.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { memberAt, textAt } from '#core/object/value-at.ts';
+import { memberAt, textAt, textMember } from '#core/object/value-at.ts';
 
 const Fields = z.optional(z.looseObject({}));
 

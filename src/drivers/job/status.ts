@@ -1,11 +1,11 @@
 import type { OrderStep } from '#core/kind/driver.ts';
 import { orderApply } from '#core/kind/order-parts.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { type ConditionDraft, conditionOf, withCondition } from '#core/object/condition.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
-import { storedFields } from '#core/object/value-at.ts';
+import { storedFields, textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Order } from './order.ts';
 

@@ -1,7 +1,8 @@
 import { MANAGED_BY } from '#api/managed-by.ts';
 import type { EventDraft, Finding } from '#core/kind/kind.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { validateJob } from './check.ts';
 import { decidePass, type PassDecisions } from './decide-pass.ts';
 import type { EvaluationInput, EvaluationState, JobEvaluation, JobStep, Requeue } from './evaluation.ts';

@@ -1,8 +1,9 @@
 import type { PodCause } from '#core/decide/pod-cause.ts';
 import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { JobEvaluation, Requeue } from './evaluation.ts';

@@ -1,4 +1,4 @@
-import { textMember } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { FailureRule } from './job-spec.ts';
 import { type Pod, statusList, terminatedState } from './pods/pod.ts';
 

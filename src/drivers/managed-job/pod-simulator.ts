@@ -1,9 +1,8 @@
 import type { Finding } from '#core/kind/kind.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { asObject, itemsAt, valueAt } from '#core/object/value-at.ts';
+import { asObject, itemsAt, textMember, valueAt } from '#core/object/value-at.ts';
 import type { PartPlay, SimulatedPodExit, SimulatedPodState } from '#core/run/pod-simulator.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { readJobSpec } from './job-spec.ts';

@@ -1,5 +1,5 @@
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { JobSpec } from './job-spec.ts';
 import { conditionOfType, hasJobCondition } from './pass.ts';

@@ -1,4 +1,4 @@
-import { textMember } from '#core/object/canonical.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { matchFailurePolicy } from './failure-policy.ts';
 import type { SuccessRule } from './job-spec.ts';

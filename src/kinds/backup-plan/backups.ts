@@ -14,10 +14,9 @@ import {
   keyIn,
   STATEFUL_SET,
 } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
 import { backupRulesOf } from '#operators/references/declaration.ts';
 

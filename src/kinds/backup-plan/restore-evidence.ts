@@ -24,10 +24,9 @@ import type {
   Verification,
 } from '#core/kind/restore-evidence.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';

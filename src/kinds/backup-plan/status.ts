@@ -8,12 +8,12 @@ import {
   specEvent,
   startOutcome,
 } from '#core/kind/slot-outcome.ts';
-import { isObject, textMembers } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { conditionOf, withCondition } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatTimeField, readTime, timeOf } from '#core/object/time-field.ts';
-import { memberAt, storedFields } from '#core/object/value-at.ts';
+import { memberAt, storedFields, textMembers } from '#core/object/value-at.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, later, latestOf } from '#core/time/instant.ts';

@@ -1,8 +1,7 @@
 import type { SettleInput } from '#core/kind/kind.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { itemsAt } from '#core/object/value-at.ts';
+import { itemsAt, textMember } from '#core/object/value-at.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 
 /** An entry of `status.active`. */

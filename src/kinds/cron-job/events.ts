@@ -1,8 +1,9 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Decision, EventDraft, Outcomes, SettleInput } from '#core/kind/kind.ts';
 import { slotEvent, specEvent } from '#core/kind/slot-outcome.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { countBetween } from '#core/slot/search.ts';

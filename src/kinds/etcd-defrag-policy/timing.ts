@@ -1,7 +1,6 @@
 import type { TimingSource } from '#core/model/timing-source.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import type { PolicySpec } from './schema.ts';
 

@@ -1,8 +1,9 @@
 import type { ForecastSchedule } from '#core/kind/forecast-kind.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { parseJitter } from '#core/time/duration.ts';
 import { resourceOf } from '#operators/forecast/open-record.ts';
 import { readPath } from '#operators/forecast/paths.ts';

@@ -10,9 +10,8 @@ import {
   KEEP_ALL,
   keyIn,
 } from '#core/kind/backup-rules.ts';
-import { textMember, textMembers } from '#core/object/canonical.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember, textMembers } from '#core/object/value-at.ts';
 import { fieldsAt, matchesAnyTest, readPath } from '#operators/forecast/paths.ts';
 import { backupRulesOf } from '#operators/references/declaration.ts';
 import { orDefault } from '#operators/references/keep-rule.ts';

@@ -1,12 +1,12 @@
 import { phaseIn, phaseText, phaseValue, slotMark } from '#core/kind/run-fields.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerKeys, isControlledBy } from '#core/object/owner.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { belongsTo } from '#core/run/ownership.ts';
 import type { Run, RunPhase } from '#core/run/phase.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';

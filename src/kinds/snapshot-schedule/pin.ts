@@ -1,7 +1,8 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { SlotProgress } from '#core/slot/due-window.ts';
 import { parseJitter } from '#core/time/duration.ts';
 import { formatIfSet, formatInstant, type Instant } from '#core/time/instant.ts';

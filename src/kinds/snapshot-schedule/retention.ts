@@ -1,10 +1,10 @@
 import { SLOT_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { itemsAt, memberAt, valueAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { type GfsItem, type GfsRule, keepsNothing, keptByGfs } from '#core/run/gfs.ts';
 import type { Retention, RetentionRule } from '#core/run/history.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';

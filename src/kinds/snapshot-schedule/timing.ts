@@ -1,10 +1,10 @@
 import type { Referents } from '#core/model/referents.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
 import { parseJitter } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';

@@ -6,7 +6,15 @@ import { resourceType } from '#core/object/resource.ts';
 import { JOB_NAME_LABEL, type PodSelector, type Run } from '#core/run/phase.ts';
 import { instant } from '#core/time/instant.ts';
 import { crc32 } from './crc32.ts';
-import { describeMatch, fieldsAt, matchesAnyTest, matchMessage, readPath, textAt, timeAt } from './paths.ts';
+import {
+  describeMatch,
+  fieldsAt,
+  joinedMessage,
+  matchesAnyTest,
+  matchMessage,
+  readPath,
+  timeAt,
+} from './paths.ts';
 import type { FieldTest, ForecastRecord, PodSettings, RunSettings } from './record.ts';
 
 const MAX_LABEL_VALUE = 63;
@@ -55,7 +63,7 @@ function readRun(object: KubeObject, settings: RunSettings): Run {
     ? matchesAnyTest(object, settings.running)
     : started === undefined || began !== undefined;
   const unfinished = hasBegun ? 'running' : 'pending';
-  const text = failure?.message ?? textAt(object, message, settings.harmless);
+  const text = failure?.message ?? joinedMessage(object, message, settings.harmless);
   const outcome = failure ? 'failed' : end ? 'succeeded' : unfinished;
   return {
     object,

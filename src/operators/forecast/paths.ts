@@ -1,8 +1,8 @@
 import type { StatusMessage } from '#core/kind/forecast-kind.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { FieldTest } from './record.ts';
 
@@ -67,7 +67,7 @@ export function describeMatch(object: KubeObject, tests: readonly FieldTest[] = 
 }
 
 /** Joins the values at the paths into one message. Numbers are prefixed with their field name. */
-export function textAt(
+export function joinedMessage(
   object: KubeObject,
   paths: readonly string[] = [],
   harmless: readonly Json[] = [],
@@ -90,7 +90,7 @@ export function matchMessage(
   const match = firstMatch(object, tests);
   if (match === undefined) return undefined;
   const name = typeof match === 'string' ? match : (textMember(match, 'reason') ?? textMember(match, 'type'));
-  const text = textMember(match, 'message') || textAt(object, paths);
+  const text = textMember(match, 'message') || joinedMessage(object, paths);
   const message = [...new Set([name, text])].filter(Boolean).join(': ');
   return { message, since: timeOf(readTime(match, 'lastTransitionTime')) };
 }

@@ -7,9 +7,9 @@ import {
   isUncertain,
   keyIn,
 } from '#core/kind/backup-rules.ts';
-import { textMembers } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { textMembers } from '#core/object/value-at.ts';
 import { readPath } from '#operators/forecast/paths.ts';
 import { fieldsOf } from './providers.ts';
 

@@ -1,6 +1,6 @@
 import type { Inventory, Outage } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { fieldsAt, matchesAnyTest, matchMessage } from '#operators/forecast/paths.ts';
 import type { FieldTest } from '#operators/forecast/record.ts';
 

@@ -11,10 +11,9 @@ import {
   keyIn,
   mayEqual,
 } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { fieldsAt, matchesAnyTest, readPath } from '#operators/forecast/paths.ts';
 import type { BackupSettings } from '#operators/forecast/record.ts';
 import { endpointReferences, mentionedHosts } from './endpoints.ts';

@@ -2,8 +2,8 @@
 
 import { type StructuredPatchHunk, structuredPatch } from 'diff';
 import { isScalar, type Pair, stringify } from 'yaml';
+import type { ManifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
 import type { ScheduleDiff } from '#analysis/diff/diff.ts';
-import type { ManifestEdit } from '#analysis/diff/manifest-edit.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';

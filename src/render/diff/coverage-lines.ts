@@ -1,6 +1,6 @@
 import { type CoverageChange, coverageSentence } from '#analysis/coverage/changes.ts';
 import type { CoverageRow } from '#analysis/coverage/coverage.ts';
-import type { DeletedObject } from '#analysis/diff/deleted-objects.ts';
+import type { DeletedObject } from '#analysis/diff/compare/deleted-objects.ts';
 import type { Diff } from '#analysis/diff/diff.ts';
 import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
 import { listed, plural } from '#core/text/plural.ts';

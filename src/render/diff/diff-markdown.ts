@@ -1,5 +1,5 @@
+import type { ManifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
 import type { Diff, Tripped } from '#analysis/diff/diff.ts';
-import type { ManifestEdit } from '#analysis/diff/manifest-edit.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { codeBlock, codeSpan, diffBlock } from '#render/markdown/code.ts';

@@ -1,5 +1,5 @@
+import type { ManifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
 import type { Diff, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
-import type { ManifestEdit } from '#analysis/diff/manifest-edit.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Place } from '#core/object/object.ts';
 import { escapeText } from '#render/text/escape-text.ts';

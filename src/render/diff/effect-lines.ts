@@ -1,10 +1,10 @@
+import type { FiresNow, FiresNowCause } from '#analysis/diff/compare/fires-now.ts';
+import type { DayCount, MovedFiring } from '#analysis/diff/compare/firing-changes.ts';
+import type { Firing } from '#analysis/diff/compare/firings.ts';
 import type { Diff, GuardName, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
-import type { FiresNow, FiresNowCause } from '#analysis/diff/fires-now.ts';
-import type { DayCount, MovedFiring } from '#analysis/diff/firing-changes.ts';
-import type { Firing } from '#analysis/diff/firings.ts';
-import { stopsFiring } from '#analysis/diff/guard.ts';
-import { isLikelyMistake } from '#analysis/diff/likely-mistakes.ts';
-import { nextBeyond } from '#analysis/diff/next-beyond.ts';
+import { nextBeyond } from '#analysis/diff/documents/next-beyond.ts';
+import { stopsFiring } from '#analysis/diff/guards/guard.ts';
+import { isLikelyMistake } from '#analysis/diff/guards/likely-mistakes.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isPostponed } from '#core/model/undeployed.ts';
 import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';

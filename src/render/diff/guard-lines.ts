@@ -1,6 +1,6 @@
 import { isLoss } from '#analysis/coverage/changes.ts';
-import { ACKNOWLEDGE_TRAILER } from '#analysis/diff/acknowledgement.ts';
 import type { Accepted, Diff, GuardName, Tripped } from '#analysis/diff/diff.ts';
+import { ACKNOWLEDGE_TRAILER } from '#analysis/diff/guards/acknowledgement.ts';
 import { isRepositoryError } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed, plural } from '#core/text/plural.ts';

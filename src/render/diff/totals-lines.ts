@@ -1,6 +1,6 @@
+import { startsAtOnce } from '#analysis/diff/compare/fires-now.ts';
+import type { PeakChange, PeakMinute } from '#analysis/diff/compare/peaks.ts';
 import type { Diff, StatusBasis } from '#analysis/diff/diff.ts';
-import { startsAtOnce } from '#analysis/diff/fires-now.ts';
-import type { PeakChange, PeakMinute } from '#analysis/diff/peaks.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

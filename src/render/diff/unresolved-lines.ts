@@ -1,9 +1,9 @@
-import type { Diff } from '#analysis/diff/diff.ts';
 import {
   type UnresolvedChange,
   unresolvedSentence,
   valueChangeText,
-} from '#analysis/diff/unresolved-changes.ts';
+} from '#analysis/diff/compare/unresolved-changes.ts';
+import type { Diff } from '#analysis/diff/diff.ts';
 import { looksLikeCron } from '#core/model/unresolved.ts';
 import { listed, plural } from '#core/text/plural.ts';
 import { maskedText } from '#render/text/masked-text.ts';

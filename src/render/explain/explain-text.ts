@@ -4,7 +4,7 @@ import { hasResult } from '#analysis/history/records.ts';
 import type { ForecastSlot } from '#core/forecast/forecast.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { HistoryPool } from '#core/run/history.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
 import { labelled } from '#render/plan/schedule-text.ts';

@@ -1,7 +1,7 @@
 import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
-import { canonicalJson, isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { itemsAt, memberAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, textMember } from '#core/object/value-at.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { cut } from '#render/text/wrap.ts';
 

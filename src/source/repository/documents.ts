@@ -2,6 +2,7 @@ import { parse } from 'yaml';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { KINDS_WITHOUT_RUNS, parseIfYaml } from '#source/comparable.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { listItems } from '#source/objects/list-items.ts';
@@ -10,7 +11,6 @@ import { parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
 import { buildFailed } from './errors.ts';
-import { mapAt, textAt } from './fields.ts';
 import { withoutComments, withoutCrdSchemas } from './text-search.ts';
 import { digest, type Workspace } from './workspace.ts';
 
@@ -91,7 +91,7 @@ export function parseValue(text: string, name: string): Json {
 export function parseMap(text: string, name: string, workspace: Workspace): JsonObject {
   const byText = workspace.once('parsed', () => new Map<string, JsonObject>());
   return memoized(byText, text, () =>
-    workspace.cached(`parse ${digest(text)}`, () => mapAt(parseValue(text, name))),
+    workspace.cached(`parse ${digest(text)}`, () => objectAt(parseValue(text, name))),
   );
 }
 
@@ -174,9 +174,9 @@ export function splitObjects(
     if (mentioned === undefined) return [];
     const origin = originOf(text);
     try {
-      const value = mapAt(parseValue(text, 'the output'));
+      const value = objectAt(parseValue(text, 'the output'));
       return (listItems(value) ?? [value])
-        .map((item) => ({ kind: textAt(item, 'kind'), text: JSON.stringify(item), ...origin }))
+        .map((item) => ({ kind: scalarTextAt(item, 'kind'), text: JSON.stringify(item), ...origin }))
         .filter((one) => one.kind !== '');
     } catch {
       // The error is reported when the object is read, if its kind matters.

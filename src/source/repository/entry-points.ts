@@ -3,6 +3,7 @@ import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { Json } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
+import { fieldAt, scalarTextAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { parseDocuments } from '#source/parse-data.ts';
@@ -20,7 +21,6 @@ import { ancestors, type Checkout, chartOf, isTestData, isWithin, joinPaths } fr
 import { GITOPS_KINDS, LOOKUP_KINDS, mentionsCron, parseMap, type RenderedDocument } from './documents.ts';
 import { type EntryPoint, isFailed, type RenderedEntryPoint } from './entry-point.ts';
 import { catchUnresolvable } from './errors.ts';
-import { at, textAt, textsAt } from './fields.ts';
 import { buildDirectory } from './flux/kustomization.ts';
 import { pathInBootstrapArtifact } from './flux/sources.ts';
 import type { RenderOutput, RenderStep, Scope } from './rendered-object.ts';
@@ -57,8 +57,10 @@ function withoutSubstitutedLater(
 ): RenderOutput {
   const bootstrap = output.documents.find(({ kind, text, file = directory }) => {
     if (kind !== 'Kustomization' || !text.includes('postBuild')) return false;
-    const spec = at(parseMap(text, file, workspace), 'spec');
-    return at(spec, 'postBuild') !== undefined && joinPaths('.', textAt(spec, 'path')) === directory;
+    const spec = fieldAt(parseMap(text, file, workspace), 'spec');
+    return (
+      fieldAt(spec, 'postBuild') !== undefined && joinPaths('.', scalarTextAt(spec, 'path')) === directory
+    );
   });
   if (bootstrap === undefined) return output;
   const isKept = (one: RenderedDocument): boolean =>
@@ -123,9 +125,9 @@ function syncPaths(file: string, checkout: Checkout): readonly string[] {
     return [];
   return parseDocuments(file, text)
     .flatMap(({ value = null }) => {
-      const own = joinPaths('.', textAt(value, 'spec', 'path'));
-      const isBootstrap = textAt(value, 'metadata', 'name') === 'flux-system';
-      if (at(value, 'kind') === 'Kustomization') return isBootstrap && isWithin(own, file) ? [own] : [];
+      const own = joinPaths('.', scalarTextAt(value, 'spec', 'path'));
+      const isBootstrap = scalarTextAt(value, 'metadata', 'name') === 'flux-system';
+      if (fieldAt(value, 'kind') === 'Kustomization') return isBootstrap && isWithin(own, file) ? [own] : [];
       return leavesOf(value)
         .filter(({ label }) => /(?:^spec|\binstance)\.sync\.path$/.test(label))
         .map((leaf) => pathInBootstrapArtifact(joinPaths('.', String(leaf.value)), file, checkout));
@@ -150,8 +152,8 @@ export async function findOverlays(files: readonly string[], context: WalkContex
       () => ({}),
     );
     if (
-      at(kustomization, 'kind') !== 'Component' &&
-      groupOf(textAt(kustomization, 'apiVersion')) !== FLUX_GROUP
+      fieldAt(kustomization, 'kind') !== 'Component' &&
+      groupOf(scalarTextAt(kustomization, 'apiVersion')) !== FLUX_GROUP
     )
       overlays.push(file);
     const patches = leavesOf(kustomization)
@@ -159,7 +161,7 @@ export async function findOverlays(files: readonly string[], context: WalkContex
       .map(({ value }) => String(value));
     for (const reference of [
       ...['resources', 'components', 'transformers', 'generators'].flatMap((field) =>
-        textsAt(kustomization, field),
+        scalarTextsAt(kustomization, field),
       ),
       ...patches,
     ]) {
@@ -196,7 +198,7 @@ function applicationsInValues(file: string, checkout: Checkout): readonly Render
   if (!/^ *application(?:set)?s:/m.test(text)) return [];
   const values = parseIfYaml(text);
   return declaredApplications(
-    chartOf(file, checkout) === undefined ? values : at(values, ARGOCD_APPS_CHART),
+    chartOf(file, checkout) === undefined ? values : fieldAt(values, ARGOCD_APPS_CHART),
     file,
   );
 }
@@ -258,9 +260,9 @@ async function addUndeployed(
 
 /** @param content the recorded inputs of a HelmRelease or an Application */
 function isAppsChart(content: Json): boolean {
-  const origins = [at(content, 'chart'), at(content, 'source'), at(content, 'spec', 'source')];
+  const origins = [fieldAt(content, 'chart'), fieldAt(content, 'source'), fieldAt(content, 'spec', 'source')];
   return origins
-    .flatMap((origin) => ['chart', 'url', 'repoURL'].map((field) => textAt(origin, field)))
+    .flatMap((origin) => ['chart', 'url', 'repoURL'].map((field) => scalarTextAt(origin, field)))
     .some((name) => posix.basename(name) === ARGOCD_APPS_CHART);
 }
 
@@ -292,8 +294,8 @@ function destinations(
   const found = new Map<string, Set<string>>();
   for (const { reason, owner } of roots.flatMap(({ unresolvedRenders }) => unresolvedRenders)) {
     if (owner?.key.group !== 'argoproj.io' || (reason !== 'generator' && reason !== 'plugin')) continue;
-    const spec = at(owner.value, 'spec') ?? null;
-    const namespace = textAt(at(spec, 'template', 'spec') ?? spec, 'destination', 'namespace');
+    const spec = fieldAt(owner.value, 'spec') ?? null;
+    const namespace = scalarTextAt(fieldAt(spec, 'template', 'spec') ?? spec, 'destination', 'namespace');
     const paths = leavesOf(spec).map(({ value }) =>
       joinPaths('.', String(value).replace(/[^/]*(?:\{\{|\*).*/s, '')),
     );
@@ -343,7 +345,7 @@ async function addCharts(
       ({ used, unresolvedRenders }) =>
         used.has(joinPaths(chart, 'Chart.yaml')) ||
         unresolvedRenders.some(({ content }) =>
-          [chart, `./${chart}`].includes(textAt(content, 'chart', 'chart')),
+          [chart, `./${chart}`].includes(scalarTextAt(content, 'chart', 'chart')),
         ),
     );
   const charts = await walkAll(
@@ -414,7 +416,7 @@ export async function discoverEntryPoints(
     unresolvedRenders.filter(({ reason }) => reason === 'plugin'),
   );
   const isPluginInput = (file: string): boolean =>
-    plugins.some(({ content }) => at(content, file) !== undefined);
+    plugins.some(({ content }) => fieldAt(content, file) !== undefined);
   const isGitOps = !isMixed && roots.some(({ deployed }) => deployed.size > 0);
   const rest = [
     ...overlays.topLevel

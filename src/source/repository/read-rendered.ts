@@ -2,9 +2,10 @@ import { builtInResource } from '#core/object/built-in-resources.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseDocuments } from '#source/parse-data.ts';
+import { deepMerge, omit } from './copies.ts';
 import { parseMap, type RenderedDocument } from './documents.ts';
-import { deepMerge, mapAt, omit, textAt } from './fields.ts';
 import { substitute } from './flux/substitute.ts';
 import type { RenderedObject } from './rendered-object.ts';
 import { headerOf } from './text-search.ts';
@@ -38,7 +39,7 @@ function withMetadata(
   parsed: JsonObject,
   { key: { namespace }, output }: Pick<RenderedObject, 'key' | 'output'>,
 ): JsonObject {
-  const own = omit(mapAt(parsed, 'metadata'), 'namespace');
+  const own = omit(objectAt(parsed, 'metadata'), 'namespace');
   const hasEdits = Object.keys(output.metadata ?? {}).length > 0;
   const metadata = {
     ...(hasEdits ? deepMerge(own, output.metadata ?? {}) : own),
@@ -55,12 +56,12 @@ function identityOf(
   defaultNamespace: string | undefined,
   workspace: Workspace,
 ): Identity {
-  const apiVersion = textAt(parsed, 'apiVersion');
+  const apiVersion = scalarTextAt(parsed, 'apiVersion');
   const group = groupOf(apiVersion);
   const isNamespaced = !isClusterScoped(group, kind, workspace);
-  const stated = textAt(parsed, 'metadata', 'namespace') || defaultNamespace;
+  const stated = scalarTextAt(parsed, 'metadata', 'namespace') || defaultNamespace;
   const namespace = isNamespaced ? stated || (group.includes('fluxcd') ? 'flux-system' : 'default') : '';
-  const key = { group, kind, namespace, name: textAt(parsed, 'metadata', 'name') };
+  const key = { group, kind, namespace, name: scalarTextAt(parsed, 'metadata', 'name') };
   return { apiVersion, key, lacksNamespace: isNamespaced && !stated };
 }
 
@@ -85,7 +86,7 @@ function identityInHeader(
 /** The prototype of the many objects that are only parsed if a change concerns them. */
 const UNPARSED: ThisType<RenderedObject> = {
   get value(): JsonObject {
-    const value = withMetadata(mapAt(parseDocuments('', this.text, 'kubectl')[0]?.value), this);
+    const value = withMetadata(objectAt(parseDocuments('', this.text, 'kubectl')[0]?.value), this);
     Object.defineProperty(this, 'value', { value });
     return value;
   },

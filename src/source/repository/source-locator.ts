@@ -1,10 +1,10 @@
 import { leavesOf } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { FieldPath, Json, Place } from '#core/object/object.ts';
+import { fieldAt } from '#core/object/value-at.ts';
 import { type DataDocument, parseDocuments } from '#source/parse-data.ts';
 import { splitDocuments } from '#source/text/split-documents.ts';
 import type { Checkout } from './checkout.ts';
-import { at } from './fields.ts';
 import type { RenderedObject } from './rendered-object.ts';
 
 /** Traces rendered objects back to the lines that a person would edit. */
@@ -54,7 +54,7 @@ export function createSourceLocator(checkout: Checkout): SourceLocator {
       leavesOf(document.value ?? null)
         .filter((leaf) => leaf.value === value)
         .map(({ label, path }): [number, Place] => {
-          const words = `${at(document.value, 'metadata', 'name')}.${label}`.split(/[.[\]]/);
+          const words = `${fieldAt(document.value, 'metadata', 'name')}.${label}`.split(/[.[\]]/);
           return [words.filter((word) => hint.includes(word)).join('').length, document.placeOf(path)];
         }),
     );
@@ -86,8 +86,8 @@ export function createSourceLocator(checkout: Checkout): SourceLocator {
     const { file } = object.document;
     const own =
       file === undefined ? undefined : documentsOf(file).find(({ lines }) => lines[1] >= (first?.line ?? 1));
-    const value: Json | undefined = at(object.value, ...path);
-    const isOverridden = typeof value === 'string' && value !== '' && at(own?.value, ...path) !== value;
+    const value: Json | undefined = fieldAt(object.value, ...path);
+    const isOverridden = typeof value === 'string' && value !== '' && fieldAt(own?.value, ...path) !== value;
     const found = isOverridden ? search(object, value, `${object.key.name} ${path.join(' ')}`) : undefined;
     return found ?? (own?.value === undefined ? first : own.placeOf(path));
   }

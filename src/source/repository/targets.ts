@@ -4,12 +4,13 @@ import { isObject, sameValue } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
+import { fieldAt, objectAt } from '#core/object/value-at.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import { registeredClusters } from './argo-cd/destination.ts';
 import { isOwnChart } from './builders/own-chart.ts';
 import { type Delivery, environmentOf, nameClusters, targetName } from './clusters.ts';
+import { omit } from './copies.ts';
 import { isFailed, type RenderedEntryPoint } from './entry-point.ts';
-import { at, mapAt, omit } from './fields.ts';
 import { idOf, ownerChainIds, type RenderedObject } from './rendered-object.ts';
 import { createSourceLocator, type SourceLocator } from './source-locator.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
@@ -284,7 +285,7 @@ function toUnresolved(
       : { file: context.shown(item.file), line: item.line ?? 1 };
   const placeOf = (path: FieldPath): Place | undefined => {
     const [first, ...rest] = path;
-    if (at(owner?.value, ...path) !== undefined) return locate(owner, path, root, context);
+    if (fieldAt(owner?.value, ...path) !== undefined) return locate(owner, path, root, context);
     const place = context.checkout.has(String(first))
       ? context.places.inFile(String(first), rest)
       : undefined;
@@ -300,7 +301,7 @@ function toUnresolved(
     line,
     placeOf,
     needsRenderer: item.reason === 'not-rendered' && item.file?.endsWith('.jsonnet') === true,
-    holdsSchedule: owner !== undefined && (isSchedule(owner, context) || isOwnChart(mapAt(content))),
+    holdsSchedule: owner !== undefined && (isSchedule(owner, context) || isOwnChart(objectAt(content))),
     lineage: ownerChainIds(owner),
     ...(owner && { object: owner.key }),
   };

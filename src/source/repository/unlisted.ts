@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
+import { scalarTextsAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { findKustomizationFile, isKustomizationFile } from './builders/kustomization-file.ts';
 import { innermostChart, isPartial, scheduleKindsIn } from './charts/chart-templates.ts';
@@ -10,7 +11,6 @@ import { templatesOf } from './charts/values-files.ts';
 import { ancestors, type Checkout, filesBelow, isTestData, isWithin, joinPaths } from './checkout.ts';
 import type { RenderedEntryPoint } from './entry-point.ts';
 import { mayDeployUnrenderedFiles } from './entry-points.ts';
-import { textsAt } from './fields.ts';
 import type { RenderedVersion } from './targets.ts';
 import { declaredKinds, definedTemplates, namesIn, valuePathsIn, withoutComments } from './text-search.ts';
 import { NOT_FOR_DEPLOYMENT } from './unused-declarations.ts';
@@ -40,7 +40,7 @@ function isUsed(file: string, { roots }: Side): boolean {
 export function resourcesOf(kustomization: string, checkout: Checkout): readonly string[] {
   const value = parseIfYaml(checkout.text(kustomization));
   return ['resources', 'bases']
-    .flatMap((field) => textsAt(value, field))
+    .flatMap((field) => scalarTextsAt(value, field))
     .map((reference) => joinPaths(posix.dirname(kustomization), reference));
 }
 

@@ -1,11 +1,11 @@
 import { PLACEHOLDER_PREFIX, type UnresolvedReason } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { objectAt } from '#core/object/value-at.ts';
 import { parseEmbeddedYaml } from '#source/comparable.ts';
 import { type Checkout, filesBelow } from './checkout.ts';
 import { fingerprints } from './documents.ts';
 import { isHelmFailure, type Unresolvable } from './errors.ts';
-import { mapAt } from './fields.ts';
 import { idOf, type RenderedObject, type Scope } from './rendered-object.ts';
 import { mentionsApplication, mentionsFluxKustomization, namesIn, withoutComments } from './text-search.ts';
 
@@ -42,7 +42,7 @@ export function describeFailedRender(
       .filter((file) => !checkout.isLink(file)),
   ]);
   const content: JsonObject = {
-    ...mapAt(parseEmbeddedYaml(scope.content)),
+    ...objectAt(parseEmbeddedYaml(scope.content)),
     ...fingerprints(files, checkout, workspace),
   };
   // Helm may fail because a value is a placeholder for an unknown variable.
@@ -73,6 +73,6 @@ export function withSubstitutionConfigMaps(
   const names = new Set(texts.filter((text) => text.includes('substituteFrom')).flatMap(namesIn));
   const variables = [...names]
     .flatMap(configMaps)
-    .map(({ key, value }) => [`${key.namespace}/${key.name}`, mapAt(value, 'data')]);
+    .map(({ key, value }) => [`${key.namespace}/${key.name}`, objectAt(value, 'data')]);
   return { ...item, content: { ...content, ConfigMaps: Object.fromEntries(variables) } };
 }

@@ -2,10 +2,10 @@
 
 import { posix } from 'node:path';
 import type { ObjectKey } from '#core/object/object.ts';
+import { scalarTextAt } from '#core/object/value-at.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import { isKustomizationFile } from './builders/kustomization-file.ts';
 import { type Checkout, chartOf, filesBelow, joinPaths } from './checkout.ts';
-import { textAt } from './fields.ts';
 import type { RenderedObject } from './rendered-object.ts';
 import { declaredKinds, declaredName, withoutComments } from './text-search.ts';
 
@@ -29,7 +29,8 @@ function declares(text: string, key: ObjectKey): boolean {
   if (!text.includes(key.name)) return false;
   return parseDocuments('', text, 'kubectl').some(
     ({ value }) =>
-      declaringKinds(key).includes(textAt(value, 'kind')) && textAt(value, 'metadata', 'name') === key.name,
+      declaringKinds(key).includes(scalarTextAt(value, 'kind')) &&
+      scalarTextAt(value, 'metadata', 'name') === key.name,
   );
 }
 

@@ -6,6 +6,7 @@ import { describeUnsupportedSchedule } from '#source/comparable.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import { planApplicationRender } from './argo-cd/application.ts';
 import { planApplicationSetRender } from './argo-cd/application-set.ts';
+import { pick } from './copies.ts';
 import {
   canAffectSchedules,
   isKnownKind,
@@ -14,7 +15,6 @@ import {
   shouldCollect,
 } from './documents.ts';
 import { buildFailed, catchUnresolvable, RepositoryError, Unresolvable } from './errors.ts';
-import { pick } from './fields.ts';
 import { planHelmReleaseRender } from './flux/helm-release.ts';
 import { planKustomizationRender } from './flux/kustomization.ts';
 import { planResourceSetRender } from './flux/resource-set.ts';

@@ -1,6 +1,6 @@
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { diffJsonSchema } from '#analysis/diff/diff-schema.ts';
+import { diffJsonSchema } from '#analysis/diff/documents/diff-schema.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 import {
   annotated,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Diff } from '#analysis/diff/diff.ts';
-import { diffDiagnostics } from '#analysis/diff/diff-diagnostics.ts';
-import { trippedGuards } from '#analysis/diff/guard.ts';
+import { diffDiagnostics } from '#analysis/diff/documents/diff-diagnostics.ts';
+import { trippedGuards } from '#analysis/diff/guards/guard.ts';
 
 const KEY = {
   group: 'kopiur.home-operations.com',

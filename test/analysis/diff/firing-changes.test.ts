@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type FiringChanges, firingChanges } from '#analysis/diff/firing-changes.ts';
-import type { Firing } from '#analysis/diff/firings.ts';
+import { type FiringChanges, firingChanges } from '#analysis/diff/compare/firing-changes.ts';
+import type { Firing } from '#analysis/diff/compare/firings.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 
 const START = 1_780_000_020;

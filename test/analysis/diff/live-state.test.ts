@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { simulateApply, withLiveState } from '#analysis/diff/live-state.ts';
+import { simulateApply, withLiveState } from '#analysis/diff/compare/live-state.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Firing } from '#analysis/diff/firings.ts';
-import { type FiringPair, pairFirings } from '#analysis/diff/pairing.ts';
+import type { Firing } from '#analysis/diff/compare/firings.ts';
+import { type FiringPair, pairFirings } from '#analysis/diff/compare/pairing.ts';
 import { instant } from '#core/time/instant.ts';
 
 const HOUR = 3600;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { newStartCounts, peakChanges } from '#analysis/diff/peaks.ts';
+import { newStartCounts, peakChanges } from '#analysis/diff/compare/peaks.ts';
 import { instant } from '#core/time/instant.ts';
 
 const NOW = instant(1_780_000_020);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { unresolvedChanges } from '#analysis/diff/unresolved-changes.ts';
+import { unresolvedChanges } from '#analysis/diff/compare/unresolved-changes.ts';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 
 function changes(before: string, after: string, reason: UnresolvedReason = 'remote-chart') {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { acknowledgementText, trailersFor } from '#analysis/diff/acknowledgement.ts';
-import { readTrailers } from '#analysis/diff/trailers.ts';
+import { acknowledgementText, trailersFor } from '#analysis/diff/guards/acknowledgement.ts';
+import { readTrailers } from '#analysis/diff/guards/trailers.ts';
 
 const read = (line: string) =>
   readTrailers([{ commit: 'abc1234', message: `Subject\n\n${line}\n\nMore text\n` }]);

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Parser, parseAllDocuments } from 'yaml';
-import type { DiffDocument } from '#analysis/diff/diff-schema.ts';
+import type { DiffDocument } from '#analysis/diff/documents/diff-schema.ts';
 import { type Files, manifest, NOW, release } from '#test/source/repository/support.ts';
 import { cronJob } from '#test/support/repository-files.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';

@@ -1,8 +1,9 @@
 import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json, OwnerReference } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { CRON_JOB } from '#kinds/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';

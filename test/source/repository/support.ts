@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import type { DiffDocument } from '#analysis/diff/diff-schema.ts';
+import type { DiffDocument } from '#analysis/diff/documents/diff-schema.ts';
 import type { ForecastDocument } from '#core/forecast/forecast-document.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

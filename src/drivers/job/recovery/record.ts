@@ -6,11 +6,12 @@ import { planNameOf } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import type { DriverInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
-import { canonicalJson, textMember } from '#core/object/canonical.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Order } from '#drivers/job/order.ts';
 
 const OrderRecord = z.object({

@@ -1,8 +1,9 @@
 import { pathText } from '#api/issue.ts';
 import type { RenderedValue, RenderTemplate } from '#core/kind/driver.ts';
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { textMember } from '#core/object/value-at.ts';
 
 /** Maximum characters in a rendered value, so that the Job stays within the API's size limit. */
 const MAX_TOTAL = 256 * 1024;

@@ -1,6 +1,7 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { Json } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { formatInstant, type Instant, latestOf } from '#core/time/instant.ts';
 import { allIndexFailures, ceilingInstant, finishTime, type Pod } from './pod.ts';
 

@@ -1,11 +1,11 @@
 import { POD } from '#api/resources.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, textMembers } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { hash32 } from '#core/object/hash.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { itemsAt } from '#core/object/value-at.ts';
+import { itemsAt, textMembers } from '#core/object/value-at.ts';
 import type { JobSpec } from '#drivers/managed-job/job-spec.ts';
 import {
   COMPLETION_INDEX_KEY,

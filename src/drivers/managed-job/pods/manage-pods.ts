@@ -1,7 +1,7 @@
-import { textMember } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { isIgnored } from '#drivers/managed-job/failure-policy.ts';
 import { isCountablePod, isFailedPod, type JobPass } from '#drivers/managed-job/pass.ts';

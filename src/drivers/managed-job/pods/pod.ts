@@ -1,7 +1,7 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { itemsAt } from '#core/object/value-at.ts';
+import { itemsAt, textMember } from '#core/object/value-at.ts';
 import { type Instant, instant, later, parseInstant } from '#core/time/instant.ts';
 import {
   COMPLETION_INDEX_KEY,

@@ -5,10 +5,9 @@ import {
   KEEP_ALL,
   type KeepRule,
 } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { readPath, timeAt } from '#operators/forecast/paths.ts';
 import type { BackupDeclaration } from '#operators/references/declaration.ts';
 import { orDefault, parseCalendarAge, readKeepRule } from '#operators/references/keep-rule.ts';

@@ -1,7 +1,6 @@
 import { type Chart, type Inventory, isChart, isUncertain } from '#core/kind/backup-rules.ts';
-import { textMember } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import { fieldsAt } from '#operators/forecast/paths.ts';
 
 export function valuesAt(object: KubeObject, path: string): readonly Json[] {

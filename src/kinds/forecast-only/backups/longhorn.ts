@@ -1,10 +1,9 @@
 import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS, type Storage, storageOf } from '#core/kind/claim-storage.ts';
-import { textMember, textMembers } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
-import { memberAt } from '#core/object/value-at.ts';
+import { memberAt, textMember, textMembers } from '#core/object/value-at.ts';
 import { isVolumeInJob, VOLUME } from '#kinds/forecast-only/longhorn.ts';
 import { readPath, timeAt } from '#operators/forecast/paths.ts';
 import type { BackupDeclaration } from '#operators/references/declaration.ts';

@@ -3,14 +3,14 @@ import picomatch from 'picomatch';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
-import { valueAt } from '#core/object/value-at.ts';
+import { fieldAt, itemsAt, objectAt, scalarTextAt, valueAt } from '#core/object/value-at.ts';
 import { evaluateTemplates, type TemplateJob } from '#source/repository/builders/go-template.ts';
 import { readInputFile } from '#source/repository/builders/helm.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
+import { deepMerge, pick } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { parseValue } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
-import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { gitSource } from '#source/repository/git-source.ts';
 import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
 import { selectorMatcher } from '#source/repository/selector.ts';
@@ -63,20 +63,20 @@ async function fill(
   const each = (map: (text: string, parameters: JsonObject) => string): readonly JsonObject[] =>
     sets.map((set) => {
       const parameters = usesGoTemplates ? set : flattened(set);
-      return mapAt(mapStrings(template, (text) => (text.includes('{{') ? map(text, parameters) : text)));
+      return objectAt(mapStrings(template, (text) => (text.includes('{{') ? map(text, parameters) : text)));
     });
   const scalar = (value: Json | undefined, tag: string): string =>
     value === undefined || typeof value === 'object' ? tag : String(value);
   if (!usesGoTemplates)
     return each((text, set) =>
-      text.replace(/\{\{([^{}]*)\}\}/g, (tag, name: string) => scalar(at(set, name.trim()), tag)),
+      text.replace(/\{\{([^{}]*)\}\}/g, (tag, name: string) => scalar(fieldAt(set, name.trim()), tag)),
     );
   const jobs: TemplateJob[] = [];
   const simple = each((text, parameters) => {
     if (isStrict) requireKeys(text, parameters);
     jobs.push({ text: withArgoFunctions(text), parameters });
     return text.replace(/\{\{ *\.([\w.]+) *\}\}/g, (tag, path: string) =>
-      scalar(at(parameters, ...path.split('.')), tag),
+      scalar(fieldAt(parameters, ...path.split('.')), tag),
     );
   });
   if (!JSON.stringify(simple).includes('{{')) return simple;
@@ -87,7 +87,7 @@ async function fill(
     },
   );
   const results = texts.values();
-  return each(() => textAt(results.next().value));
+  return each(() => scalarTextAt(results.next().value));
 }
 
 function pathParameters(
@@ -146,7 +146,7 @@ async function gitParameters(options: JsonObject, context: Context): Promise<rea
   const fromFiles = selectPaths(checkout.files, git.files, argoGlobMatcher).flatMap((file) => {
     const value = parseValue(readInputFile('.', file, scope), file);
     const path = pathParameters(posix.dirname(file), posix.basename(file), prefix, context);
-    return (Array.isArray(value) ? value : [value]).map((one) => ({ ...mapAt(one), ...path }));
+    return (Array.isArray(value) ? value : [value]).map((one) => ({ ...objectAt(one), ...path }));
   });
   const sets = [...directories.map((path) => pathParameters(path, undefined, prefix, context)), ...fromFiles];
   const values = await fill(pick(options, 'values'), sets, { ...context, isStrict: false });
@@ -160,7 +160,7 @@ async function matrixParameters(
   const outer = await generate(first, context);
   const sets: JsonObject[] = [];
   // `values` may refer to the second generator's own parameters, so it is filled in later.
-  const values = at(second, 'git', 'values');
+  const values = fieldAt(second, 'git', 'values');
   const inners = await fill(
     values ? deepMerge(second, { git: { values: null } }) : second,
     outer,
@@ -193,13 +193,13 @@ function typeOf(generator: JsonObject): string {
 
 async function unfiltered(generator: JsonObject, context: Context): Promise<readonly JsonObject[]> {
   const type = typeOf(generator);
-  if (type === 'git') return gitParameters(mapAt(generator, type), context);
+  if (type === 'git') return gitParameters(objectAt(generator, type), context);
   const { generators, mergeKeys, elements, elementsYaml } = parseAs(GeneratorOptions, generator[type], type);
   if (type === 'matrix') return matrixParameters(generators, context);
   if (type === 'merge') return mergeParameters(generators, mergeKeys, context);
   if (type !== 'list')
     throw new Unresolvable('generator', `the ${type} generator depends on data outside the repository`);
-  return [...elements, ...listAt(parseValue(elementsYaml, 'elementsYaml')).map((one) => mapAt(one))];
+  return [...elements, ...itemsAt(parseValue(elementsYaml, 'elementsYaml')).map((one) => objectAt(one))];
 }
 
 async function generate(generator: JsonObject, context: Context): Promise<readonly JsonObject[]> {
@@ -221,7 +221,7 @@ async function render(
   };
   // The empty strings that the CRD requires in a generator's template override nothing.
   const override = JSON.parse(
-    JSON.stringify(mapAt(generator, typeOf(generator), 'template'), (_, one) =>
+    JSON.stringify(objectAt(generator, typeOf(generator), 'template'), (_, one) =>
       one === '' || one === null ? undefined : one,
     ),
   );
@@ -231,8 +231,8 @@ async function render(
   };
   const documents = (await fill(template, await generate(generator, context), context)).map((one) => {
     const patched = deepMerge(
-      mapAt(one, 'application'),
-      mapAt(parseValue(textAt(one, 'patch'), 'templatePatch')),
+      objectAt(one, 'application'),
+      objectAt(parseValue(scalarTextAt(one, 'patch'), 'templatePatch')),
     );
     return {
       kind: 'Application',

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import picomatch from 'picomatch';
 import { leavesOf, PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import {
   capabilityFlags,
   type Release,
@@ -16,6 +17,7 @@ import {
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { withOwnChart } from '#source/repository/builders/own-chart.ts';
 import { ancestors, filesBelow, joinPaths } from '#source/repository/checkout.ts';
+import { deepMerge, pick } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import {
   findSyntaxError,
@@ -26,7 +28,6 @@ import {
   splitObjects,
 } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
-import { deepMerge, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { dropExternalFilePaths, gitSource } from '#source/repository/git-source.ts';
 import { isRemote } from '#source/repository/remote.ts';
 import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
@@ -91,7 +92,7 @@ async function renderHelm(
   const expand = (text: string): string =>
     text.replace(
       /\$\{?ARGOCD_(\w+)\}?/g,
-      (_, name: string) => textAt(environment, name) || `${PLACEHOLDER_PREFIX}build-environment`,
+      (_, name: string) => scalarTextAt(environment, name) || `${PLACEHOLDER_PREFIX}build-environment`,
     );
   const values: string[] = [];
   for (const file of helm.valueFiles.filter((one) => typeof chart === 'string' || one !== 'values.yaml'))
@@ -165,7 +166,7 @@ function renderDirectory(directory: string, source: JsonObject, scope: Scope): R
         reason: 'not-rendered',
         message: 'Jsonnet is only evaluated by a --renderer',
         content: {
-          options: mapAt(source, 'directory'),
+          options: objectAt(source, 'directory'),
           ...fingerprints(
             [file, ...checkout.files.filter((one) => one.endsWith('.libsonnet'))],
             checkout,
@@ -209,7 +210,7 @@ function renderPath(given: JsonObject, app: App, scope: Scope): RenderResult | P
   // Argo CD drops options that are all empty. Without options, a kustomization wins over a chart.
   const tool =
     ['helm', 'kustomize', 'directory'].find((name) =>
-      leavesOf(mapAt(overridden, name)).some(({ value }) => value),
+      leavesOf(objectAt(overridden, name)).some(({ value }) => value),
     ) ??
     (findKustomizationFile(directory, checkout)
       ? 'kustomize'

@@ -1,7 +1,8 @@
 /** See https://argo-cd.readthedocs.io/en/stable/operator-manual/declarative-setup/#clusters. */
+
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseDocuments } from '#source/parse-data.ts';
 import type { Reader } from '#source/repository/builders/helm.ts';
-import { mapAt, textAt } from '#source/repository/fields.ts';
 import { normalizeUrl } from '#source/repository/remote.ts';
 import type { Application } from './objects.ts';
 
@@ -14,10 +15,10 @@ const IN_CLUSTER = /^(?:in-cluster$|kubernetes\.default\b)/;
 function registrationsIn(file: string, text: string): readonly (readonly [server: string, name: string])[] {
   return parseDocuments(file, text, 'kubectl').flatMap(({ value, text: document }) => {
     const field = (name: string): string =>
-      textAt(mapAt(value, 'stringData'), name) ||
-      Buffer.from(textAt(value, 'data', name), 'base64').toString() ||
-      textAt(value, 'spec', 'target', 'template', 'data', name) ||
-      textAt(value, 'spec', 'template', 'data', name);
+      scalarTextAt(objectAt(value, 'stringData'), name) ||
+      Buffer.from(scalarTextAt(value, 'data', name), 'base64').toString() ||
+      scalarTextAt(value, 'spec', 'target', 'template', 'data', name) ||
+      scalarTextAt(value, 'spec', 'template', 'data', name);
     const [server, name] = [field('server'), field('name')];
     const isPlain =
       CLUSTER_SECRET.test(document) && /^https?:\/\/[^{$]+$/.test(server) && /^[\w.:/@-]+$/.test(name);

@@ -3,9 +3,9 @@
  * becomes a resource of a parent kustomization, and an annotation marks which build an object came from.
  */
 import { setImmediate } from 'node:timers/promises';
+import { itemsAt, scalarTextAt } from '#core/object/value-at.ts';
 import { documentTexts } from '#source/repository/documents.ts';
 import { catchUnresolvable } from '#source/repository/errors.ts';
-import { listAt, textAt } from '#source/repository/fields.ts';
 import { digest, type Tool, type Workspace } from '#source/repository/workspace.ts';
 import type { Staged } from './stage.ts';
 
@@ -104,15 +104,15 @@ function toMember(staged: Staged): Member | undefined {
   if (NOT_INDEPENDENT.test(text) || text.includes(ANNOTATION)) return undefined;
   const kustomizations = all.map(({ files }) => JSON.parse(String(files.get('kustomization.yaml'))));
   const generators = kustomizations.flatMap((one) => [
-    ...listAt(one, 'configMapGenerator'),
-    ...listAt(one, 'secretGenerator'),
+    ...itemsAt(one, 'configMapGenerator'),
+    ...itemsAt(one, 'secretGenerator'),
   ]);
   const names = all.flatMap(({ files }) => [...files.keys()]).filter((name) => name !== 'kustomization.yaml');
   return {
     staged,
     words: new Set(text.match(/[\w.-]+/g)),
-    generated: generators.flatMap((one) => textAt(one, 'name').match(/[\w.-]+/g) ?? []),
-    claims: new Set(names.map((name) => `${textAt(kustomizations[0], 'namespace')} ${name}`)),
+    generated: generators.flatMap((one) => scalarTextAt(one, 'name').match(/[\w.-]+/g) ?? []),
+    claims: new Set(names.map((name) => `${scalarTextAt(kustomizations[0], 'namespace')} ${name}`)),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
+import { itemsAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseValue } from '#source/repository/documents.ts';
-import { listAt, textAt } from '#source/repository/fields.ts';
 import { HELM } from '#source/repository/remote.ts';
 import { digest, type Workspace } from '#source/repository/workspace.ts';
 import { helmTemplate } from './helm.ts';
@@ -33,7 +33,7 @@ export async function evaluateTemplates(
     helmTemplate(CHART, { name: 'template', namespace: '', values: [values] }, workspace),
   );
   const results = workspace.cached(`results ${digest(output)}`, () =>
-    listAt(parseValue(output, 'the template'), 'results'),
+    itemsAt(parseValue(output, 'the template'), 'results'),
   );
-  return results.map((one) => textAt(one));
+  return results.map((one) => scalarTextAt(one));
 }

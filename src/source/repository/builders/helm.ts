@@ -2,9 +2,11 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Json } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { fieldAt, itemsAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { ARGOCD_APPS_CHART, declaredApplications } from '#source/repository/argo-cd/apps-chart.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { deepMerge, pick } from '#source/repository/copies.ts';
 import {
   documentTexts,
   parseMap,
@@ -14,7 +16,6 @@ import {
   splitObjects,
 } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
-import { at, deepMerge, listAt, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { fetchChartArchive, HELM, type RemoteChart } from '#source/repository/remote.ts';
 import { definedTemplates } from '#source/repository/text-search.ts';
 import { digest, type FileContents, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
@@ -91,7 +92,7 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
     : 'Chart.yaml';
   const file = joinPaths(directory, manifest);
   const chart = parseMap(readInputFile('.', file, reader), file, workspace);
-  const locked = listAt(
+  const locked = itemsAt(
     parseMap(checkout.text(file.replace(/yaml$/, 'lock')), file, workspace),
     'dependencies',
   );
@@ -99,9 +100,12 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
     .children(joinPaths(directory, 'charts'))
     .map((path) => posix.basename(path).replace(/-v?\d+\.\d.*/, ''));
   const provide = async (dependency: Json): Promise<undefined> => {
-    const [name, repository] = [textAt(dependency, 'name'), textAt(dependency, 'repository')];
+    const [name, repository] = [scalarTextAt(dependency, 'name'), scalarTextAt(dependency, 'repository')];
     if (repository === '' || vendored.includes(name)) return;
-    const version = textAt(locked.find((one) => textAt(one, 'name') === name) ?? dependency, 'version');
+    const version = scalarTextAt(
+      locked.find((one) => scalarTextAt(one, 'name') === name) ?? dependency,
+      'version',
+    );
     const target = joinPaths(to, `charts/${digest(name, version)}`);
     if (repository.startsWith('file://'))
       await copyChart(checkout.resolve(directory, repository.slice(7)), target, copy, reader);
@@ -112,13 +116,13 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
       );
   };
   const dependencies: Json[] = [];
-  for (const dependency of listAt(chart, 'dependencies')) {
+  for (const dependency of itemsAt(chart, 'dependencies')) {
     const error = await catchUnresolvable<Unresolvable | undefined>(
       () => provide(dependency),
       (caught) => caught,
     );
     if (error?.reason === 'build-failed') throw error;
-    const id = textAt(dependency, 'alias') || textAt(dependency, 'name');
+    const id = scalarTextAt(dependency, 'alias') || scalarTextAt(dependency, 'name');
     if (error)
       copy.gaps.push({ id, file, reason: error.reason, message: error.message, content: { dependency } });
     else dependencies.push(dependency);
@@ -194,8 +198,10 @@ function withValues(
 ): readonly RenderGap[] {
   return gaps.map((gap) => {
     const defaults = checkout.text(joinPaths(posix.dirname(gap.file), 'values.yaml'));
-    const all = [defaults, ...release.values].map((text) => mapAt(parseIfYaml(text))).reduce(deepMerge, {});
-    const conditions = textAt(gap.content, 'dependency', 'condition').split(/[.,]/);
+    const all = [defaults, ...release.values]
+      .map((text) => objectAt(parseIfYaml(text)))
+      .reduce(deepMerge, {});
+    const conditions = scalarTextAt(gap.content, 'dependency', 'condition').split(/[.,]/);
     const isDirect = posix.dirname(gap.file) === release.chart;
     const values = isDirect ? pick(all, gap.id, 'global', 'tags', ...conditions) : all;
     return {
@@ -265,8 +271,8 @@ export async function renderDefinedKinds(release: Release, reader: Reader): Prom
   const [kinds] = await render(withCrds, reader, 'defined kinds', (stream) =>
     documentTexts(stream)
       .filter((text) => /^kind: ["']?CustomResourceDefinition\b/m.test(text))
-      .map((text) => mapAt(parseValue(text, 'a CRD of the chart'), 'spec'))
-      .map((spec) => `${textAt(spec, 'group')}/${textAt(spec, 'names', 'kind')}`),
+      .map((text) => objectAt(parseValue(text, 'a CRD of the chart'), 'spec'))
+      .map((spec) => `${scalarTextAt(spec, 'group')}/${scalarTextAt(spec, 'names', 'kind')}`),
   );
   return kinds;
 }
@@ -281,11 +287,11 @@ export async function renderChart(release: Release, reader: Reader): Promise<Ren
     }),
   );
   const declared = gaps
-    .filter(({ content }) => textAt(content, 'dependency', 'name') === ARGOCD_APPS_CHART)
+    .filter(({ content }) => scalarTextAt(content, 'dependency', 'name') === ARGOCD_APPS_CHART)
     .filter(
       ({ content }) =>
-        at(content, 'values', ...textAt(content, 'dependency', 'condition').split('.')) !== false,
+        fieldAt(content, 'values', ...scalarTextAt(content, 'dependency', 'condition').split('.')) !== false,
     )
-    .flatMap(({ content, id, file }) => declaredApplications(at(content, 'values', id), file));
+    .flatMap(({ content, id, file }) => declaredApplications(fieldAt(content, 'values', id), file));
   return { documents: [...documents, ...declared], gaps };
 }

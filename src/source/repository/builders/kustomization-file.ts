@@ -1,10 +1,11 @@
 import { posix } from 'node:path';
 import { leavesOf } from '#core/model/unresolved.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { itemsAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { omit } from '#source/repository/copies.ts';
 import { parseMap } from '#source/repository/documents.ts';
 import { buildFailed } from '#source/repository/errors.ts';
-import { listAt, mapAt, omit, textAt } from '#source/repository/fields.ts';
 import type { Reader } from './helm.ts';
 
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -60,7 +61,7 @@ export function readKustomizationFile(
   const value = withCanonicalKeys(parseMap(checkout.bytes(file).toString(), file, workspace));
   for (const field of ['resources', 'bases', 'components', 'patches'])
     if (!Array.isArray(value[field] ?? [])) throw buildFailed(`${file}: ${field} is not a list`);
-  return { ...omit(value, 'bases'), resources: [...listAt(value, 'resources'), ...listAt(value, 'bases')] };
+  return { ...omit(value, 'bases'), resources: [...itemsAt(value, 'resources'), ...itemsAt(value, 'bases')] };
 }
 
 /**
@@ -73,10 +74,15 @@ export function applyKustomizationEdits(kustomization: JsonObject, edits: JsonOb
   );
   const entries = given.map(([key, value]): readonly [string, Json] => {
     if (!Array.isArray(value))
-      return [key, typeof value === 'object' ? { ...mapAt(kustomization, key), ...mapAt(value) } : value];
+      return [
+        key,
+        typeof value === 'object' ? { ...objectAt(kustomization, key), ...objectAt(value) } : value,
+      ];
     const isReplaced = (old: Json): boolean =>
-      value.some((one) => (key === 'images' ? textAt(one, 'name') === textAt(old, 'name') : one === old));
-    return [key, [...listAt(kustomization, key).filter((old) => !isReplaced(old)), ...value]];
+      value.some((one) =>
+        key === 'images' ? scalarTextAt(one, 'name') === scalarTextAt(old, 'name') : one === old,
+      );
+    return [key, [...itemsAt(kustomization, key).filter((old) => !isReplaced(old)), ...value]];
   });
   return { ...kustomization, ...Object.fromEntries(entries) };
 }

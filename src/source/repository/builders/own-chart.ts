@@ -2,27 +2,30 @@
 
 import { existsSync } from 'node:fs';
 import type { JsonObject } from '#core/object/object.ts';
+import { fieldAt, objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { openCheckout } from '#source/repository/checkout.ts';
+import { pick } from '#source/repository/copies.ts';
 import { isHelmFailure, RepositoryError, Unresolvable } from '#source/repository/errors.ts';
-import { at, mapAt, pick, textAt } from '#source/repository/fields.ts';
 import type { RenderOutput, Scope } from '#source/repository/rendered-object.ts';
 import { OWN_CHART } from './own-chart-files.ts';
 
 /** The chart and its version, from the recorded inputs of a HelmRelease or an Application. */
 function originOf(content: JsonObject): JsonObject {
   return {
-    ...mapAt(content, 'source'),
-    ...mapAt(content, 'chart'),
-    ...pick(mapAt(content, 'spec', 'source'), 'repoURL', 'targetRevision', 'chart', 'path'),
+    ...objectAt(content, 'source'),
+    ...objectAt(content, 'chart'),
+    ...pick(objectAt(content, 'spec', 'source'), 'repoURL', 'targetRevision', 'chart', 'path'),
   };
 }
 
 /** @param content the recorded inputs of a HelmRelease or an Application */
 export function isOwnChart(content: JsonObject): boolean {
   const origin = originOf(content);
-  const path = textAt(origin, 'path').replace(/\/$/, '');
-  const url = textAt(origin, 'repoURL') || (at(content, 'spec', 'chartRef') ? textAt(origin, 'url') : '');
-  const name = textAt(origin, 'chart') || (url.startsWith('oci://') ? url : '');
+  const path = scalarTextAt(origin, 'path').replace(/\/$/, '');
+  const url =
+    scalarTextAt(origin, 'repoURL') ||
+    (fieldAt(content, 'spec', 'chartRef') ? scalarTextAt(origin, 'url') : '');
+  const name = scalarTextAt(origin, 'chart') || (url.startsWith('oci://') ? url : '');
   return /(?:^|\/)minutehand\/?$/.test(name) || path.endsWith('charts/minutehand');
 }
 

@@ -7,10 +7,12 @@
 import { posix } from 'node:path';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
+import { fieldAt, itemsAt, objectAt, scalarTextAt, scalarTextsAt } from '#core/object/value-at.ts';
 import { parseEmbeddedYaml } from '#source/comparable.ts';
 import { kindsMentionedIn } from '#source/objects/unrelated.ts';
 import { Capabilities } from '#source/repository/argo-cd/objects.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { omit, pick } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import {
   type DocumentOrigin,
@@ -20,7 +22,6 @@ import {
   type RenderGap,
 } from '#source/repository/documents.ts';
 import { buildFailed, catchUnresolvable, Unresolvable } from '#source/repository/errors.ts';
-import { at, listAt, mapAt, omit, pick, textAt, textsAt } from '#source/repository/fields.ts';
 import { fetchRemoteBase, isRemote, isRemoteFile, remoteFile } from '#source/repository/remote.ts';
 import { withoutCrdSchemas } from '#source/repository/text-search.ts';
 import { digest, MAX_DEPTH, type Workspace } from '#source/repository/workspace.ts';
@@ -162,11 +163,14 @@ function stageChart(chart: JsonObject, kustomization: JsonObject, draft: Draft):
       `${draft.file} has helmCharts, but Flux runs kustomize without Helm; use a HelmRelease`,
     );
   const [name, version, repository] = [
-    textAt(chart, 'name'),
-    textAt(chart, 'version'),
-    textAt(chart, 'repo'),
+    scalarTextAt(chart, 'name'),
+    scalarTextAt(chart, 'version'),
+    scalarTextAt(chart, 'repo'),
   ];
-  const [main, more] = [textsAt([textAt(chart, 'valuesFile')]), textsAt(chart, 'additionalValuesFiles')];
+  const [main, more] = [
+    scalarTextsAt([scalarTextAt(chart, 'valuesFile')]),
+    scalarTextsAt(chart, 'additionalValuesFiles'),
+  ];
   const content = (): JsonObject => ({
     chart,
     ...fingerprints(
@@ -180,19 +184,23 @@ function stageChart(chart: JsonObject, kustomization: JsonObject, draft: Draft):
       inOrder(files, async (file) =>
         isRemote(file) ? String(await remoteFile(file, workspace)) : readInputFile(directory, file, draft),
       );
-    const [file, inline] = [await readAll(main), JSON.stringify(mapAt(chart, 'valuesInline'))];
+    const [file, inline] = [await readAll(main), JSON.stringify(objectAt(chart, 'valuesInline'))];
     const orders = new Map([
       ['merge', [inline, ...file]],
       ['replace', [inline]],
     ]);
-    const home = textAt(chart, 'chartHome') || textAt(kustomization, 'helmGlobals', 'chartHome') || 'charts';
+    const home =
+      scalarTextAt(chart, 'chartHome') || scalarTextAt(kustomization, 'helmGlobals', 'chartHome') || 'charts';
     const local = repository && version ? `${home}/${name}-${version}/${name}` : `${home}/${name}`;
     const isLocal = repository === '' || checkout.has(joinPaths(directory, local));
     const release = {
       chart: isLocal ? checkout.resolve(directory, local) : { repository, name, version },
-      name: textAt(chart, 'releaseName') || 'release-name',
-      namespace: textAt(chart, 'namespace') || textAt(kustomization, 'namespace'),
-      values: [...(orders.get(textAt(chart, 'valuesMerge')) ?? [...file, inline]), ...(await readAll(more))],
+      name: scalarTextAt(chart, 'releaseName') || 'release-name',
+      namespace: scalarTextAt(chart, 'namespace') || scalarTextAt(kustomization, 'namespace'),
+      values: [
+        ...(orders.get(scalarTextAt(chart, 'valuesMerge')) ?? [...file, inline]),
+        ...(await readAll(more)),
+      ],
       flags: capabilityFlags(parseAs(Capabilities, chart, 'helmCharts')),
     };
     const [text, gaps] = await renderChartText(release, draft);
@@ -251,7 +259,7 @@ async function stageFields(value: Json, draft: Draft, key = ''): Promise<Json> {
 function pluginConfigs(reference: string, directory: string, draft: Draft): readonly JsonObject[] {
   const parse = (text: string): readonly JsonObject[] =>
     documentTexts(text)
-      .map((one) => mapAt(parseValue(one, reference)))
+      .map((one) => objectAt(parseValue(one, reference)))
       .filter((one) => 'kind' in one);
   if (isInline(reference)) return parse(reference);
   if (isRemote(reference)) throw new Unresolvable('plugin', 'remote plugin configurations are not loaded');
@@ -267,43 +275,43 @@ function pluginConfigs(reference: string, directory: string, draft: Draft): read
     Object.keys(omit(nested, 'apiVersion', 'kind', 'resources')).length > 0
   )
     throw new Unresolvable('plugin', `${path} computes a plugin configuration, which is not supported`);
-  return textsAt(nested, 'resources').flatMap((one) => pluginConfigs(one, path, draft));
+  return scalarTextsAt(nested, 'resources').flatMap((one) => pluginConfigs(one, path, draft));
 }
 
 async function stagePlugin(config: JsonObject, draft: Draft): Promise<string> {
   if (config['apiVersion'] !== 'builtin' || 'items' in config)
-    throw new Unresolvable('plugin', `the kustomize plugin ${textAt(config, 'kind')} is not run`);
+    throw new Unresolvable('plugin', `the kustomize plugin ${scalarTextAt(config, 'kind')} is not run`);
   return addFile(JSON.stringify(await stageFields(config, draft)), {}, draft);
 }
 
 /** Gives every patch a target. Without one, a patch for an object in an unavailable base would fail the build. */
 function withTargets(staged: JsonObject, draft: Draft): JsonObject {
-  const old = textsAt(staged, 'patchesStrategicMerge').map(
+  const old = scalarTextsAt(staged, 'patchesStrategicMerge').map(
     (one): Json => (isInline(one) ? { patch: one } : { path: one }),
   );
-  const patches = [...old, ...listAt(staged, 'patches')].flatMap((entry): readonly Json[] => {
-    if (at(entry, 'target') !== undefined) return [entry];
-    return documentTexts(String(draft.files.get(textAt(entry, 'path')) ?? textAt(entry, 'patch'))).flatMap(
-      (patch) => {
-        const value = parseValue(patch, `a patch of ${draft.file}`);
-        const target = {
-          kind: textAt(value, 'kind'),
-          ...pick(mapAt(value, 'metadata'), 'name', 'namespace'),
-        };
-        return value === null ? [] : { ...pick(mapAt(entry), 'options'), patch, target };
-      },
-    );
+  const patches = [...old, ...itemsAt(staged, 'patches')].flatMap((entry): readonly Json[] => {
+    if (fieldAt(entry, 'target') !== undefined) return [entry];
+    return documentTexts(
+      String(draft.files.get(scalarTextAt(entry, 'path')) ?? scalarTextAt(entry, 'patch')),
+    ).flatMap((patch) => {
+      const value = parseValue(patch, `a patch of ${draft.file}`);
+      const target = {
+        kind: scalarTextAt(value, 'kind'),
+        ...pick(objectAt(value, 'metadata'), 'name', 'namespace'),
+      };
+      return value === null ? [] : { ...pick(objectAt(entry), 'options'), patch, target };
+    });
   });
   return { ...omit(staged, 'patchesStrategicMerge'), patches };
 }
 
 async function rewrite(kustomization: JsonObject, draft: Draft): Promise<JsonObject> {
   const configs = (field: string): readonly JsonObject[] =>
-    textsAt(kustomization, field).flatMap((one) => pluginConfigs(one, draft.directory, draft));
+    scalarTextsAt(kustomization, field).flatMap((one) => pluginConfigs(one, draft.directory, draft));
   const { charts = [], others = [] } = Object.groupBy(configs('generators'), ({ kind }) =>
     kind === 'HelmChartInflationGenerator' ? 'charts' : 'others',
   );
-  const resources = await inOrder(textsAt(kustomization, 'resources'), async (url) =>
+  const resources = await inOrder(scalarTextsAt(kustomization, 'resources'), async (url) =>
     isRemote(url)
       ? optional(
           url,
@@ -313,21 +321,21 @@ async function rewrite(kustomization: JsonObject, draft: Draft): Promise<JsonObj
         )
       : [await stageResource(url, draft)],
   );
-  const inflated = await inOrder([...listAt(kustomization, 'helmCharts'), ...charts], (chart) =>
-    stageChart(mapAt(chart), kustomization, draft),
+  const inflated = await inOrder([...itemsAt(kustomization, 'helmCharts'), ...charts], (chart) =>
+    stageChart(objectAt(chart), kustomization, draft),
   );
   const generators = await inOrder(others, (config) =>
     optional(
-      textAt(config, 'kind'),
+      scalarTextAt(config, 'kind'),
       () => ({}),
       draft,
       () => stagePlugin(config, draft),
     ),
   );
   return {
-    ...mapAt(await stageFields(omit(kustomization, 'helmCharts', 'helmGlobals', 'validators'), draft)),
+    ...objectAt(await stageFields(omit(kustomization, 'helmCharts', 'helmGlobals', 'validators'), draft)),
     resources: [...resources, ...inflated].flat(),
-    components: await inOrder(textsAt(kustomization, 'components'), (one) =>
+    components: await inOrder(scalarTextsAt(kustomization, 'components'), (one) =>
       stageResource(one, { ...draft, isPartial: draft.isPartial || draft.gaps.length > 0 }, draft.modifiers),
     ),
     generators: generators.flat(),

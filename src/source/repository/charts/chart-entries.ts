@@ -1,13 +1,13 @@
 /** A chart with the values files of one environment is an entry point, like an overlay. */
 
 import { posix } from 'node:path';
+import { scalarTextAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { readInputFile, renderChart } from '#source/repository/builders/helm.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
 import type { RenderedDocument, RenderResult } from '#source/repository/documents.ts';
 import { type EntryPoint, isFailed, type RenderedEntryPoint } from '#source/repository/entry-point.ts';
 import { RepositoryError, Unresolvable } from '#source/repository/errors.ts';
-import { textAt } from '#source/repository/fields.ts';
 import type { RenderStep, Scope } from '#source/repository/rendered-object.ts';
 import type { WalkContext } from '#source/repository/walk.ts';
 import type { ChartRelease } from './chart-release.ts';
@@ -35,7 +35,7 @@ export function chartEntry(release: ChartRelease, context: WalkContext, only?: s
     return renderChart({ chart, name, namespace, values, flags, mayLackTemplates: true, only }, scope);
   };
   const guessName = async (scope: Scope): Promise<string> => {
-    const stated = textAt(parseIfYaml(scope.checkout.text(manifest)), 'name');
+    const stated = scalarTextAt(parseIfYaml(scope.checkout.text(manifest)), 'name');
     const name = /^[a-z\d-]+$/.test(stated) ? stated : SHORT_RELEASE_NAME;
     // The final rendering reports a failure.
     const { documents } = await renderAs(name, scope).catch(() => ({ documents: [] }));

@@ -1,8 +1,8 @@
 /** Reads from the text of a chart's templates which of them declare schedules, and which values they use. */
 import { posix } from 'node:path';
+import { itemsAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { ancestors, type Checkout, filesBelow, joinPaths } from '#source/repository/checkout.ts';
-import { listAt, textAt } from '#source/repository/fields.ts';
 import {
   calledTemplates,
   declaredKinds,
@@ -72,8 +72,8 @@ export function valueReader(chart: string, values: string, checkout: Checkout): 
   const isIndirect = /"Values"|\.Files\b/.test(text);
   if (usesLibrary || isIndirect || checkout.has(joinPaths(chart, 'charts'))) return () => true;
   const dependencies = ['Chart.yaml', 'requirements.yaml']
-    .flatMap((name) => listAt(parseIfYaml(checkout.text(joinPaths(chart, name))), 'dependencies'))
-    .map((one) => textAt(one, 'alias') || textAt(one, 'name'));
+    .flatMap((name) => itemsAt(parseIfYaml(checkout.text(joinPaths(chart, name))), 'dependencies'))
+    .map((one) => scalarTextAt(one, 'alias') || scalarTextAt(one, 'name'));
   const read = [...valuePathsIn(text), ...dependencies, ...(dependencies.length > 0 ? ['global'] : [])];
   return (path) => read.some((one) => overlaps(one, path));
 }

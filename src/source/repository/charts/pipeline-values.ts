@@ -2,9 +2,10 @@
 
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { fieldAt, objectAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { type Checkout, joinPaths } from '#source/repository/checkout.ts';
-import { at, deepMerge, mapAt } from '#source/repository/fields.ts';
+import { deepMerge } from '#source/repository/copies.ts';
 import type { Scope } from '#source/repository/rendered-object.ts';
 import { withoutComments } from '#source/repository/text-search.ts';
 import { templatesOf } from './values-files.ts';
@@ -18,9 +19,9 @@ const SECRET = /passw|secret|token|credential|key$/i;
 /** The dotted paths of the values that the templates need and no file sets. A value that they test for is optional. */
 function missingValues(chart: string, files: readonly string[], checkout: Checkout): readonly string[] {
   const values = [joinPaths(chart, 'values.yaml'), ...files]
-    .map((file) => mapAt(parseIfYaml(checkout.text(file))))
+    .map((file) => objectAt(parseIfYaml(checkout.text(file))))
     .reduce(deepMerge);
-  const isUnset = (path: string): boolean => (at(values, ...path.split('.')) ?? '') === '';
+  const isUnset = (path: string): boolean => (fieldAt(values, ...path.split('.')) ?? '') === '';
   const unsetIn = (text: string, isCondition: boolean): readonly string[] =>
     (text.match(/\{\{.*?\}\}/gs) ?? [])
       .filter((action) => CONDITION.test(action.replace(/"[^"]*"/g, '')) === isCondition)
@@ -31,7 +32,7 @@ function missingValues(chart: string, files: readonly string[], checkout: Checko
   const lines = templates.split('\n').filter((line) => NEEDS_VALUE.test(withoutComments(line)));
   // Helm fails if the map around a value is missing too, as it is when a whole file of secrets is elsewhere.
   const secrets = unsetIn(templates, false).filter(
-    (path) => SECRET.test(path) && at(values, ...path.split('.').slice(0, -1)) === undefined,
+    (path) => SECRET.test(path) && fieldAt(values, ...path.split('.').slice(0, -1)) === undefined,
   );
   return [...unsetIn(lines.join('\n'), false), ...secrets].filter(
     (path) => !optional.some((one) => `${path}.`.startsWith(`${one}.`)),

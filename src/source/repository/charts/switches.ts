@@ -1,7 +1,7 @@
 /** Finds the values that turn on the objects of a template, by following the blocks that enclose their `kind`. */
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { at, mapAt } from '#source/repository/fields.ts';
+import { fieldAt, objectAt } from '#core/object/value-at.ts';
 import { actionsIn, valuePathsIn } from '#source/repository/text-search.ts';
 
 type Path = readonly string[];
@@ -34,7 +34,7 @@ function switchesFor(condition: string, holds: boolean, bindings: Bindings, valu
     const wanted = isComparison ? text : isWanted;
     if (isComparison && !isWanted) return [];
     return resolve(reference, bindings).flatMap((path) => {
-      const current = at(values, ...path) ?? false;
+      const current = fieldAt(values, ...path) ?? false;
       const isSwitch = isComparison || typeof current === 'boolean';
       if (!isSwitch || current === wanted || path.length === 0) return [];
       return `${path.map((key) => key.replaceAll('.', '\\.')).join('.')}=${wanted}`;
@@ -47,7 +47,7 @@ function bind(keyword: string, code: string, bindings: Bindings, values: JsonObj
   const [, variable, reference = '$'] = ASSIGNMENT.exec(code) ?? [];
   let paths = resolve(reference, bindings);
   if (keyword === 'range')
-    paths = paths.flatMap((path) => Object.keys(mapAt(values, ...path)).map((key) => [...path, key]));
+    paths = paths.flatMap((path) => Object.keys(objectAt(values, ...path)).map((key) => [...path, key]));
   const result = new Map(bindings);
   if (variable !== undefined) result.set(variable, paths);
   if (keyword !== '') result.set('', paths);
@@ -98,7 +98,7 @@ export function findSwitches(
   const read = valuePathsIn(template);
   // A condition also tests whether a map exists.
   const isMap = (path: string): boolean =>
-    isObject(at(values, ...path.split('.'))) || read.some((other) => other.startsWith(`${path}.`));
+    isObject(fieldAt(values, ...path.split('.'))) || read.some((other) => other.startsWith(`${path}.`));
   const byPath = Map.groupBy(found, (one) => one.slice(0, one.lastIndexOf('=')));
   return [...byPath].flatMap(([path, [first]]) => (first === undefined || isMap(path) ? [] : first));
 }

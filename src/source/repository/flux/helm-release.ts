@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { PackagedChart } from '#core/model/manifest.ts';
 import { PLACEHOLDER_PREFIX } from '#core/model/unresolved.ts';
 import type { Json } from '#core/object/object.ts';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import {
   type Release,
@@ -14,10 +15,10 @@ import { applyKustomizationEdits } from '#source/repository/builders/kustomizati
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { isOwnChart, withOwnChart } from '#source/repository/builders/own-chart.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
+import { pick } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { parseMap, type RenderResult } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
-import { mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { dropExternalFilePaths } from '#source/repository/git-source.ts';
 import type { RenderedObject, RenderOutput, RenderPlan, Scope } from '#source/repository/rendered-object.ts';
 import { digest } from '#source/repository/workspace.ts';
@@ -55,7 +56,7 @@ function requireSource(sourceRef: Reference, object: RenderedObject, scope: Scop
       'remote-chart',
       `the chart's ${referenceText(reference)} is not in the repository`,
     );
-  scope.content['source'] = pick(mapAt(source.value, 'spec'), 'url', 'ref');
+  scope.content['source'] = pick(objectAt(source.value, 'spec'), 'url', 'ref');
   return source;
 }
 
@@ -150,7 +151,7 @@ async function postRender(release: Release, spec: HelmRelease, scope: Scope): Pr
 
 function chartField(chart: string, field: string, { checkout, workspace }: Scope): string {
   const file = joinPaths(chart, 'Chart.yaml');
-  return textAt(parseMap(checkout.text(file), file, workspace), field);
+  return scalarTextAt(parseMap(checkout.text(file), file, workspace), field);
 }
 
 /** Call this after the rendering, when `inputs` holds the files of the chart. */
@@ -172,7 +173,7 @@ async function render(
   copy?: Scope,
 ): Promise<RenderOutput> {
   home.content['spec'] = pick(
-    mapAt(object.value, 'spec'),
+    objectAt(object.value, 'spec'),
     'values',
     'postRenderers',
     'releaseName',
@@ -201,7 +202,7 @@ async function render(
     : postRender(release, spec, scope));
   // A second run of Helm is too slow for every chart.
   const installsOwnCrds =
-    isOwnChart(home.content) && textAt(object.value, 'spec', 'install', 'crds') !== 'Skip';
+    isOwnChart(home.content) && scalarTextAt(object.value, 'spec', 'install', 'crds') !== 'Skip';
   return {
     definedKinds: installsOwnCrds ? await renderDefinedKinds(release, scope) : undefined,
     ...dropExternalFilePaths(scope, rendering),

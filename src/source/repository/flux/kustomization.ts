@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import ignore from 'ignore';
 import type { JsonObject } from '#core/object/object.ts';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import {
   applyKustomizationEdits,
   findKustomizationFile,
@@ -8,9 +9,9 @@ import {
 } from '#source/repository/builders/kustomization-file.ts';
 import { kustomize } from '#source/repository/builders/kustomize.ts';
 import { ancestors, type Checkout, joinPaths } from '#source/repository/checkout.ts';
+import { omit } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { buildFailed } from '#source/repository/errors.ts';
-import { mapAt, omit, textAt } from '#source/repository/fields.ts';
 import { dropExternalFilePaths } from '#source/repository/git-source.ts';
 import type {
   FindRendered,
@@ -139,7 +140,7 @@ function variablesOf(
     throw buildFailed(
       `Flux rejects the variable name ${invalid}; use only letters, digits and _, and no digit first`,
     );
-  sources.push((name) => (Object.hasOwn(inline, name) ? { value: textAt(inline, name) } : {}));
+  sources.push((name) => (Object.hasOwn(inline, name) ? { value: scalarTextAt(inline, name) } : {}));
   return (name) => {
     let result: Variable = {};
     for (const source of sources) {
@@ -153,7 +154,7 @@ function variablesOf(
 
 async function render(spec: Kustomization, object: RenderedObject, home: Scope): Promise<RenderOutput> {
   home.content['spec'] = omit(
-    mapAt(object.value, 'spec'),
+    objectAt(object.value, 'spec'),
     'interval',
     'retryInterval',
     'timeout',

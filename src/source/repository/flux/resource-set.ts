@@ -6,10 +6,11 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { compareText } from '#core/object/key.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
+import { pick } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { parseMap, type RenderedDocument, splitObjects } from '#source/repository/documents.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
-import { mapAt, pick, textAt } from '#source/repository/fields.ts';
 import type {
   FindRendered,
   RenderedObject,
@@ -36,7 +37,7 @@ function selectedProviders(
   return inputsFrom.map(({ name, selector }) => {
     const matches = selectorMatcher(name ? {} : selector);
     return find('ResourceSetInputProvider', key.namespace, name || undefined).filter(({ value }) =>
-      matches(mapAt(value, 'metadata', 'labels')),
+      matches(objectAt(value, 'metadata', 'labels')),
     );
   });
 }
@@ -105,9 +106,9 @@ function distinctObjects(texts: readonly string[], { workspace }: Scope): readon
   const byId = new Map<string, RenderedDocument>();
   for (const document of texts.flatMap((text) => splitObjects(text, () => ({})))) {
     const value = parseMap(document.text, `a generated ${document.kind}`, workspace);
-    const metadata = (...path: string[]): string => textAt(value, 'metadata', ...path);
+    const metadata = (...path: string[]): string => scalarTextAt(value, 'metadata', ...path);
     const id = [
-      groupOf(textAt(value, 'apiVersion')),
+      groupOf(scalarTextAt(value, 'apiVersion')),
       document.kind,
       metadata('namespace'),
       metadata('name'),
@@ -120,7 +121,7 @@ function distinctObjects(texts: readonly string[], { workspace }: Scope): readon
 
 async function render(spec: ResourceSet, object: RenderedObject, scope: Scope): Promise<RenderOutput> {
   scope.content['spec'] = pick(
-    mapAt(object.value, 'spec'),
+    objectAt(object.value, 'spec'),
     'inputs',
     'inputsFrom',
     'inputStrategy',

@@ -1,9 +1,10 @@
 import { posix } from 'node:path';
+import { objectAt, scalarTextAt } from '#core/object/value-at.ts';
 import { SOPS_VALUE_PREFIX } from '#source/objects/encrypted.ts';
 import { ancestors, type Checkout, isWithin, joinPaths } from '#source/repository/checkout.ts';
+import { pick } from '#source/repository/copies.ts';
 import { parseAs } from '#source/repository/declare.ts';
 import { Unresolvable } from '#source/repository/errors.ts';
-import { mapAt, pick, textAt } from '#source/repository/fields.ts';
 import { gitSource } from '#source/repository/git-source.ts';
 import type { FindRendered, RenderedObject, Scope } from '#source/repository/rendered-object.ts';
 import {
@@ -39,7 +40,7 @@ function isBootstrapSource(reference: Reference, object: RenderedObject): boolea
   const { kind, name } = reference;
   return (
     name === 'flux-system' ||
-    (kind === 'GitRepository' && name === textAt(object.value, 'spec', 'sourceRef', 'name'))
+    (kind === 'GitRepository' && name === scalarTextAt(object.value, 'spec', 'sourceRef', 'name'))
   );
 }
 
@@ -117,7 +118,7 @@ export async function sourcePath(
   const source = lookUp(reference, scope.find);
   if (kind !== 'GitRepository' && name === 'flux-system')
     path = pathInBootstrapArtifact(path, object.document.file, scope.checkout);
-  scope.content['source'] = pick(mapAt(source?.value, 'spec'), 'url', 'ref', 'bucketName');
+  scope.content['source'] = pick(objectAt(source?.value, 'spec'), 'url', 'ref', 'bucketName');
   if (kind === 'GitRepository' && source !== undefined && name !== 'flux-system') {
     const { url, ref } = parseAs(Source, source.value['spec'], `${referenceText(reference)}: spec`);
     const other = await gitSource(url, ref.commit || ref.name || ref.semver || ref.tag || ref.branch, scope);
@@ -138,7 +139,7 @@ export function keysOf(
   { kind, namespace, name }: Reference,
   find: FindRendered,
 ): readonly string[] | undefined {
-  if (kind !== 'Secret') return Object.keys(mapAt(find(kind, namespace, name)[0]?.value, 'data'));
+  if (kind !== 'Secret') return Object.keys(objectAt(find(kind, namespace, name)[0]?.value, 'data'));
   const [manifest] = [...find('Secret', namespace, name), ...find('SealedSecret', namespace, name)];
   if (manifest !== undefined) {
     const { data: secret } = ConfigMapOrSecret.safeParse(manifest.value);
@@ -176,7 +177,7 @@ export function variablesFromConfigMapOrSecret(
   const { data } = parseAs(ConfigMapOrSecret, found.value, label);
   return (name) => {
     if (!Object.hasOwn(data, name) || data[name] === null) return {};
-    const value = textAt(data, name);
+    const value = scalarTextAt(data, name);
     return value.startsWith(SOPS_VALUE_PREFIX) ? { doubt: `is encrypted in ${label}` } : { value };
   };
 }

@@ -6,6 +6,7 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { JsonLeaf } from '#core/model/unresolved.ts';
 import { distinctBy } from '#core/object/distinct.ts';
+import { fieldAt, scalarTextAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { isKustomizationFile } from '#source/repository/builders/kustomization-file.ts';
 import {
@@ -18,7 +19,6 @@ import {
 } from '#source/repository/charts/chart-templates.ts';
 import { isTestData, isWithin, joinPaths } from '#source/repository/checkout.ts';
 import { isFileChanged } from '#source/repository/documents.ts';
-import { at, textAt } from '#source/repository/fields.ts';
 import type { RenderedObject } from '#source/repository/rendered-object.ts';
 import type { RenderedVersion } from '#source/repository/targets.ts';
 import { definedTemplates, hasScheduleField, valuePathsIn } from '#source/repository/text-search.ts';
@@ -52,7 +52,10 @@ function schedulesOf(version: RenderedVersion): readonly RenderedObject[] {
 
 /** The rendered objects that may come from a template. Those of kustomize or of a dependency do not name it. */
 function textsFrom({ chart, file }: ScheduleTemplate, version: RenderedVersion): readonly string[] {
-  const name = textAt(parseIfYaml(version.context.checkout.text(joinPaths(chart, 'Chart.yaml'))), 'name');
+  const name = scalarTextAt(
+    parseIfYaml(version.context.checkout.text(joinPaths(chart, 'Chart.yaml'))),
+    'name',
+  );
   const comesFromFile = (object: RenderedObject): boolean => {
     const { document, inputs } = object;
     if (!inputs.has(file)) return false;
@@ -114,7 +117,7 @@ function failedBuilds({ roots }: RenderedVersion): readonly UnresolvedRender[] {
 
 /** Whether a build that reads the file fails, and if so, whether it failed in the same way before the change. */
 function failureAround(file: string, [base, head]: Versions): 'new' | 'old' | undefined {
-  const failures = failedBuilds(head).filter(({ content }) => at(content, file) !== undefined);
+  const failures = failedBuilds(head).filter(({ content }) => fieldAt(content, file) !== undefined);
   if (failures.length === 0) return undefined;
   const known = failedBuilds(base);
   const isOld = failures.every(({ id, message }) =>

@@ -1,6 +1,7 @@
 /** Finds the values of charts that a change edits. */
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { type JsonLeaf, leavesOf, looksLikeCron } from '#core/model/unresolved.ts';
+import { fieldAt, objectAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import {
   innermostChart,
@@ -9,7 +10,6 @@ import {
 } from '#source/repository/charts/chart-templates.ts';
 import { ownerOfValues, templatesOf } from '#source/repository/charts/values-files.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
-import { at, mapAt } from '#source/repository/fields.ts';
 import { createSourceLocator } from '#source/repository/source-locator.ts';
 import { actionsIn, namesIn, topLevelKeys, withoutComments } from '#source/repository/text-search.ts';
 import type { Versions } from './trial.ts';
@@ -30,8 +30,8 @@ export function changedValuesIn(file: string, [base, head]: Versions): ChangedVa
   const chart = isDefaults ? around : ownerOfValues(file, head.context);
   if (chart === undefined) return undefined;
   const old = parseIfYaml(base.context.checkout.text(file));
-  const leaves = leavesOf(mapAt(parseIfYaml(checkout.text(file)))).filter(
-    ({ path, value }) => (at(old, ...path) ?? null) !== value,
+  const leaves = leavesOf(objectAt(parseIfYaml(checkout.text(file)))).filter(
+    ({ path, value }) => (fieldAt(old, ...path) ?? null) !== value,
   );
   return { chart, file, leaves };
 }
@@ -51,7 +51,7 @@ export function findUnusedValues(
   const mayRead = valueReader(chart, `${checkout.text(joinPaths(chart, 'values.yaml'))}\n${text}`, checkout);
   const locator = createSourceLocator(checkout);
   return crons
-    .filter(({ path }) => at(old, ...path) === undefined && !mayRead(path.join('.')))
+    .filter(({ path }) => fieldAt(old, ...path) === undefined && !mayRead(path.join('.')))
     .map(({ path, label }) => ({
       code: 'UnusedValue',
       severity: 'warning',
@@ -88,7 +88,8 @@ export function findNestedTooDeep(
   return crons.flatMap(({ path, label }): Diagnostic | [] => {
     const map = path.slice(0, -3).join('.');
     const [extra, name, field] = path.slice(-3);
-    if (typeof extra !== 'string' || typeof name !== 'string' || at(old, ...path) !== undefined) return [];
+    if (typeof extra !== 'string' || typeof name !== 'string' || fieldAt(old, ...path) !== undefined)
+      return [];
     if (keys.has(name) || !keys.has(String(field))) return [];
     if (!templates.some((one) => one.chart === chart && rangesOver(map, one))) return [];
     return {

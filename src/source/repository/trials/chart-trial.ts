@@ -1,14 +1,15 @@
 /** Renders one template of a chart with the switches that guard it turned on. */
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
+import { objectAt } from '#core/object/value-at.ts';
 import { parseIfYaml } from '#source/comparable.ts';
 import { guessedEntry } from '#source/repository/charts/chart-entries.ts';
 import type { ScheduleTemplate } from '#source/repository/charts/chart-templates.ts';
 import { findSwitches } from '#source/repository/charts/switches.ts';
 import { environmentsOf } from '#source/repository/charts/values-files.ts';
 import { joinPaths } from '#source/repository/checkout.ts';
+import { deepMerge } from '#source/repository/copies.ts';
 import { isFileChanged } from '#source/repository/documents.ts';
-import { deepMerge, mapAt } from '#source/repository/fields.ts';
 import type { RenderedVersion } from '#source/repository/targets.ts';
 import { schedulePositions } from '#source/repository/text-search.ts';
 import { findDuplicateKeys } from './duplicate-keys.ts';
@@ -38,7 +39,7 @@ async function attemptWith(
   const values = files.filter(checkout.has);
   if (!checkout.has(file)) return { ...NO_ATTEMPT, values, set: [] };
   const merged = [joinPaths(chart, 'values.yaml'), ...values]
-    .map((one) => mapAt(parseIfYaml(checkout.text(one))))
+    .map((one) => objectAt(parseIfYaml(checkout.text(one))))
     .reduce(deepMerge);
   const kinds = workspace.scheduleTypes.map(({ kind }) => kind);
   const text = checkout.text(file);

@@ -1,7 +1,7 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType, resourceType } from '#core/object/resource.ts';
-import { itemsAt, textAt } from '#core/object/value-at.ts';
+import { itemsAt, textAt, textMember } from '#core/object/value-at.ts';
 import type { DiscoveryResponse, Session } from './session.ts';
 
 /** The result of discovering a kind. */

@@ -1,7 +1,7 @@
 import { join, posix } from 'node:path';
-import { textMember } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { textMember } from '#core/object/value-at.ts';
 import type { Tombstone } from '#store/directory/resolve.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import { codeOf, ignoreMissing, onFile, StoreFailure } from './file-error.ts';

@@ -1,6 +1,7 @@
-import { isObject, textMember } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { applicationObject, classObject, GROUP, strategyObject } from './orders/objects.ts';

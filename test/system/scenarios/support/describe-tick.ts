@@ -3,9 +3,10 @@ import type { ChangeSet } from '#core/change/change-set.ts';
 import type { ApplyChange, Change, DeleteChange, OrderChange } from '#core/model/change.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Verdict } from '#core/model/verdict.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import { keyId, keyText } from '#core/object/key.ts';
 import type { Json, JsonObject, ObjectKey } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
 import { formatInstant } from '#core/time/instant.ts';
 
 /** One tick in the format of a scenario's `want`. Fields without a value are omitted. */

@@ -1,7 +1,7 @@
 import type { OpenedStore } from '#app/ports.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { configKeyOf } from '#core/text/field-of.ts';
+import { configKeyOf } from '#core/text/config-key.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { DRIVERS } from '#drivers/index.ts';
 import { KINDS } from '#kinds/index.ts';

@@ -1,4 +1,10 @@
 import { coverageSentence, isLoss } from '#analysis/coverage/changes.ts';
+import type { FiresNow } from '#analysis/diff/compare/fires-now.ts';
+import { unresolvedSentence, valueChangeText } from '#analysis/diff/compare/unresolved-changes.ts';
+import type { Diff, GuardName, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
+import { type Acknowledgement, isGuardName, trailersFor } from '#analysis/diff/guards/acknowledgement.ts';
+import { isAcknowledged, stopsFiring } from '#analysis/diff/guards/guard.ts';
+import { isLikelyMistake } from '#analysis/diff/guards/likely-mistakes.ts';
 import {
   compareDiagnostics,
   type Diagnostic,
@@ -10,13 +16,7 @@ import { keyId, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { type Acknowledgement, isGuardName, trailersFor } from './acknowledgement.ts';
-import type { Diff, GuardName, ScheduleDiff, Tripped } from './diff.ts';
-import type { FiresNow } from './fires-now.ts';
 import { firingSentence } from './firing-sentence.ts';
-import { isAcknowledged, stopsFiring } from './guard.ts';
-import { isLikelyMistake } from './likely-mistakes.ts';
-import { unresolvedSentence, valueChangeText } from './unresolved-changes.ts';
 
 /** A schedule or a referent. Referents cannot acknowledge guards with an annotation. */
 type Subject = Pick<ScheduleDiff, 'key' | 'place' | 'changedAt'> &

@@ -1,3 +1,4 @@
+import type { ObjectChange, ScheduleDiff, Timetable } from '#analysis/diff/diff.ts';
 import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { type FieldDiff, pointerKeys } from '#core/change/field-diff.ts';
 import type { BaseKind, ManifestCapability } from '#core/kind/kind.ts';
@@ -11,7 +12,6 @@ import type { Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
 import { clockChanges } from './clock-changes.ts';
 import { declaredAddition, declaredEdit, type FieldDiffRules } from './declared-fields.ts';
-import type { ObjectChange, ScheduleDiff, Timetable } from './diff.ts';
 import { firingChanges } from './firing-changes.ts';
 import type { FiringsFinder, Window } from './firings.ts';
 import { type Lookup, problemChanges } from './lookup.ts';

@@ -1,11 +1,5 @@
 import { isLoss } from '#analysis/coverage/changes.ts';
-import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
-import type { Verdict } from '#core/model/verdict.ts';
-import { nextSlotOfVerdict } from '#core/model/verdict.ts';
-import { distinctBy } from '#core/object/distinct.ts';
-import { compareKeys, keyId } from '#core/object/key.ts';
-import type { ObjectKey } from '#core/object/object.ts';
-import { type Acknowledgement, coversGuard, coversObject, trailersFor } from './acknowledgement.ts';
+import type { UnresolvedChange } from '#analysis/diff/compare/unresolved-changes.ts';
 import {
   type Accepted,
   type Diff,
@@ -16,10 +10,16 @@ import {
   type ReferentDiff,
   type ScheduleDiff,
   type Tripped,
-} from './diff.ts';
+} from '#analysis/diff/diff.ts';
+import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import type { Verdict } from '#core/model/verdict.ts';
+import { nextSlotOfVerdict } from '#core/model/verdict.ts';
+import { distinctBy } from '#core/object/distinct.ts';
+import { compareKeys, keyId } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { type Acknowledgement, coversGuard, coversObject, trailersFor } from './acknowledgement.ts';
 import { isLikelyMistake } from './likely-mistakes.ts';
 import type { TrailerAcknowledgement } from './trailers.ts';
-import type { UnresolvedChange } from './unresolved-changes.ts';
 
 /** One finding of a guard. */
 interface Match {

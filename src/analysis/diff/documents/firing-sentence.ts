@@ -1,7 +1,7 @@
+import type { Firing } from '#analysis/diff/compare/firings.ts';
+import type { ScheduleDiff } from '#analysis/diff/diff.ts';
 import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import type { ScheduleDiff } from './diff.ts';
-import type { Firing } from './firings.ts';
 import { nextBeyond } from './next-beyond.ts';
 
 function at({ slot, until }: Firing): string {

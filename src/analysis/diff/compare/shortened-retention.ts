@@ -1,11 +1,11 @@
 import type { Coverage } from '#analysis/coverage/coverage.ts';
 import { retentionLosses } from '#analysis/coverage/retention.ts';
+import type { ScheduleDiff } from '#analysis/diff/diff.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed } from '#core/text/plural.ts';
 import type { DeletedObject } from './deleted-objects.ts';
-import type { ScheduleDiff } from './diff.ts';
 
 /** Finds the objects of one target whose retention rule keeps less than before. */
 export function shortenedRetention(

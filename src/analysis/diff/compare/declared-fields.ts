@@ -1,9 +1,9 @@
 import { type FieldDiff, fieldDiffs, pointerKeys } from '#core/change/field-diff.ts';
 import type { Mask } from '#core/change/mask.ts';
 import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
-import { isObject, sameValue, textMember } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
-import { pointerOf, valueAt } from '#core/object/value-at.ts';
+import { pointerOf, textMember, valueAt } from '#core/object/value-at.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 
 /** Annotations and labels that tools write and users do not declare. */

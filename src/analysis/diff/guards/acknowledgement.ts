@@ -1,5 +1,5 @@
+import { GUARD_NAMES, type GuardName } from '#analysis/diff/diff.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { GUARD_NAMES, type GuardName } from './diff.ts';
 
 /** A guard that is acknowledged for one object or for all. */
 export interface Acknowledgement {

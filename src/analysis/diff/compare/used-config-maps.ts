@@ -1,5 +1,6 @@
 /** A ConfigMap often holds the script or the settings of a schedule, so its edit is shown with the schedule's. */
 
+import type { ReferentDiff } from '#analysis/diff/diff.ts';
 import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { withoutHash } from '#analysis/merge/references/absence.ts';
 import type { Manifest } from '#core/model/manifest.ts';
@@ -8,7 +9,6 @@ import type { KubeObject, ObjectKey, Place } from '#core/object/object.ts';
 import { storedFields } from '#core/object/value-at.ts';
 import type { DiffContext } from './compare-schedule.ts';
 import { declaredAddition, declaredEdit } from './declared-fields.ts';
-import type { ReferentDiff } from './diff.ts';
 
 const REFERENCE_FIELDS: readonly unknown[] = ['configMap', 'configMapRef', 'configMapKeyRef'];
 

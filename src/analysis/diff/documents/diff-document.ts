@@ -1,4 +1,7 @@
 import { toCoverageRowDocument } from '#analysis/coverage/coverage-document.ts';
+import type { Firing } from '#analysis/diff/compare/firings.ts';
+import type { PeakMinute } from '#analysis/diff/compare/peaks.ts';
+import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from '#analysis/diff/diff.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { toKeyDocument } from '#core/change/key-document.ts';
@@ -6,10 +9,7 @@ import { toVerdictDocument } from '#core/change/verdict-document.ts';
 import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatIfSet, formatInstant } from '#core/time/instant.ts';
-import type { Diff, ReferentDiff, ScheduleDiff, Tripped } from './diff.ts';
 import type { DiffDocument, ScheduleDiffDocument } from './diff-schema.ts';
-import type { Firing } from './firings.ts';
-import type { PeakMinute } from './peaks.ts';
 
 function toFiring({ slot, until }: Firing): ScheduleDiffDocument['firings']['added'][number] {
   return omitUndefined({ slot: formatInstant(slot), until: formatIfSet(until) });

@@ -1,9 +1,9 @@
+import type { ClockChange } from '#analysis/diff/diff.ts';
 import { triggersOf } from '#core/forecast/entries.ts';
 import { triggerDstNotes } from '#core/forecast/triggers.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { DstNote } from '#core/slot/notes.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { ClockChange } from './diff.ts';
 import type { Window } from './firings.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 

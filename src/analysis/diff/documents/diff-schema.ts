@@ -1,6 +1,9 @@
 import * as z from 'zod/mini';
 import { COVERAGE_CHANGES } from '#analysis/coverage/changes.ts';
 import { coverageRowShape } from '#analysis/coverage/coverage-schema.ts';
+import { DELETION_EFFECTS } from '#analysis/diff/compare/deleted-objects.ts';
+import { FIRES_NOW_CAUSES } from '#analysis/diff/compare/fires-now.ts';
+import { GUARD_NAMES, OBJECT_CHANGES, STATUS_BASES, TOTAL_NAMES } from '#analysis/diff/diff.ts';
 import { OUTCOMES } from '#analysis/merge/outcomes.ts';
 import {
   count,
@@ -16,9 +19,6 @@ import {
 } from '#core/change/schema-parts.ts';
 import { UNDEPLOYED_REASONS } from '#core/model/undeployed.ts';
 import { UNRESOLVED_REASONS } from '#core/model/unresolved.ts';
-import { DELETION_EFFECTS } from './deleted-objects.ts';
-import { GUARD_NAMES, OBJECT_CHANGES, STATUS_BASES, TOTAL_NAMES } from './diff.ts';
-import { FIRES_NOW_CAUSES } from './fires-now.ts';
 
 /** A field that is always written, but that the output of earlier releases lacks. */
 function addedLater<T>(schema: z.ZodMiniType<T>): z.ZodMiniType<T> {

@@ -1,3 +1,4 @@
+import type { Diff, ObjectChange, ReferentDiff, ScheduleDiff, StatusBasis } from '#analysis/diff/diff.ts';
 import { newMask } from '#core/change/mask.ts';
 import type { DeleteChange } from '#core/model/change.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
@@ -9,7 +10,6 @@ import type { ObjectKey, Place } from '#core/object/object.ts';
 import { groupOf, type ResourceType, versionOf } from '#core/object/resource.ts';
 import { type ComparedKind, compareSchedule, type DiffContext } from './compare-schedule.ts';
 import { declaredEdit, type ValueEquivalence } from './declared-fields.ts';
-import type { Diff, ObjectChange, ReferentDiff, ScheduleDiff, StatusBasis } from './diff.ts';
 import { dayChanges } from './firing-changes.ts';
 import { firingsFinder, type Window } from './firings.ts';
 import { type ComparedSide, indexDiffSide, type Lookup, problemChanges } from './lookup.ts';

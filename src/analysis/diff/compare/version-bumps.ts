@@ -1,9 +1,9 @@
 /** A repository's automated updates change image tags all day. They do not count as changes of a schedule. */
 
+import type { ImageUpdate, ReferentDiff, ScheduleDiff } from '#analysis/diff/diff.ts';
 import type { FieldDiff } from '#core/change/field-diff.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { hasDifferences } from './compare-schedule.ts';
-import type { ImageUpdate, ReferentDiff, ScheduleDiff } from './diff.ts';
 
 const VERSION_LABEL = /\/labels\/(?:helm\.sh~1chart|chart|app\.kubernetes\.io~1version)$/;
 const TAGGED_IMAGE = /^([^\s@]+?)(?::\w[\w.-]*)?(?:@\w+:\w+)?$/;

@@ -1,3 +1,4 @@
+import type { ScheduleDiff } from '#analysis/diff/diff.ts';
 import { leavesOf } from '#core/model/unresolved.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { keyId } from '#core/object/key.ts';
@@ -5,7 +6,6 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import type { DiffContext } from './compare-schedule.ts';
 import { declaredEdit } from './declared-fields.ts';
-import type { ScheduleDiff } from './diff.ts';
 
 /** The fields that say what a schedule does. Unrelated schedules often have the same times. */
 const WORK_FIELD =

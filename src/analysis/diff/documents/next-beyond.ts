@@ -1,6 +1,6 @@
+import type { ScheduleDiff } from '#analysis/diff/diff.ts';
 import { nextSlotOfVerdict } from '#core/model/verdict.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { ScheduleDiff } from './diff.ts';
 
 /** Returns a changed next slot if the head has no slots in the window. `before` is unset if the base has some. */
 export function nextBeyond({
