@@ -1,7 +1,7 @@
 /** Lists everything that a pod's spec names and cannot start without. */
 
 import type { Json } from '#core/object/object.ts';
-import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { itemsAt, memberAt, scalarTextsAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { Need } from '#core/run/start-problem.ts';
 
 const CANNOT_START = 'the pod cannot start without it';
@@ -10,6 +10,7 @@ const DEFAULT_ACCOUNT = 'default';
 const ROOT_CA = 'kube-root-ca.crt';
 /** This driver creates Secrets while a pod mounts its volume, and deletes them afterwards. */
 const SECRETS_STORE = 'secrets-store.csi.k8s.io';
+const INTERPRETER = /(?:^|\/)(?:(?:ba|da|a|z)?sh|python[\d.]*|perl)$/;
 
 /** A ConfigMap or Secret, as a volume or a variable selects it. */
 interface Selection {
@@ -82,6 +83,39 @@ function volumeNeeds(volume: Json, allMounts: readonly Json[]): readonly Need[] 
   ];
 }
 
+/** The file that a container executes, itself or through an interpreter. */
+function scriptOf(container: Json): string | undefined {
+  const command = scalarTextsAt(container, 'command');
+  if (command.length === 0) return undefined;
+  const [program = '', first] = [...command, ...scalarTextsAt(container, 'args')];
+  return INTERPRETER.test(program) ? first : program;
+}
+
+/** A mounted ConfigMap or Secret has no files but its keys, so a script in that directory must be one of them. */
+function scriptNeeds(container: Json, volumes: readonly Json[]): readonly Need[] {
+  const script = scriptOf(container) ?? '';
+  const [, directory, key] = /^(\/.*)\/([\w-][\w.-]*)$/.exec(script) ?? [];
+  if (key === undefined) return [];
+  const mounts = itemsAt(container, 'volumeMounts');
+  const mountAt = (path: string | undefined): Json | undefined =>
+    mounts.find((one) => textAt(one, 'mountPath')?.replace(/\/$/, '') === path);
+  const mount = mountAt(directory);
+  if (mount === undefined || mountAt(script) !== undefined) return [];
+  if (textAt(mount, 'subPath') || textAt(mount, 'subPathExpr')) return [];
+  const volume = volumes.find((one) => textAt(one, 'name') === textAt(mount, 'name'));
+  return selectionsIn(volume, 'configMap', 'secret').flatMap((selection): Need | [] => {
+    const need = objectNeed(selection);
+    if (need === undefined || itemsAt(selection.selector, 'items').length > 0) return [];
+    return {
+      ...need,
+      key,
+      effect: 'doubt',
+      isLikely: true,
+      fix: `the command runs ${script}, which would not exist`,
+    };
+  });
+}
+
 function accountOf(pod: Json | undefined): string {
   return textAt(pod, 'serviceAccountName') || textAt(pod, 'serviceAccount') || DEFAULT_ACCOUNT;
 }
@@ -121,6 +155,7 @@ export function podNeeds(pod: Json | undefined): readonly Need[] {
   const needs = [
     ...admissionNeeds(pod),
     ...volumes.flatMap((volume) => volumeNeeds(volume, mounts)),
+    ...containers.flatMap((container) => scriptNeeds(container, volumes)),
     ...containers.flatMap((container, index) => {
       const own = variableNeeds(container);
       return isCreator && index > 0 ? own.map(asCreatedLater) : own;

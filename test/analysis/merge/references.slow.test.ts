@@ -31,6 +31,11 @@ const mounts = (name: string, subPath: string) =>
     { volumes: [{ name: 'v', configMap: { name } }] },
     { volumeMounts: [{ name: 'v', mountPath: '/a', subPath }] },
   );
+const runs = (command: string[], name: string) =>
+  job(
+    { volumes: [{ name: 'v', configMap: { name } }] },
+    { command, volumeMounts: [{ name: 'v', mountPath: '/scripts' }] },
+  );
 const workflow = (workflowSpec: object) =>
   object(
     'CronWorkflow',
@@ -94,6 +99,12 @@ test.each([
     '',
     configMap('scripts', { 'run.sh': 'a' }) + mounts('scripts', 'runs.sh'),
     'empty directory; did you mean run.sh?',
+  ],
+  [
+    'the script that it runs is renamed',
+    configMap('scripts', { 'run.sh': 'a' }) + runs(['/bin/sh', '/scripts/run.sh'], 'scripts'),
+    configMap('scripts', { 'start.sh': 'a' }) + runs(['/bin/sh', '/scripts/run.sh'], 'scripts'),
+    'the command runs /scripts/run.sh, which would not exist',
   ],
   [
     'a SOPS Secret lacks its key',
