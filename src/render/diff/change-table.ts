@@ -26,7 +26,6 @@ const MAX_TEXT = 160;
 /** A problem ends with its remedy, so only a very long one is cut. */
 const MAX_QUOTE = 1000;
 const MAX_VALUE = 40;
-const WEEK = 7 * 86_400;
 
 const COLUMNS = ['Object', 'Before', 'After', 'Effect'].map((title) => ({ title }));
 
@@ -79,7 +78,8 @@ function timingCells(one: ObjectDiff): readonly [string, string] {
 
 function firingEffects({ firings, change }: ScheduleDiff, windowSeconds: number): readonly string[] {
   const { before, after, added, removed, moved } = firings;
-  const period = windowSeconds === WEEK ? 'a week' : `in ${spanText(windowSeconds)}`;
+  // This is no rate: a monthly schedule can have one firing in the window.
+  const period = `in the next ${spanText(windowSeconds)}`;
   if (change === 'added' || change === 'removed')
     return before + after === 0
       ? []

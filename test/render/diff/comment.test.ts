@@ -34,7 +34,7 @@ test('the diff comment merges different edits with the same result into one row'
   const base = minutes.map((minute) => job(`j${minute}`, `${minute} */2 * * *`));
   const head = minutes.map((minute) => job(`j${minute}`, '0 4 * * *'));
   expect((await visible(base, head))[1]).toBe(
-    '| 7 × CronJob `shop/j1`, `shop/j2`, `shop/j3` and 4 more | `1 */2 * * *`, `2 */2 * * *`, `3 */2 * * *` and 4 more | `0 4 * * *` | 84 → 7 firings a week |',
+    '| 7 × CronJob `shop/j1`, `shop/j2`, `shop/j3` and 4 more | `1 */2 * * *`, `2 */2 * * *`, `3 */2 * * *` and 4 more | `0 4 * * *` | 84 → 7 firings in the next 7 d |',
   );
 });
 
@@ -47,9 +47,9 @@ test('the diff comment starts with the check result, then the riskiest change', 
   ];
   expect(await visible(base, head, '--fail-on', 'stops')).toEqual([
     '## Check failed: 2 schedules stop running',
-    '| CronJob `shop/c` | `5 3 * * *` | `5 3 * * *` (suspended) | **stops**; 7 → 0 firings a week |',
-    '| CronJob `shop/d` | `9 3 * * *` |  | **stops**; removed; had 7 firings a week |',
-    '| CronJob `shop/a` | `0 */4 * * *` | `0 0 * * *` Europe/Berlin | 42 → 7 firings a week |',
+    '| CronJob `shop/c` | `5 3 * * *` | `5 3 * * *` (suspended) | **stops**; 7 → 0 firings in the next 7 d |',
+    '| CronJob `shop/d` | `9 3 * * *` |  | **stops**; removed; had 7 firings in the next 7 d |',
+    '| CronJob `shop/a` | `0 */4 * * *` | `0 0 * * *` Europe/Berlin | 42 → 7 firings in the next 7 d |',
     '| CronJob `shop/b` | `0 3 * * *` | same | edits `spec.concurrencyPolicy: (none) → Replace` |',
     '- **Guard tripped**: stops: CronJob `shop/c` and CronJob `shop/d`',
     expect.stringContaining('add this flag'),
