@@ -50,6 +50,8 @@ export interface UnresolvedInput extends Unresolved {
   readonly use?: 'unused' | 'optional' | 'referent';
   /** No Flux or Argo CD object was found that could deploy the file, although a pipeline still might. */
   readonly hasNoDeployer?: boolean;
+  /** A build that fails may be the one that deploys the file. */
+  readonly isBehindFailedBuild?: boolean;
   /** The head has the same file in another place. */
   readonly isMoved?: boolean;
   /** The file belongs to a tool that only `--renderer` runs. */

@@ -41,7 +41,10 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
 /** Whether the change only edits versions or values that show no sign of a schedule. */
 export function isRoutine(one: UnresolvedChange): boolean {
   const { versionOnly, keys, edit } = one;
-  return !showsSchedule(one) && (versionOnly || (keys.length > 0 && edit === undefined));
+  if (showsSchedule(one)) return false;
+  if (versionOnly) return true;
+  // The reader must learn that the check is blind there until the build is fixed.
+  return keys.length > 0 && edit === undefined && !one.isBehindFailedBuild;
 }
 
 function keysText({ keys }: UnresolvedChange): string {
@@ -65,7 +68,7 @@ function lineOf(one: UnresolvedChange): UnresolvedLine {
       edit: one.edit,
     };
   }
-  if (!showsSchedule(one) && one.keys.length > 0)
+  if (!showsSchedule(one) && one.keys.length > 0 && !one.isBehindFailedBuild)
     return {
       place,
       text: maskedText(`${unresolvedSentence({ ...one, message: keysText(one) })} (${one.reason})`),

@@ -65,6 +65,12 @@ function hidesFiles({ reason, owner, file }: UnresolvedRender): boolean {
   return owner === undefined || /^(?:Kustomization|ResourceSet|Application(?:Set)?)$/.test(owner.key.kind);
 }
 
+/** A build stops at its first error, so its Applications are unknown. They are usually in a directory beside their files. */
+function mayDeployThrough({ inputs = [] }: UnresolvedRender, file: string): boolean {
+  const parents = inputs.map((input) => posix.dirname(posix.dirname(input)));
+  return parents.some((parent) => parent === '.' || file.startsWith(`${parent}/`));
+}
+
 function isInComponent(file: string, { checkout }: WalkContext): boolean {
   const kustomization = findKustomizationFile(posix.dirname(file), checkout);
   return kustomization !== undefined && kindsMentionedIn(checkout.text(kustomization)).includes('Component');
@@ -129,18 +135,27 @@ export function findUnrenderedFiles(
   const hasNoDeployer = !isScoped && !mayBeDeployed;
   const head = workspace.sides.at(-1) ?? checkout;
   const movesAway = (path: string): boolean => !head.has(path) && isMoved(path, head, checkout);
-  return [...new Set(units)].map((path) => ({
-    id: path,
-    isUnlisted: used.has(findKustomizationFile(posix.dirname(path), checkout) ?? ''),
-    ...(!isScoped && isCommentedOut(path, used, context) && { use: 'unused' }),
-    ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
-    hasNoDeployer,
-    ...(hasNoDeployer && movesAway(path) && { isMoved: true }),
-    reason: 'not-rendered',
-    message: `${path} may hold a schedule, but nothing was found that deploys it; ${adviceFor(path, checkout)}`,
-    file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
-    line: 1,
-    needsRenderer: rendererAdvice(path, checkout) !== undefined,
-    content: fingerprints(filesBelow(checkout, path), checkout, workspace),
-  }));
+  const failedBuilds = unresolvedRenders.filter((one) => one.reason === 'build-failed' && hidesFiles(one));
+  return [...new Set(units)].map((path): UnrenderedFile => {
+    const isUnlisted = used.has(findKustomizationFile(posix.dirname(path), checkout) ?? '');
+    const failedBuild = isUnlisted ? undefined : failedBuilds.find((one) => mayDeployThrough(one, path));
+    const why = failedBuild
+      ? `a build that may deploy it fails: ${failedBuild.message}; fix that build, or pass --entry`
+      : `nothing was found that deploys it; ${adviceFor(path, checkout)}`;
+    return {
+      id: path,
+      isUnlisted,
+      ...(!isScoped && isCommentedOut(path, used, context) && { use: 'unused' }),
+      ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
+      hasNoDeployer,
+      ...(hasNoDeployer && movesAway(path) && { isMoved: true }),
+      ...(failedBuild && { isBehindFailedBuild: true }),
+      reason: 'not-rendered',
+      message: `${path} may hold a schedule, but ${why}`,
+      file: shown(checkout.isDirectory(path) ? joinPaths(path, 'Chart.yaml') : path),
+      line: 1,
+      needsRenderer: rendererAdvice(path, checkout) !== undefined,
+      content: fingerprints(filesBelow(checkout, path), checkout, workspace),
+    };
+  });
 }

@@ -21,6 +21,8 @@ export interface UnresolvedRender {
   readonly line?: number | undefined;
   /** The failed build lists Flux or Argo CD objects, which may deploy anything. */
   readonly hidesGitOpsObjects?: boolean;
+  /** The files that a failed build had read before it stopped. */
+  readonly inputs?: readonly string[];
 }
 
 function mentionsGitOpsObject(text: string): boolean {
@@ -56,6 +58,7 @@ export function describeFailedRender(
     content,
     owner,
     hidesGitOpsObjects,
+    inputs: [...inputs],
   };
 }
 

@@ -190,6 +190,27 @@ describe('a new schedule that nothing deploys', () => {
   });
 });
 
+describe('a build of Applications that fails before and after the change', () => {
+  const claim = (name: string) =>
+    `apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: ${name}, namespace: shop}\n`;
+  const base = {
+    'root.yaml': argo('root', { path: 'api/argo' }),
+    'api/argo/kustomization.yaml': 'resources: [gone.yaml, api.yaml]',
+    'api/argo/api.yaml': argo('api', { path: 'api/live' }),
+    'api/live/claim.yaml': claim('cache'),
+    'other/claim.yaml': claim('cache'),
+  };
+
+  it.each([
+    ['api/live', true],
+    ['other', false],
+  ])('is named for an edit in the directory %s: %s', async (directory, isNamed) => {
+    const { stdout } = await check(base, { [`${directory}/claim.yaml`]: claim('renamed') });
+    expect(stdout).toContain(`${directory}/claim.yaml`);
+    expect(/a build that may deploy it fails: .*gone.yaml does not exist/.test(stdout), stdout).toBe(isNamed);
+  });
+});
+
 describe('a new schedule in a directory that no Application names', () => {
   it('names the Application of the same change whose path does not exist', async () => {
     const edits = { 'purge/job.yaml': JOB, 'apps/purge.yaml': argo('purge', { path: 'jobs/purge' }) };

@@ -36,6 +36,8 @@ export interface UnresolvedChange extends Unresolved {
   readonly isValidated?: boolean;
   /** It was validated, and no build depends on it. It is listed to show its lines, and matches no guard. */
   readonly isOnlyListed?: boolean;
+  /** A build that fails may be the one that deploys it. */
+  readonly isBehindFailedBuild?: boolean;
   /** Set for a schedule that is not forecast, because of its kind or because nothing deploys it. */
   readonly edit?: ManifestEdit;
 }
@@ -135,6 +137,11 @@ function editOf(
   return { edit: manifestEdit(before?.content, after.content) };
 }
 
+function entryOf(input: UnresolvedInput): Unresolved & Pick<UnresolvedChange, 'isBehindFailedBuild'> {
+  const entry = toUnresolved(input);
+  return input.isBehindFailedBuild ? { ...entry, isBehindFailedBuild: true } : entry;
+}
+
 function changeOf(
   before: UnresolvedInput | undefined,
   after: UnresolvedInput | undefined,
@@ -147,7 +154,7 @@ function changeOf(
   if (isSameReason && pairs.length === 0 && emptiesOf(before) === emptiesOf(after)) return [];
   const timing = pairs.filter((pair) => pair.some((leaf) => leaf !== undefined && isTimingLeaf(leaf)));
   const edited = (timing[0] ?? pairs[0])?.[1];
-  const entry = toUnresolved(input);
+  const entry = entryOf(input);
   const { file, line } = (before && edited && input.placeOf?.(edited.path)) ?? entry;
   const oneSided = before === undefined ? 'added' : 'removed';
   return [

@@ -97,6 +97,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
         looksHarmless: _harmless,
         isValidated: _validated,
         isOnlyListed: _listed,
+        isBehindFailedBuild: _behind,
         ...one
       }) => omitUndefined({ ...one, object: object && toKeyDocument(object) }),
     ),
