@@ -455,19 +455,29 @@ spec:
         fi
       }
     capacity.sh: |
-      #!/bin/sh
-      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
+      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. \
+      To have it checked, pass --parameter capacity with the size of its volumes."
+
+      size_in_bytes() {
+        printf '%s\n' "$1" | awk '
+          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
+          {
+            bytes = $0 + 0
+            base = index($0, "i") ? 1024 : 1000
+            if (match(toupper($0), /[KMGTP]/)) power = index("KMGTP", toupper(substr($0, RSTART, 1)))
+            for (; power > 0; power--) bytes *= base
+            printf "%.0f\n", bytes
+          }'
+      }
 
       read_capacity() {
-        set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
-        stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
-          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
-          { bytes = $0 + 0
-            if (match(toupper($0), /[KMGTP]/))
-              for (power = index("KMGTP", toupper(substr($0, RSTART, 1))); power > 0; power--) bytes *= index($0, "i") ? 1024 : 1000
-            printf "%.0f\n", bytes }') ||
-          fail "The capacity \"$1\" is not a size. Give the size of the server's volumes, such as 20Gi."
-        export stated_capacity declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
+        local size="${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
+        export stated_capacity=''
+        if [ -n "$size" ]; then
+          stated_capacity=$(size_in_bytes "$size") ||
+            fail "The capacity \"$size\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        fi
+        export declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
       }
     check.sh: |
       #!/bin/sh
@@ -479,97 +489,162 @@ spec:
       print_state() { echo "$state $URI"; }
       inspect_all print_state
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
+    command-report.sh: |
+      
+      export TERMINATION_LOG="${TERMINATION_LOG:-/dev/termination-log}"
+      UNCHANGED='The target was not changed.'
+      PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
+
+      fail() {
+        printf '%.600s%s\n' "$*" "${outcome:+ $outcome}" | tee "$TERMINATION_LOG" >&2
+        exit 1
+      }
+
+      report_failure() {
+        local step="$1" script="$2" status="$3" cause
+        cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 |
+          tr '\n' ' ' | tail -c 550 | sed 's/[. ]*$//')
+        case $step:$status in
+          restore:137 | restore:143) exit "$status" ;;
+          restore:99)
+            outcome=$UNCHANGED
+            fail "${cause:-The restore command has rejected the Backup}."
+            ;;
+          restore:98)
+            outcome=''
+            fail "${cause:-The restore command has failed}."
+            ;;
+        esac
+        if [ -n "$script" ] && [ -n "$cause" ]; then fail "$cause."; fi
+        fail "The $step command exited with $status${cause:+: $cause}."
+      }
+
+      report_success() {
+        local step="$1" script="$2" began="$3"
+        if [ "$step" = test ]; then
+          printf '{"restoreSeconds":%d}\n' $(($(date +%s) - began))
+        elif [ "$step" = dump ] && [ -z "$script" ] && [ "${ATOMIC:-}" != true ]; then
+          echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
+        fi
+        sed -nE '/^(warning|note): /p' errors | cut -c -500 | head -n 7
+      }
+    command-run.sh: |
+      
+      check_command() {
+        local step="$1" script="$2"
+        [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
+        if [ -n "${DATABASE:-}" ] && ! selects_database "$script"; then
+          fail 'The restore command of this Backup cannot select a database.' \
+            'Remove the parameter database to restore everything.'
+        fi
+      }
+
+      selects_database() {
+        local script="$1"
+        case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql) return 0 ;; esac
+        printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)'
+      }
+
+      choose_shell() {
+        local step="$1"
+        shell=$(command -v bash || echo sh)
+        shell_options='-eo pipefail'
+        if "$shell" -c 'set -o pipefail' 2>/dev/null; then return 0; fi
+        shell_options=-e
+        if printf %s "${COMMAND:-}" | sed 's/||//g' | grep -q '|'; then
+          fail 'The shell of this image cannot detect a failure inside a pipeline.' \
+            "Use an image with bash, or temporary files in the command $step."
+        fi
+      }
+
+      export_connection() {
+        if ! has_own_secret; then
+          find_login
+          export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
+        fi
+        export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"
+      }
+
+      export_data_path() {
+        [ -n "${DATA_DIRECTORY:-}" ] || return 0
+        case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
+        export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
+      }
+
+      run_command() {
+        local script="$1"
+        export DUMP="$PWD/dump"
+        if [ -z "$script" ]; then set -- -c "$COMMAND"; fi
+        (cd scratch && HOME=$PWD exec "$shell" $shell_options "$@") 2>errors
+      }
     command.sh: |
       #!/bin/sh
       set -eu
       . "${0%/*}/connection.sh"
       . "${0%/*}/contents.sh"
       . "${0%/*}/capacity.sh"
-      step=$1 script=${2:-} outcome=
-      case ${FORMAT:-} in mariadb | mysql) engine=mysql ;; *) engine=other ;; esac
-      log=${TERMINATION_LOG:-/dev/termination-log}
-      UNCHANGED='The target was not changed.'
-      PARTLY='The restore is not atomic, so the target may be partly restored. Run it again.'
+      . "${0%/*}/command-run.sh"
+      . "${0%/*}/command-report.sh"
 
-      fail() {
-        printf '%.600s%s\n' "$1" "${outcome:+ $outcome}" | tee "$log" >&2
-        exit 1
-      }
+      step=$1
+      script=${2:-}
+      outcome=''
+      if [ "$step" = restore ]; then outcome=$UNCHANGED; fi
 
-      [ "$step" != restore ] || outcome=$UNCHANGED
-      [ -n "$script${COMMAND:-}" ] || fail "The BackupClass has no parameter $step. Set it to a shell command."
-      [ -z "${DATABASE:-}" ] || { [ -n "$script" ] && [ "$engine" = mysql ]; } || printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)' ||
-        fail 'The restore command of this Backup cannot select a database. Remove the parameter database to restore everything.'
-      shell=$(command -v bash || echo sh) options='-eo pipefail'
-      if ! "$shell" -c 'set -o pipefail' 2>/dev/null; then
-        options=-e
-        ! printf %s "${COMMAND:-}" | sed 's/||//g' | grep -q '|' ||
-          fail "The shell of this image cannot detect a failure inside a pipeline. Use an image with bash, or temporary files in the command $step."
-      fi
+      check_command "$step" "$script"
+      choose_shell "$step"
+      export_connection
+      if [ "$step" = restore ]; then read_capacity; fi
+      export_data_path
 
-      if ! has_own_secret; then
-        find_login
-        export DB_HOST DB_PORT DB_USER DB_PASSWORD DB_NAME
-      fi
-      export DB_CA_FILE="${DB_CA_FILE-$(ca_file)}"
-      [ "$step" != restore ] || read_capacity
-      if [ -n "${DATA_DIRECTORY:-}" ]; then
-        case /${PLAN_PATH:-}/ in */../*) fail "$ANNOTATION.path must not contain '..'." ;; esac
-        export DATA_PATH="$DATA_DIRECTORY/${PLAN_PATH:-}"
-      fi
-
-      export DUMP="$PWD/dump" TERMINATION_LOG="$log"
-      if [ -n "$script" ]; then set -- "$script"; else set -- -c "$COMMAND"; fi
       mkdir -p scratch
-      run() {
-        (cd scratch && HOME=$PWD exec "$shell" $options "$@") 2>errors
-      }
-      status=0 began=$(date +%s)
+      status=0
+      began=$(date +%s)
+      if [ "$step" = restore ]; then
+        if [ "${ATOMIC:-}" != true ]; then outcome=$PARTLY; fi
+        echo 'The restore was interrupted. Run it again.' >"$TERMINATION_LOG"
+      fi
       if [ "$step" = dump ]; then
-        run "$@" >partial </dev/null || status=$?
+        run_command "$script" >partial </dev/null || status=$?
       else
-        [ "$step" != restore ] || [ "${ATOMIC:-}" = true ] || outcome=$PARTLY
-        [ "$step" != restore ] || echo "The restore was interrupted. Run it again." >"$log"
-        run "$@" <dump || status=$?
+        run_command "$script" <dump || status=$?
       fi
       cat errors >&2
-      if [ "$status" != 0 ]; then
-        case $step$status in restore137 | restore143) exit "$status" ;; esac
-        cause=$(sed -E '/^(warning|note): /d; /^[[:space:]]*$/d' errors | tail -n 3 | tr '\n' ' ' | tail -c 550 | sed 's/[. ]*$//')
-        [ "$step$status" != restore99 ] || { outcome=$UNCHANGED && fail "${cause:-The restore command has rejected the Backup}."; }
-        [ "$step$status" != restore98 ] || { outcome='' && fail "${cause:-The restore command has failed}."; }
-        [ -z "$script" ] || [ -z "$cause" ] || fail "$cause."
-        fail "The $step command exited with $status${cause:+: $cause}."
-      fi
+      if [ "$status" != 0 ]; then report_failure "$step" "$script" "$status"; fi
       rm -rf scratch
 
-      case $step in
-        dump)
-          [ -s partial ] || fail 'The dump command printed nothing. It must write the dump to standard output.'
-          mv partial dump
-          [ -n "$script" ] || [ "${ATOMIC:-}" = true ] || echo 'note: A restore is not atomic: if it fails, the target can be partly restored.'
-          ;;
-        test) printf '{"restoreSeconds":%d}\n' $(($(date +%s) - began)) ;;
-      esac >"$log"
-      sed -nE '/^(warning|note): /p' errors | cut -c -500 | head -n 7 >>"$log"
+      if [ "$step" = dump ]; then
+        [ -s partial ] || fail 'The dump command printed nothing. It must write the dump to standard output.'
+        mv partial dump
+      fi
+      report_success "$step" "$script" "$began" >"$TERMINATION_LOG"
     connection.sh: |
-      #!/bin/sh
-
+      
       ANNOTATION=minutehand.dev/parameter
 
       has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
-      secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
+      secret_keys() (
+        cd "$SECRET_DIRECTORY" 2>/dev/null || exit
+        for key in *; do
+          if [ -e "$key" ]; then printf ' %s' "$key"; fi
+        done
+      )
 
       first_value() ( # SOURCES
         IFS=,
         for source in $1; do
           case $source in
-            =*) printf %s "${source#=}" && exit ;;
+            =*)
+              printf %s "${source#=}"
+              exit
+              ;;
             @*) value=$(printenv "${source#@}") || true ;;
             *) value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true ;;
           esac
-          [ -z "$value" ] || { printf %s "$value" && exit; }
+          [ -n "$value" ] || continue
+          printf %s "$value"
+          exit
         done
         exit 1
       )
@@ -577,7 +652,7 @@ spec:
       ca_file() {
         local directory="${SECRET_DIRECTORY:-}"
         if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
-        [ ! -s "$directory/ca.crt" ] || echo "$directory/ca.crt"
+        if [ -s "$directory/ca.crt" ]; then echo "$directory/ca.crt"; fi
       }
 
       login_advice() {
@@ -632,12 +707,13 @@ spec:
         use_secret "${WORKLOAD_SECRET:-$default_secret}"
         [ -n "$(secret_keys)" ] || fail "$(login_advice)"
         local what="no password${PLAN_USER:+ for the user $PLAN_USER} in a usual key"
-        [ -z "${PLAN_PASSWORD_KEY:-}" ] || what="no key $PLAN_PASSWORD_KEY"
+        if [ -n "${PLAN_PASSWORD_KEY:-}" ]; then what="no key $PLAN_PASSWORD_KEY"; fi
         fail "Secret $SECRET has $what. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
       }
 
       read_address() {
-        : "${DB_HOST:=$(first_value host,PGHOST,=)}" "${DB_PORT:=$(first_value port,PGPORT,=)}"
+        : "${DB_HOST:=$(first_value host,PGHOST,=)}"
+        : "${DB_PORT:=$(first_value port,PGPORT,=)}"
         : "${DB_NAME:=$(first_value dbname,PGDATABASE,=)}"
       }
 
@@ -645,7 +721,8 @@ spec:
 
       use_default_address() {
         if [ -n "${CANDIDATES:-}" ]; then
-          fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
+          fail "The Services $CANDIDATES may lead to different servers. \
+      Name one in the Plan's annotation $ANNOTATION.service."
         fi
         if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
         DB_HOST=$SERVICE.$NAMESPACE.svc
@@ -659,17 +736,18 @@ spec:
         read_address
         choose_login || explain_missing_login
         read_address
-        [ -z "${PLAN_SERVICE:-}" ] || : "${DB_PORT:=${SERVICE_PORT:-}}"
+        if [ -n "${PLAN_SERVICE:-}" ]; then : "${DB_PORT:=${SERVICE_PORT:-}}"; fi
         [ -n "$DB_HOST" ] || use_default_address
       }
 
       find_primary_pod() { # COMMAND, which gets a host and a port
-        local pod
+        local is_primary="$1" pod
         [ -n "${PODS:-}" ] || return 1
         case $DB_HOST in "$SERVICE" | "$SERVICE.$NAMESPACE" | "$SERVICE.$NAMESPACE.svc"*) ;; *) return 1 ;; esac
         for pod in $PODS; do
-          if "$1" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
-            DB_HOST=$pod.$NAMESPACE.svc DB_PORT=$POD_PORT
+          if "$is_primary" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
+            DB_HOST=$pod.$NAMESPACE.svc
+            DB_PORT=$POD_PORT
             return 0
           fi
         done
@@ -703,10 +781,13 @@ spec:
         print "{" substr(json, 2) "}"
       }
     contents.sh: |
-      #!/bin/sh
       export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-      record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
+      record() {
+        local kind="$1"
+        shift
+        printf '%s %s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$CONTENTS"
+      }
     delete.sh: |
       #!/bin/sh
       set -eu
@@ -853,442 +934,1166 @@ spec:
           "$1"
         done 3<artifacts
       }
-    mysql-archive.sh: |
+    mysql-account.sh: |
       
-      read_dump() {
-        gzip -d <"$DUMP" | sed G | fold -b -w 262144 | awk -v OFS='\t' -v engine="${engine:-}" '
-          { line = $0; while ((getline piece) > 0 && piece != "") line = line piece; $0 = line }
-          /^DELIMITER ;;?$/ { code = $2 == ";;" }
-          !code && /^-- Current Database: `/ {
-            name = substr($0, 22); db = substr(name, 2, length(name) - 2); gsub(/``/, "`", db)
-            skip = ENVIRON["DATABASE"] != "" && ENVIRON["DATABASE"] "" != db
-            if (db == "mysql" && !skip && !ENVIRON["SYSTEM"]) { skip = 1; print "" >"has-system" }
-          }
-          skip { next }
-          { row = !code && /^(INSERT INTO |\()/ }
-          '"$1"
-      }
-
-      scan_dump() {
-        read_dump '
-          function list(kind, text) { if (!seen[kind, text]++) print kind, text }
-          row {
-            statement = (/^I/ ? 0 : statement) + length($0) + 1; if (statement > longest) longest = statement
-            text += length($0); overhead += (1 + gsub(/\),\(/, "")) * 20 * (1 + keys); next
-          }
-          db == "" && sub(/^-- minutehand /, "") { sub(/ /, "\t"); print }
-          db == "" && /^-- Server version/ { list("engine", /MariaDB/ ? "mariadb" : "mysql") }
-          !code && /^\/\*!40000 DROP DATABASE / { list("replaces", db) }
-          db == "" { next }
-          { list("database", db) }
-          /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
-            definer = substr($0, RSTART + 8, RLENGTH - 8); gsub(/"/, "`", definer); list("definer", definer)
-            if (match($0, / (TRIGGER|FUNCTION|PROCEDURE|EVENT) /)) list("kind", db OFS substr($0, RSTART + 1, RLENGTH - 2))
-          }
-          /^\/\*!50(003|106) DROP (FUNCTION|PROCEDURE|PACKAGE|EVENT)/ { sub(/;;$/, ";"); list("drop", db OFS $0) }
-          /^\/\*!50003 SET time_zone += \047[A-Za-z]/ { list("zone", $5) }
-          !code && /^CREATE TABLE / { keys = 0; overhead += 114688 }
-          !code && /^  ([A-Z]+ )?KEY [`"]/ { keys++ }
-          END { printf "longest\t%.0f\ntext\t%.0f\noverhead\t%.0f\n", longest, text, overhead }' >contents 2>error ||
-          fail "The dump cannot be read: $(cause)"
-        mapfile -t names < <(listed database)
-        [ ${#names[@]} != 0 ] || [ -f has-system ] || [ -z "${DATABASE:-}" ] || fail "The Backup has no database $DATABASE"
-      }
-      has_whole_databases() { listed replaces | grep . >/dev/null || [ -n "$(listed account)" ]; }
-      load_as_written() { SYSTEM=1 read_dump '{ print }' | client 2>error; }
-      listed() { # KIND [DATABASE]
-        KEY=$1$'\t'${2:+$2$'\t'} awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' contents
-      }
-
-      statements() {
-        read_dump '
-          function print_defaults(   parts, count, i, bare, inside, column) {
-            count = split(substr($0, 2, length($0) - 3), parts, ",")
-            for (i = 1; i <= count; i++) {
-              if (!inside) column++
-              if (!(column in generated)) printf "%s%s", (i > 1 ? "," : "("), parts[i]
-              else if (!inside) printf "%sDEFAULT", (i > 1 ? "," : "(")
-              bare = parts[i]; gsub(/\\./, "", bare); inside = (inside + gsub(/\047/, "", bare)) % 2
-            }
-            print substr($0, length($0) - 1)
-          }
-          row && rejected && /^INSERT/ && (at = index($0, " VALUES (")) { print substr($0, 1, at + 6); $0 = substr($0, at + 8) }
-          row { if (rejected && /^\(.*\)[,;]$/) print_defaults(); else print; next }
-          !code && /^CREATE TABLE / { columns = rejected = 0; split("", generated) }
-          !code && /^  `/ && ++columns && / GENERATED ALWAYS AS / && engine != ENVIRON["FORMAT"] { generated[columns] = rejected = 1 }
-          !code && /^(\/\*!40000 DROP DATABASE|LOCK TABLES) / { next }
-          !code && sub(/^CREATE DATABASE \/\*!32312 IF NOT EXISTS\*\//, "ALTER DATABASE") { print "/*M!100500 ALTER DATABASE " name " COMMENT \047\047 */;" }
-          ENVIRON["STANDS_FOR"] != "" && (at = index($0, own = "DEFINER=" ENVIRON["STANDS_FOR"])) {
-            $0 = substr($0, 1, at + 7) "CURRENT_USER" substr($0, at + length(own))
-          }
-          { print }'
-      }
-    mysql-common.sh: |
-      export LC_ALL=C MYSQL_PWD=${DB_PASSWORD:-}
-
-      OWN=minutehand_restore JOURNAL=minutehand_restore
-      IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
-      SETTINGS='max_allowed_packet|lower_case_table_names|log_bin|log_bin_trust_function_creators|binlog_format|sql_mode|secure_timestamp'
-      SETTINGS+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)|sql_require_primary_key|explicit_defaults_for_timestamp'
-
-      . "${0%/*}/connection.sh"
-      . "${0%/*}/mysql-tls.sh"
-      options=(--default-character-set=utf8mb4 --max-allowed-packet=1G) quiet=()
-      if [ "$FORMAT" = mariadb ]; then
-        quiet=(--skip-print-query-on-error)
-      else
-        options+=(--get-server-public-key)
-      fi
-
-      fail() {
-        echo "$1" >&2
-        exit 1
-      }
-      . "${0%/*}/mysql-session.sh"
-      ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
-      SESSION="SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
-        lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */ $ANY_KEY;"
-      sql() { { echo "$SESSION" && use_database && if [ $# = 0 ]; then cat; else printf '%s\n' "$1"; fi; } | client --raw; }
-      use_database() { [ -z "${db:-}" ] || echo "USE $(identifier "$db");"; }
-      identifier() { printf '`%s`' "${1//\`/\`\`}"; }
-      literal() { printf "convert(from_base64('%s') USING utf8mb4)" "$(printf %s "$1" | base64 -w0)"; }
-      quoted() { printf "concat('\`', replace(%s, '\`', '\`\`'), '\`')" "$1"; }
-      cause() { { grep -a ^ERROR error || tail -n 1 error; } | sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' | cut -c -220; }
-
-      connect() {
-        if find_primary_pod is_primary_at; then set_host "$DB_HOST"; fi
-        if ! choose_server 2>error && ! { grep -q '^ERROR 2026' error && try_other_names; }; then
-          if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then fail "$(cause). $(tls_advice)"; fi
-          grep -q '^ERROR 1045' error || fail "$(cause)"
-          fail "$(cause). $(login_advice)"
-        fi
-        read_account
-      }
-
       read_account() {
-        local answer
+        local answer user
         answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
-        account=${answer#*$'\t'} engine=mysql
-        account=$(identifier "${account%@*}")@$(identifier "${account##*@}")
-        [[ $answer != *MariaDB*$'\t'* ]] || engine=mariadb
-        [ "$FORMAT $engine" != 'mysql mariadb' ] || fail 'The server is MariaDB. Use the class mariadb for it.'
-        [ $engine = mariadb ] || SESSION+=' /*!80003 SET information_schema_stats_expiry = 0 */;'
+        user=${answer#*$'\t'}
+        account=$(identifier "${user%@*}")@$(identifier "${user##*@}")
+        if [[ $answer != *MariaDB*$'\t'* ]]; then
+          engine=mysql
+        elif [ "$FORMAT" = mysql ]; then
+          fail 'The server is MariaDB. Use the class mariadb for it.'
+        else
+          engine=mariadb
+        fi
         sql 'SHOW GRANTS' | sed -nE 's/^GRANT ([A-Z_, ]+) ON ((\*|`([^`]|``)+`)\.\*) TO .*/\1\t\2/p' >grants
       }
 
+      level_includes() {
+        local level=$1 db=$2 glob
+        glob=$(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level")
+        [[ "$(identifier "$db").*" == $glob ]]
+      }
+
       may() {
-        local list level
+        local privilege=$1 db=${2:-} list level
         while IFS=$'\t' read -r list level; do
-          [[ ,${list//, /,}, == *,"$1",* || $list == 'ALL PRIVILEGES' ]] || continue
-          [ "$level" != '*.*' ] || return 0
-          [[ $# == 1 || "$(identifier "$2").*" != $(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level") ]] || return 0
+          if [[ ,${list//, /,}, != *,"$privilege",* && $list != 'ALL PRIVILEGES' ]]; then continue; fi
+          if [ "$level" = '*.*' ]; then return 0; fi
+          if [ $# = 2 ] && level_includes "$level" "$db"; then return 0; fi
         done <grants
         return 1
       }
-
-      is_half_restored() { [ "$(sql "SELECT count(*) FROM information_schema.tables WHERE table_schema = database() AND table_name = '$JOURNAL'")" = 1 ]; }
-      put_back_command() { printf "%s -Nre 'SELECT script FROM %s' %q | %s -c --binary-mode %q" "$engine" $JOURNAL "$1" "$engine" "$1"; }
-      replica_status() { client --column-names --vertical <<<"SHOW $([ "$engine" = mysql ] && echo REPLICA || echo ALL SLAVES) STATUS"; }
-    mysql-dump.sh: |
-      . "${0%/*}/contents.sh"
-      . "${0%/*}/mysql-common.sh"
-
-      fact() { sed "s/^/-- minutehand $1 /" >>facts; }
-
-      lacks() { for kind; do printf '%s\t%s\n' "$db" "$kind"; done | fact lacks; }
-
-      select_databases() {
-        local name
-        sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
-        if [ "${DATABASES:-*}" = '*' ]; then
-          cp visible names
-          may SELECT || may 'SHOW DATABASES' ||
-            record uncertain "The user $DB_USER cannot see whether the server has other databases. Name those to back up in the Plan's parameter databases, or back up as root."
-        else
-          tr , '\n' <<<"$DATABASES" | sed 's/^ *//; s/ *$//; /^$/d' | awk '!seen[$0]++' >names
-          while IFS= read -r name; do grep -qxFe "$name" names || record excluded "database $name"; done <visible
-        fi
-        mapfile -t names <names
-        [ ${#names[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"
-      }
-
-      check_replica() {
-        local lag signs="'Slave_running', 'Com_change_master', 'Com_change_replication_source'"
-        if ! replica_status >replica 2>error; then
-          local advice
-          advice="Grant $([ "$engine" = mysql ] && echo REPLICATION CLIENT || echo SLAVE MONITOR) to the user $DB_USER."
-          sql "SELECT @@read_only /*M! OR @@gtid_slave_pos <> '' */; SHOW GLOBAL STATUS WHERE variable_name IN ($signs)" >replica
-          if grep -qvwE '0|OFF' replica; then
-            record uncertain "The server may be a replica, and its lag cannot be read. $advice"
-          else
-            record unchecked "The state of replication was not read. $advice"
-          fi
-          return
-        fi
-        lag=$(sed -nE 's/^ *Seconds_Behind_(Master|Source): ([0-9]+)$/\2/p' replica | sort -n | tail -n 1)
-        [ -z "$lag" ] || record lagSeconds "$lag"
-        if grep -qE '^ *(Slave|Replica)_(IO|SQL)_Running: [^Y]' replica; then
-          record stale 'The server is a replica that has stopped replicating. Repair it, or back up the primary. If it is the primary now, run RESET REPLICA ALL.'
-        elif [ "${lag:-0}" -gt 60 ]; then
-          record stale "The server is a replica that was $lag seconds behind. Let it catch up, or back up the primary."
-        fi
-      }
-
-      check_whole() {
-        ! is_half_restored ||
-          fail "A restore of $db is running or was interrupted. Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
-      }
-
-      check_privileges() {
-        local kinds='' grant=''
-        may SELECT "$db" || kinds+=', tables' grant+=', SELECT'
-        may TRIGGER "$db" || kinds+=', triggers' grant+=', TRIGGER'
-        may EVENT "$db" || kinds+=', events' grant+=', EVENT' flags+=(--skip-events)
-        lacks ${kinds//,/}
-        [ -z "$kinds" ] || record uncertain "Any ${kinds#, } of $db may be left out. Grant ${grant#, } on it to the user $DB_USER."
-        grant=$([ "$engine" = mysql ] && echo 'SHOW_ROUTINE on *.*' || echo 'SELECT on mysql.proc')
-        kinds=$(sql 'SELECT min(routine_name) FROM information_schema.routines WHERE routine_schema = database() AND routine_definition IS NULL')
-        if [ "$kinds" != NULL ]; then
-          flags+=(--skip-routines)
-          record missing "All routines are left out, because the user $DB_USER cannot read $db.$kinds. Back up as root. Or grant it $grant, and restore as root."
-        elif ! { may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" || sql 'DO (SELECT count(body) FROM mysql.proc)' 2>error; }; then
-          lacks routines
-          record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
-        fi
-      }
-
-      check_history() {
-        local table
-        table=$(sql "SELECT table_name $TABLES AND table_type = 'SYSTEM VERSIONED' LIMIT 1")
-        [ -n "$table" ] || return 0
-        if [[ $("$dumper" --help) == *--dump-history* ]] && [ "$(sql "DO @@system_versioning_insert_history; SELECT count(*) FROM information_schema.columns
-          WHERE table_schema = database() AND generation_expression = 'ROW START' AND data_type = 'bigint'" 2>error)" = 0 ]; then
-          flags=(--dump-history "${flags[@]}")
-        else
-          flags+=(--loose-skip-dump-history)
-          record missing "The history of system-versioned tables, such as $db.$table, is left out. It needs MariaDB 10.11, and versioning by time in all tables."
-        fi
-      }
-
-      check_floats() {
-        local column
-        column=$(sql "SELECT concat(table_name, '.', column_name) FROM information_schema.columns
-          WHERE table_schema = database() AND data_type = 'float' AND numeric_scale IS NULL LIMIT 1")
-        [ -z "$column" ] || record unchecked "The dump rounds FLOAT columns, such as $db.$column, to six digits. Use DOUBLE for values with more."
-      }
-
-      TABLES='FROM information_schema.tables t WHERE table_schema = database()'
-      dumper=mariadb-dump flags=() total=0 dumped=0
-      [ "$FORMAT" = mariadb ] || dumper=mysqldump flags=(--set-gtid-purged=OFF --column-statistics=0)
-      connect
-      [ "$engine" = "$FORMAT" ] || echo "warning: The server is MySQL, but this class dumps and tests with MariaDB's programs. Use the class mysql." >&2
-      select_databases
-      check_replica
-      fact account <<<"$account"
-      fact grant <grants
-      sql 'SHOW GLOBAL VARIABLES' | grep -E "^($SETTINGS)"$'\t' | fact setting
-      for db in "${names[@]}"; do
-        if ! size=$(sql "SELECT coalesce(sum(data_length + index_length), 0) $TABLES" 2>error); then
-          if [ "${DATABASES:-*}" != '*' ] || ! grep -q '^ERROR 1044' error; then fail "$(cause). The user $DB_USER sees the databases $(paste -sd, visible | cut -c -200)"; fi
-          record missing "The user $DB_USER cannot read the database $db. Back up as root, or name those to back up in the Plan's parameter databases."
-          continue
-        fi
-        check_whole
-        check_privileges
-        check_history
-        check_floats
-        [ "$engine" = "$FORMAT" ] || [ -z "$(sql 'SELECT 1 FROM information_schema.triggers WHERE trigger_schema = database() AND action_order > 1')" ] ||
-          record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
-        record databases "$db"
-        readable[dumped++]=$db total=$((total + size))
-        fact size <<<"$size"$'\t'"$db"
-        sql "SELECT concat('warning: ', table_schema, '.', table_name, ' uses ', engine, ', so its dump is consistent only if nothing writes to it.')
-          $TABLES AND t.engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO') LIMIT 1" >&2
-        mapfile -t -O ${#flags[@]} flags < <(sql "SELECT concat('--ignore-table=', table_schema, '.', table_name) $TABLES AND $IS_OWN")
-      done
-      [ $dumped != 0 ] || fail "The user $DB_USER cannot read any database"
-      for db in "${readable[@]}"; do
-        [[ " ${flags[*]} " != *' --skip-routines '* ]] || lacks routines
-        [[ " ${flags[*]} " != *' --skip-events '* ]] || lacks events
-      done
-      for kind in views triggers routines events; do
-        echo "SELECT DISTINCT definer FROM information_schema.$kind WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
-      done | db='' sql 2>error | fact orphan || true
-      echo "$total" >../data-bytes
-      echo 'note: Users and grants are not included.' >&2
-
-      run_dump "$dumper" --single-transaction --routines --events --no-tablespaces "${flags[@]}" \
-        --skip-add-locks --add-drop-database --databases -- "${readable[@]}"
-      cat dump.gz
-      for db in "${readable[@]}"; do check_whole; done
-    mysql-journal.sh: |
-      DRAFT=${OWN}_draft PROBE=${OWN}_probe
-      TABLES='FROM information_schema.tables WHERE table_schema = database()'
-      IS_ASIDE="table_name LIKE '$OWN\_old\_%'"
-      ASIDE="concat('${OWN}_old_', left(sha2(table_name, 256), 16))"
-      NAME=$(quoted table_name)
-      CONSTRAINTS="FROM information_schema.table_constraints WHERE table_schema = database()
-        AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
-      PROGRAMS="FROM (SELECT routine_type kind, $(quoted routine_name) name, 0 place FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
-        UNION ALL SELECT 'EVENT', $(quoted event_name), 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
-        UNION ALL SELECT 'TRIGGER', $(quoted trigger_name), action_order FROM information_schema.triggers WHERE event_object_schema = database()) p"
-
-      lacks() { grep -qx "$1" < <(listed lacks "$db"); } # routines|events|triggers|tables
-      keeps() { # KIND
-        local words='FUNCTION|PROCEDURE|PACKAGE'
-        case $1 in events) words=EVENT ;; routines) ;; *) return 1 ;; esac
-        lacks "$1" && ! grep -qE " DROP ($words) " < <(listed drop "$db")
-      }
-      programs() {
-        local replaced="kind = 'TRIGGER' OR name = '\`$PROBE\`'"
-        keeps events || replaced+=" OR kind = 'EVENT'"
-        keeps routines || replaced+=" OR kind <> 'EVENT'"
-        echo "$PROGRAMS WHERE $replaced ORDER BY kind, place"
-      }
-
-      dynamic() { printf "SET @s = coalesce((%s), 'DO 0'); PREPARE s FROM @s; EXECUTE s;\n" "$1"; }
-      drop_tables() { # CONDITION
-        dynamic "SELECT concat('DROP VIEW ', group_concat($NAME)) $TABLES AND table_type = 'VIEW' AND $1"
-        dynamic "SELECT concat('DROP TABLE ', group_concat($NAME)) $TABLES AND table_type <> 'VIEW' AND $1"
-      }
-      in_mode() { sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"; }
-      drop_programs() { sql "SELECT concat('DROP ', kind, ' IF EXISTS ', name, ';') $(programs)" | in_mode; }
-
-      save_constraints() {
-        local line table name keep version='!'
-        [ "$engine" = mysql ] || version='M!100502'
-        sql "SELECT DISTINCT concat('SHOW CREATE TABLE ', $NAME, ';') $CONSTRAINTS" | sql | while IFS= read -r line; do
-          if [[ $line == *$'\tCREATE TABLE '* ]]; then
-            table=${line%%$'\t'*} keep=''
-          elif [[ $line =~ ^\ \ KEY\ (\`([^\`]|\`\`)+\`) ]]; then
-            keep+="/*$version RENAME INDEX ${BASH_REMATCH[1]} TO ${BASH_REMATCH[1]}, */ "
-          elif [[ ${line%,} =~ ^\ \ CONSTRAINT\ \`(([^\`]|\`\`)+)\`\ (.*) ]]; then
-            name=${BASH_REMATCH[1]//\`\`/\`}
-            [[ $engine == mysql || ${BASH_REMATCH[3]} == FOREIGN* ]] || continue
-            echo "CREATE TABLE $PROBE LIKE $(identifier "$table"); ALTER TABLE $PROBE $keep ADD ${BASH_REMATCH[3]}; DROP TABLE $PROBE;" >&3
-            dynamic "SELECT if(count(*), NULL, $(literal "ALTER TABLE $(identifier "$table") $keep ADD ${line%,}")) $CONSTRAINTS
-              AND hex(concat(table_name, '.', constraint_name)) = hex($(literal "$table.$name"))"
-          fi
-        done
-      }
-      save_programs() {
-        local kind table field text probe context
-        {
-          use_database
-          echo 'SET character_set_results = binary;'
-          sql "SELECT concat('SELECT ', quote(kind), ';\nSHOW CREATE ', kind, ' ', name, ';') $(programs)" | in_mode
-        } | client | tr '\t' '\037' |
-          while read -r kind && IFS=$'\037' read -ra field; do
-            context="sql_mode = '${field[1]}'"
-            [ "$kind" != EVENT ] || context+=", time_zone = '${field[2]}'" field=("${field[@]:0:2}" "${field[@]:3}")
-            context+=", character_set_client = ${field[3]}, collation_connection = ${field[4]}"
-            printf -v text %b "${field[2]}"
-            [[ $text == CREATE* ]] || fail "The user $DB_USER cannot read the routine $db.${field[0]}, so it could not put it back. $AS_ROOT"
-            echo "ALTER DATABASE COLLATE ${field[5]};"
-            program "$context" "$text"
-            [[ $text =~ ^CREATE(\ DEFINER=([\`\"][^\`\"]*[\`\"]@?)+)? ]]
-            probe="${BASH_REMATCH[0]} $kind $PROBE"
-            case $kind in
-              TRIGGER)
-                table=$(sql "SELECT action_timing, event_manipulation, $(quoted event_object_table) FROM information_schema.triggers
-                  WHERE event_object_schema = database() AND hex(trigger_name) = hex($(literal "${field[0]}"))")
-                [[ ${text^^} =~ FOR[[:space:]]+EACH[[:space:]]+ROW.* ]]
-                echo "CREATE TABLE $PROBE LIKE ${table##*$'\t'};"
-                program "$context" "$probe ${table%$'\t'*} ON $PROBE ${text: -${#BASH_REMATCH[0]}}"
-                echo "DROP TABLE $PROBE;"
-                ;;
-              FUNCTION | PROCEDURE)
-                program "$context" "${text/ $kind ?"${field[0]}"?/ $kind $PROBE}"
-                echo "DROP $kind $PROBE;"
-                ;;
-              EVENT) echo "$probe ON SCHEDULE EVERY 1 DAY DISABLE DO DO 0; DROP EVENT $PROBE;" ;;
-            esac >&3
-          done
-      }
-      program() { printf "SET %s;\nDELIMITER ;;;;\n%s\n;;;;\nDELIMITER ;\nSET NAMES utf8mb4, sql_mode = '';\n" "$1" "$2"; }
-
-      routine_grants() {
-        sql "SELECT concat('GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'), ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
-            ' TO ', quote(user), if(host = '', '', concat('@', quote(host))), ';')
-          FROM mysql.procs_priv p JOIN information_schema.routines r ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
-            = hex(concat(db, '.', lower(p.routine_name), p.routine_type)) WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
-      }
-
-      put_back_script() {
-        local count back
-        count=$(sql "SELECT count(*) $TABLES AND NOT $IS_OWN")
-        back=$(sql "SELECT coalesce(concat('RENAME TABLE ', group_concat($ASIDE, ' TO ', $NAME)), 'DO 0') $TABLES AND NOT $IS_OWN")
-        echo "$SESSION SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE); DO (SELECT 1 FROM $JOURNAL);"
-        dynamic "SELECT if(count(*) IN (0, $count), NULL, 'DO \`Some old tables are gone. Rename the others back by hand\`') $TABLES AND $IS_ASIDE"
-        drop_tables "@aside AND NOT $IS_OWN"
-        listed drop "$db" | in_mode
-        drop_programs
-        dynamic "SELECT if(@aside, $(literal "$back"), NULL)"
-        save_constraints
-        save_programs
-        routine_grants | tee -a routine-grants
-        sql "SELECT concat('ALTER DATABASE COLLATE ', default_collation_name /*M!100500 , ' COMMENT ', quote(schema_comment) */, ';')
-          FROM information_schema.schemata WHERE schema_name = database()"
-        echo "DROP VIEW $JOURNAL;"
-      }
-
-      draft_journal() {
-        local in
-        put_back_script >script 3>rehearsal
-        sql <rehearsal 2>error || fail "The present contents of $db could not be put back after a failure: $(cause). $(advice 'Repair or drop that object.')"
-        sql "CREATE SQL SECURITY INVOKER VIEW $DRAFT AS SELECT from_base64('$(base64 -w0 script)') AS script"
-        [ "$(sql "SELECT script FROM $DRAFT")" = "$(<script)" ] || fail "The server cannot store the definitions of $db. Raise max_allowed_packet."
-        sql "SELECT concat('CREATE SEQUENCE ', $(quoted table_schema), '.', $NAME, ';') $TABLES AND table_type = 'SEQUENCE'" >>sequences
-        in="$(quoted table_schema), '.'"
-        sql "SELECT concat($in, $NAME, ' TO ', $in, if(table_name = '$DRAFT', '$JOURNAL', $ASIDE)) $TABLES" >>renames
-      }
-
-      free_names() {
-        {
-          drop_programs
-          sql "SELECT concat('ALTER TABLE ', $NAME, group_concat(' DROP ', constraint_type, $(quoted constraint_name)), ';') $CONSTRAINTS GROUP BY table_name"
-        } >drops
-        sql <drops
-      }
-
-      put_back() { sql "SELECT script FROM $JOURNAL" >script && sql <script; }
-
-      clean_up() {
-        local safe="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
-        drop_programs | sed "/\`$PROBE\`/!d" | sql || return 1
-        sql "SET foreign_key_checks = 1; $(drop_tables "$safe")" 2>/dev/null && return 0
-        sql "SELECT concat('RENAME TABLE ', $NAME, ' TO ', $ASIDE, ', ', $ASIDE, ' TO ', $NAME, ';') $TABLES AND table_type <> 'VIEW'
-          AND hex($ASIDE) IN (SELECT hex(table_name) $TABLES AND $safe)" >script && sql "$(drop_tables "$safe") $(<script)"
-      }
-    mysql-load.sh: |
-      . "${0%/*}/mysql-common.sh"
-      . "${0%/*}/mysql-archive.sh"
-      . "${0%/*}/mysql-journal.sh"
-      shopt -s inherit_errexit
-
+    mysql-advice.sh: |
+      
       AS_ROOT='Use root, through the parameters secret, user and passwordKey.'
-      created=() claimed=() phase=checking
 
-      each() { local db && for db in "${names[@]}"; do "$@"; done; }
-      if_killed() { echo "The restore was interrupted. $1" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+      if_killed() { echo "The restore was interrupted. $*" >"${TERMINATION_LOG:-/dev/termination-log}"; }
+
       how_to_recover() {
-        echo "The old data is kept on the server. Run the restore again, or put it back${names[1]:+ in each database} with: $(put_back_command "${names[0]}")"
+        local where=''
+        if [ ${#databases[@]} -gt 1 ]; then where=' in each database'; fi
+        echo "The old data is kept on the server. Run the restore again, or put it back$where with:" \
+          "$(put_back_command "${databases[0]}")"
       }
+
       advice() {
+        local otherwise=${1:-}
         case $(cause) in
           'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
           'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
           'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;
           'ERROR 1062'* | 'ERROR 1050'*) echo 'Stop the application during the restore.' ;;
           'ERROR 1114'* | 'ERROR 1021'*) echo 'Enlarge the volume.' ;;
-          *) echo "${1:-}" ;;
+          *) echo "$otherwise" ;;
         esac
       }
-      must() { sql "$2" 2>error || fail "$1: $(cause). $(advice)"; } # PROBLEM SQL
 
-      lock() {
+      explain() {
+        local problem=$1 otherwise=${2:-}
+        fail "$problem: $(cause). $(advice "$otherwise")"
+      }
+    mysql-archive.sh: |
+      
+      MIB=1048576
+
+      read_dump() {
+        gzip -d <"$DUMP" | sed G | fold -b -w 262144 | awk -f "${0%/*}/mysql-select.awk" "$@"
+      }
+
+      scan_dump() {
+        read_dump -f "${0%/*}/mysql-index.awk" >index 2>error || fail "The dump cannot be read: $(cause)"
+        listed database >selected
+        mapfile -t databases <selected
+        if [[ -n ${DATABASE:-} && ! -s selected && ! -f has-system ]]; then fail "The Backup has no database $DATABASE"; fi
+      }
+
+      each_database() {
+        local action=$1 db
+        for db in "${databases[@]}"; do "$action" "$db"; done
+      }
+
+      listed() {
+        local prefix=$1$'\t' db=${2:-}
+        if [ -n "$db" ]; then prefix+=$db$'\t'; fi
+        KEY=$prefix awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' index
+      }
+
+      is_listed() {
+        local IFS=$'\t'
+        grep -qxFe "$*" index
+      }
+
+      has_whole_databases() { grep -qE $'^(replaces|account)\t.' index; }
+
+      keeps_present() {
+        local db=$1 kind=$2 pattern drops
+        case $kind in
+          routines) pattern=' DROP (FUNCTION|PROCEDURE|PACKAGE) ' ;;
+          events) pattern=' DROP EVENT ' ;;
+          *) return 1 ;;
+        esac
+        is_listed lacks "$db" "$kind" || return 1
+        drops=$(listed drop "$db")
+        [[ ! $drops =~ $pattern ]]
+      }
+
+      packet_needed() {
+        local longest
+        longest=$(listed longest)
+        echo $((((longest + 1024) / MIB + 1) * MIB))
+      }
+
+      print_statements() {
+        local imitated=$1
+        IMITATED=$imitated read_dump -f "${0%/*}/mysql-rewrite.awk" -v engine="$engine"
+      }
+
+      load_as_written() { DATABASE=$1 read_dump -v as_written=1 | client; }
+    mysql-checks.sh: |
+      
+      require_privileges() {
+        local db=$1 privilege
+        for privilege in SELECT INSERT CREATE DROP ALTER 'CREATE VIEW' TRIGGER; do
+          may "$privilege" "$db" ||
+            fail "The user $DB_USER lacks the privilege $privilege on $db. Grant it ALL on that database, or use root."
+        done
+      }
+
+      check_target() {
+        local own_account=$1
+        each_database check_damage
+        each_database check_left_out
+        check_packet
+        check_definers "${databases[0]}" "$own_account"
+        each_database check_programs
+      }
+
+      check_damage() {
+        local db=$1 print_lines damaged
+        format_rows "$db" '`%b`.`%b`' "SELECT table_schema, table_name $TABLES
+          AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
+        sed 's/.*/SHOW CREATE TABLE &;/' tables | client --force >/dev/null 2>error || true
+        print_lines=$(sed -nE 's/^ERROR (1030|1812|1877|1932) .* at line ([0-9]+):.*/\2p/p' error)
+        damaged=$(sed -n "$print_lines" tables | sed '6,$d' | paste -sd,)
+        if [ -n "$damaged" ]; then
+          fail 'Damaged tables cannot be set aside. Copy their files if you need them, and restore again after:' \
+            "SET foreign_key_checks = 0; DROP TABLE $damaged;"
+        fi
+      }
+
+      check_left_out() {
+        local db=$1 kind present
+        for kind in tables triggers routines events; do
+          is_listed lacks "$db" $kind || continue
+          present=$(sql_in "$db" "SELECT count(*) FROM information_schema.$kind WHERE ${kind%s}_schema = database()")
+          if [ "$present" = 0 ]; then continue; fi
+          if keeps_present "$db" $kind; then
+            echo "warning: The Backup lacks the $kind of $db, so the present ones were kept." >&2
+          elif [ "${DISCARD_EXCLUDED:-}" != true ]; then
+            fail "The Backup may lack $kind of $db, and a restore would drop the present ones." \
+              'Save them, and pass --parameter discardExcluded=true.'
+          fi
+        done
+      }
+
+      check_packet() {
+        local needed limit
+        needed=$(packet_needed)
+        limit=$(sql 'SELECT @@global.max_allowed_packet')
+        if [ "$needed" -le "$limit" ]; then return 0; fi
+        sql "SET GLOBAL max_allowed_packet = $limit" 2>error ||
+          fail "A row of the dump exceeds the server's max_allowed_packet." \
+            "Restore as root, or have root run: SET GLOBAL max_allowed_packet = $needed"
+      }
+
+      check_definers() {
+        local db=$1 own_account=$2 definer missing=''
+        listed definer >definers
+        while read -r definer; do
+          if [ "$definer" = "$own_account" ]; then continue; fi
+          sql_in "$db" "CREATE DEFINER=$definer VIEW $PROBE AS SELECT 1; SHOW WARNINGS; DROP VIEW $PROBE" >warnings 2>error ||
+            explain "The user $DB_USER cannot create the objects of $definer"
+          if grep -qw 1449 warnings && ! is_listed orphan "${definer//\`/}"; then missing+=", $definer"; fi
+        done <definers
+        if [ -n "$missing" ]; then
+          fail "The server lacks accounts that the Backup's objects run as." \
+            "Run CREATE USER for ${missing#, }, and grant the privileges that they had."
+        fi
+      }
+
+      check_programs() {
+        local db=$1 kinds kind trial
+        kinds=$(listed kind "$db")
+        for kind in $kinds; do
+          case $kind in
+            TRIGGER) trial="CREATE TABLE $PROBE (i int PRIMARY KEY);
+              CREATE TRIGGER $PROBE AFTER INSERT ON $PROBE FOR EACH ROW DO 0; DROP TABLE $PROBE" ;;
+            FUNCTION) trial="CREATE FUNCTION $PROBE() RETURNS int NO SQL RETURN 0;
+              DROP FUNCTION $PROBE; DROP FUNCTION IF EXISTS $PROBE" ;;
+            *) trial="DROP $kind IF EXISTS $PROBE" ;;
+          esac
+          sql_in "$db" "$trial" 2>error || explain "The user $DB_USER cannot create the ${kind,,}s of $db"
+        done
+      }
+    mysql-connect.sh: |
+      . "${0%/*}/connection.sh"
+
+      set_host() {
+        local host=$1 port=${2:-3306}
+        server=(--protocol=tcp --host="$host" --port="$port" --user="${DB_USER:-}")
+        case $FORMAT:${DB_CA_FILE:+verified} in
+          mariadb:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-verify-server-cert) ;;
+          mariadb:) server+=(--ssl --skip-ssl-verify-server-cert) ;;
+          mysql:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-mode=VERIFY_CA) ;;
+        esac
+      }
+
+      is_primary_at() (
+        local host=$1 port=$2
+        set_host "$host" "$port"
+        [[ $(any_client <<<'SELECT @@read_only') =~ ^(0|OFF)$ && -z $(any_client <<<'SHOW REPLICA STATUS') ]]
+      )
+
+      try_other_names() {
+        local name
+        [[ $FORMAT == mariadb && -n ${DB_CA_FILE:-} && $DB_HOST == *.*.svc ]] || return 1
+        for name in "$DB_HOST.cluster.local" "${DB_HOST%.svc}" "${DB_HOST%.*.svc}"; do
+          set_host "$name" "${DB_PORT:-}"
+          if choose_server 2>other-error; then return 0; fi
+          if grep -q '^ERROR 1045' other-error; then cp other-error error; fi
+        done
+        return 1
+      }
+
+      fail_to_connect() {
+        local name=''
+        if [ -n "${DB_CA_FILE:-}" ] && grep -q '^ERROR 2026' error; then
+          if [ "$FORMAT" = mariadb ]; then name=" for the name $DB_HOST"; fi
+          fail "$(cause). The Secret has ca.crt, so the server needs TLS with a certificate from that CA$name." \
+            'Correct one of them'
+        fi
+        if grep -q '^ERROR 1045' error; then fail "$(cause). $(login_advice)"; fi
+        fail "$(cause)"
+      }
+
+      connect() {
+        find_primary_pod is_primary_at || true
+        set_host "${DB_HOST:-}" "${DB_PORT:-}"
+        if ! choose_server 2>error; then
+          grep -q '^ERROR 2026' error || fail_to_connect
+          try_other_names || fail_to_connect
+        fi
+        read_account
+      }
+
+      replica_status() {
+        local query='SHOW ALL SLAVES STATUS'
+        if [ "$engine" = mysql ]; then query='SHOW REPLICA STATUS'; fi
+        client --column-names --vertical <<<"$query"
+      }
+    mysql-constraints.sh: |
+      
+      CONSTRAINTS="FROM information_schema.table_constraints WHERE table_schema = database()
+        AND (constraint_type = 'FOREIGN KEY' OR constraint_type = 'CHECK' AND version() NOT LIKE '%MariaDB%')"
+
+      print_constraint_drops() {
+        local db=$1
+        sql_in "$db" "SELECT concat('ALTER TABLE ', $(quoted table_name),
+          group_concat(' DROP ', constraint_type, $(quoted constraint_name)), ';') $CONSTRAINTS GROUP BY table_name"
+      }
+
+      print_constraints() {
+        local db=$1 line table keep_keys version='M!100502'
+        local index_line='^  KEY (`([^`]|``)+`)' constraint_line='^  CONSTRAINT `(([^`]|``)+)` (.*)'
+        if [ "$engine" = mysql ]; then version='!'; fi
+        format_rows "$db" 'SHOW CREATE TABLE `%b`;' "SELECT DISTINCT table_name $CONSTRAINTS" | sql_in "$db" >definitions
+        while IFS= read -r line; do
+          if [[ $line == *$'\tCREATE TABLE '* ]]; then
+            table=${line%%$'\t'*}
+            keep_keys=''
+          elif [[ $line =~ $index_line ]]; then
+            keep_keys+="/*$version RENAME INDEX ${BASH_REMATCH[1]} TO ${BASH_REMATCH[1]}, */ "
+          elif [[ ${line%,} =~ $constraint_line ]]; then
+            print_constraint "$table" "${BASH_REMATCH[1]//\`\`/\`}" "${BASH_REMATCH[3]}" "$keep_keys"
+          fi
+        done <definitions
+      }
+
+      print_constraint() {
+        local table=$1 name=$2 rule=$3 keep_keys=$4 target add
+        if [[ $engine != mysql && $rule != FOREIGN* ]]; then return 0; fi
+        target=$(identifier "$table")
+        add="ALTER TABLE $target $keep_keys ADD CONSTRAINT $(identifier "$name") $rule"
+        print_dynamic "SELECT if(count(*), NULL, $(literal "$add")) $CONSTRAINTS
+          AND hex(concat(table_name, '.', constraint_name)) = hex($(literal "$table.$name"))"
+        echo "CREATE TABLE $PROBE LIKE $target; ALTER TABLE $PROBE $keep_keys ADD $rule;" \
+          "DROP TABLE $PROBE;" >>rehearsal
+      }
+    mysql-databases.sh: |
+      
+      selects_all() { [ "${DATABASES:-*}" = '*' ]; }
+
+      select_databases() {
+        local name
+        sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
+        if selects_all; then
+          cp visible selected
+          if ! may SELECT && ! may 'SHOW DATABASES'; then
+            record uncertain "The user $DB_USER cannot see whether the server has other databases." \
+              "Name those to back up in the Plan's parameter databases, or back up as root."
+          fi
+        else
+          tr , '\n' <<<"$DATABASES" | sed 's/^ *//; s/ *$//; /^$/d' | awk '!seen[$0]++' >selected
+          while IFS= read -r name; do
+            grep -qxFe "$name" selected || record excluded "database $name"
+          done <visible
+        fi
+        mapfile -t databases <selected
+        [ ${#databases[@]} != 0 ] || fail "The server has no database that the user $DB_USER can see"
+      }
+
+      size_of() { sql_in "$1" "SELECT coalesce(sum(data_length + index_length), 0) $TABLES"; }
+
+      skip_unreadable() {
+        local db=$1
+        if ! selects_all || ! grep -q '^ERROR 1044' error; then
+          fail "$(cause). The user $DB_USER sees the databases $(paste -sd, visible | cut -c -200)"
+        fi
+        record missing "The user $DB_USER cannot read the database $db." \
+          "Back up as root, or name those to back up in the Plan's parameter databases."
+      }
+
+      require_whole() {
+        local db=$1
+        if is_half_restored "$db"; then
+          fail "A restore of $db is running or was interrupted." \
+            "Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
+        fi
+      }
+    mysql-dump.sh: |
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/mysql-sql.sh"
+      . "${0%/*}/mysql-connect.sh"
+      . "${0%/*}/mysql-databases.sh"
+      . "${0%/*}/mysql-gaps.sh"
+      . "${0%/*}/mysql-export.sh"
+
+      connect
+      check_engine
+      select_databases
+      check_replica
+      describe_server
+
+      readable=()
+      dump_flags=()
+      total=0
+      for db in "${databases[@]}"; do
+        if ! size=$(size_of "$db" 2>error); then
+          skip_unreadable "$db"
+          continue
+        fi
+        require_whole "$db"
+        check_gaps "$db"
+        record databases "$db"
+        add_facts size <<<"$size"$'\t'"$db"
+        readable+=("$db")
+        total=$((total + size))
+      done
+      [ ${#readable[@]} != 0 ] || fail "The user $DB_USER cannot read any database"
+      describe_skipped "${readable[@]}"
+      describe_orphans
+      echo "$total" >../data-bytes
+      echo 'note: Users and grants are not included.' >&2
+
+      print_dump "${readable[@]}"
+
+      for db in "${readable[@]}"; do require_whole "$db"; done
+    mysql-export.sh: |
+      . "${0%/*}/mysql-settings.sh"
+
+      DUMP_PROGRAM=mysqldump
+      if [ "$FORMAT" = mariadb ]; then DUMP_PROGRAM=mariadb-dump; fi
+
+      add_facts() {
+        local kind=$1
+        sed "s/^/-- minutehand $kind /" >>facts
+      }
+
+      describe_server() {
+        add_facts account <<<"$account"
+        add_facts grant <grants
+        sql 'SHOW GLOBAL VARIABLES' | only_load_settings | add_facts setting
+      }
+
+      describe_lack() {
+        local db=$1 kind=$2
+        add_facts lacks <<<"$db"$'\t'"$kind"
+      }
+
+      describe_skipped() {
+        local db kind
+        for db in "$@"; do
+          for kind in routines events; do
+            if [[ " ${dump_flags[*]} " == *" --skip-$kind "* ]]; then describe_lack "$db" "$kind"; fi
+          done
+        done
+      }
+
+      describe_orphans() {
+        local kind
+        for kind in views triggers routines events; do
+          echo "SELECT DISTINCT definer FROM information_schema.$kind
+            WHERE hex(definer) NOT IN (SELECT hex(concat(user, '@', host)) FROM mysql.user);"
+        done | sql 2>error | add_facts orphan || true
+      }
+
+      dump_missed() {
+        local errors=$2
+        [[ $errors == *'(1242)'* ]]
+      }
+
+      dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip >dump.gz; }
+
+      print_dump() {
+        local options=("${server[@]}" "${COMMON_OPTIONS[@]}")
+        options+=(--where="$(server_check)")
+        options+=(--single-transaction --routines --events --no-tablespaces)
+        if [ "$FORMAT" != mariadb ]; then options+=(--set-gtid-purged=OFF --column-statistics=0); fi
+        options+=("${dump_flags[@]}" --skip-add-locks --add-drop-database)
+        until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
+        cat dump.gz
+      }
+    mysql-gaps.sh: |
+      
+      check_engine() {
+        if [ "$engine" != "$FORMAT" ]; then
+          echo "warning: The server is MySQL, but this class dumps and tests with MariaDB's programs." \
+            'Use the class mysql.' >&2
+        fi
+      }
+
+      check_replica() {
+        local lag
+        if ! replica_status >replica 2>error; then
+          guess_replica
+          return
+        fi
+        lag=$(sed -nE 's/^ *Seconds_Behind_(Master|Source): ([0-9]+)$/\2/p' replica | sort -n | tail -n 1)
+        if [ -n "$lag" ]; then record lagSeconds "$lag"; fi
+        if grep -qE '^ *(Slave|Replica)_(IO|SQL)_Running: [^Y]' replica; then
+          record stale 'The server is a replica that has stopped replicating. Repair it, or back up the primary.' \
+            'If it is the primary now, run RESET REPLICA ALL.'
+        elif [ "${lag:-0}" -gt 60 ]; then
+          record stale "The server is a replica that was $lag seconds behind. Let it catch up, or back up the primary."
+        fi
+      }
+
+      guess_replica() {
+        local privilege='SLAVE MONITOR'
+        if [ "$engine" = mysql ]; then privilege='REPLICATION CLIENT'; fi
+        local advice="Grant $privilege to the user $DB_USER."
+        sql "SELECT @@read_only /*M! OR @@gtid_slave_pos <> '' */; SHOW GLOBAL STATUS
+          WHERE variable_name IN ('Slave_running', 'Com_change_master', 'Com_change_replication_source')" >replica
+        if grep -qvwE '0|OFF' replica; then
+          record uncertain "The server may be a replica, and its lag cannot be read. $advice"
+        else
+          record unchecked "The state of replication was not read. $advice"
+        fi
+      }
+
+      check_gaps() {
+        local db=$1
+        check_hidden "$db"
+        check_routines "$db"
+        check_history "$db"
+        check_floats "$db"
+        check_triggers "$db"
+        check_transactions "$db"
+        ignore_own_tables "$db"
+      }
+
+      check_hidden() {
+        local db=$1 pair kind privilege kinds='' privileges=''
+        for pair in tables:SELECT triggers:TRIGGER events:EVENT; do
+          kind=${pair%:*}
+          privilege=${pair#*:}
+          if may "$privilege" "$db"; then continue; fi
+          describe_lack "$db" "$kind"
+          kinds+=", $kind"
+          privileges+=", $privilege"
+          if [ "$kind" = events ]; then dump_flags+=(--skip-events); fi
+        done
+        if [ -n "$kinds" ]; then
+          record uncertain "Any ${kinds#, } of $db may be left out. Grant ${privileges#, } on it to the user $DB_USER."
+        fi
+      }
+
+      sees_all_routines() {
+        local db=$1
+        may SELECT || may SHOW_ROUTINE || may EXECUTE "$db" || may 'ALTER ROUTINE' "$db" ||
+          sql_in "$db" 'DO (SELECT count(body) FROM mysql.proc)' 2>error
+      }
+
+      check_routines() {
+        local db=$1 unreadable grant='SELECT on mysql.proc'
+        if [ "$engine" = mysql ]; then grant='SHOW_ROUTINE on *.*'; fi
+        unreadable=$(sql_in "$db" 'SELECT min(routine_name) FROM information_schema.routines
+          WHERE routine_schema = database() AND routine_definition IS NULL')
+        if [ "$unreadable" != NULL ]; then
+          dump_flags+=(--skip-routines)
+          record missing "All routines are left out, because the user $DB_USER cannot read $db.$unreadable." \
+            "Back up as root. Or grant it $grant, and restore as root."
+        elif ! sees_all_routines "$db"; then
+          describe_lack "$db" routines
+          record uncertain "Any routines of $db may be left out. Grant $grant to the user $DB_USER."
+        fi
+      }
+
+      can_dump_history() {
+        local db=$1 count
+        [[ $("$DUMP_PROGRAM" --help) == *--dump-history* ]] || return 1
+        count=$(sql_in "$db" "DO @@system_versioning_insert_history; SELECT count(*) FROM information_schema.columns
+          WHERE table_schema = database() AND generation_expression = 'ROW START' AND data_type = 'bigint'" 2>error)
+        [ "$count" = 0 ]
+      }
+
+      check_history() {
+        local db=$1 table
+        table=$(sql_in "$db" "SELECT table_name $TABLES AND table_type = 'SYSTEM VERSIONED' LIMIT 1")
+        if [ -z "$table" ]; then return 0; fi
+        if can_dump_history "$db"; then
+          dump_flags=(--dump-history "${dump_flags[@]}")
+        else
+          dump_flags+=(--loose-skip-dump-history)
+          record missing "The history of system-versioned tables, such as $db.$table, is left out." \
+            'It needs MariaDB 10.11, and versioning by time in all tables.'
+        fi
+      }
+
+      check_floats() {
+        local db=$1 column
+        column=$(sql_in "$db" "SELECT concat(table_name, '.', column_name) FROM information_schema.columns
+          WHERE table_schema = database() AND data_type = 'float' AND numeric_scale IS NULL LIMIT 1")
+        if [ -n "$column" ]; then
+          record unchecked "The dump rounds FLOAT columns, such as $db.$column, to six digits." \
+            'Use DOUBLE for values with more.'
+        fi
+      }
+
+      check_triggers() {
+        local db=$1 ordered
+        if [ "$engine" = "$FORMAT" ]; then return 0; fi
+        ordered=$(sql_in "$db" 'SELECT 1 FROM information_schema.triggers
+          WHERE trigger_schema = database() AND action_order > 1')
+        if [ -n "$ordered" ]; then
+          record uncertain "MariaDB's dump program may lose the order of the triggers of $db on MySQL. Use the class mysql."
+        fi
+      }
+
+      check_transactions() {
+        local db=$1 table
+        table=$(sql_in "$db" "SELECT concat(table_schema, '.', table_name, ' uses ', engine) $TABLES
+          AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO') LIMIT 1")
+        if [ -n "$table" ]; then echo "warning: $table, so its dump is consistent only if nothing writes to it." >&2; fi
+      }
+
+      ignore_own_tables() {
+        local db=$1 table
+        sql_in "$db" "SELECT concat(table_schema, '.', table_name) $TABLES AND $IS_OWN" >own-tables
+        while IFS= read -r table; do dump_flags+=(--ignore-table="$table"); done <own-tables
+      }
+    mysql-index.awk: |
+      
+      BEGIN { OFS = "\t" }
+
+      function list_once(kind, value) {
+        if (!seen[kind, value]++) print kind, value
+      }
+
+      is_row {
+        if (/^INSERT/) statement = 0
+        statement += length($0) + 1
+        if (statement > longest) longest = statement
+        text += length($0)
+        rows = 1 + gsub(/\),\(/, "")
+        overhead += rows * 20 * (1 + keys)
+        next
+      }
+
+      db == "" && sub(/^-- minutehand /, "") {
+        sub(/ /, "\t")
+        print
+      }
+      db == "" && /^-- Server version/ { list_once("engine", /MariaDB/ ? "mariadb" : "mysql") }
+      !in_program && /^\/\*!40000 DROP DATABASE / { list_once("replaces", db) }
+      db == "" { next }
+
+      { list_once("database", db) }
+
+      /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
+        definer = substr($0, RSTART + 8, RLENGTH - 8)
+        gsub(/"/, "`", definer)
+        list_once("definer", definer)
+        if (match($0, / (TRIGGER|FUNCTION|PROCEDURE|EVENT) /)) list_once("kind", db OFS substr($0, RSTART + 1, RLENGTH - 2))
+      }
+
+      /^\/\*!50(003|106) DROP (FUNCTION|PROCEDURE|PACKAGE|EVENT)/ {
+        sub(/;;$/, ";")
+        list_once("drop", db OFS $0)
+      }
+      /^\/\*!50003 SET time_zone += '[A-Za-z]/ { list_once("zone", $5) }
+
+      !in_program && /^CREATE TABLE / {
+        keys = 0
+        overhead += 114688
+      }
+      !in_program && /^  ([A-Z]+ )?KEY [`"]/ { keys++ }
+
+      END { printf "longest\t%.0f\ntext\t%.0f\noverhead\t%.0f\n", longest, text, overhead }
+    mysql-journal.sh: |
+      . "${0%/*}/mysql-undo.sh"
+
+      DRAFT=${OWN}_draft
+      PROBE=${OWN}_probe
+
+      draft_journal() {
+        local db=$1 encoded stored
+        print_undo_script "$db" >script
+
+        sql_in "$db" <rehearsal 2>error ||
+          explain "The present contents of $db could not be put back after a failure" 'Repair or drop that object.'
+
+        encoded=$(base64 -w0 script)
+        sql_in "$db" "CREATE SQL SECURITY INVOKER VIEW $DRAFT AS SELECT from_base64('$encoded') AS script"
+        stored=$(sql_in "$db" "SELECT script FROM $DRAFT") || stored=''
+        [ "$stored" = "$(<script)" ] || fail "The server cannot store the definitions of $db. Raise max_allowed_packet."
+
+        format_rows "$db" '`%b`.`%b`' "SELECT table_schema, table_name $TABLES AND table_type = 'SEQUENCE'" >>sequences
+        format_rows "$db" '`%b`.`%b` TO `%b`.`%b`' "SELECT table_schema, table_name,
+          table_schema, if(table_name = '$DRAFT', '$JOURNAL', $ASIDE_NAME) $TABLES" >>renames
+      }
+
+      open_journals() {
+        sql "RENAME TABLE $(paste -sd, renames)" 2>error || explain 'The present tables cannot be set aside'
+      }
+
+      free_names() {
+        local db=$1 replaced
+        replaced=$(replaced_programs "$db")
+        print_program_drops "$db" "$replaced" >drops
+        print_constraint_drops "$db" >>drops
+        sql_in "$db" <drops
+      }
+
+      close_journals() {
+        local db schema renames=''
+        for db in "${databases[@]}"; do
+          schema=$(identifier "$db")
+          renames+=",$schema.$JOURNAL TO $schema.$DRAFT"
+        done
+        sql "RENAME TABLE ${renames#,}"
+      }
+
+      require_own_journal() {
+        local db=$1 is_own
+        is_own=$(sql_in "$db" "SELECT hex(definer) = hex(current_user()) FROM information_schema.views
+          WHERE table_schema = database() AND table_name = '$JOURNAL'")
+        [ "$is_own" = 1 ] || fail "Another user's restore of $db was interrupted, and only that user should resume it."
+      }
+
+      put_back() {
+        local db=$1
+        sql_in "$db" "SELECT script FROM $JOURNAL" >script || return
+        sql_in "$db" <script
+      }
+
+      roll_back() {
+        local db=$1
+        if sql_in "$db" "DROP VIEW IF EXISTS $DRAFT; DO (SELECT 1 FROM $JOURNAL)" 2>error; then
+          if put_back "$db" 2>error; then return 0; fi
+        fi
+        if grep -q "^ERROR 1146.*\.$JOURNAL'" error; then return 0; fi
+        cat error
+        return 1
+      }
+
+      clean_up() {
+        local db=$1 drops
+        local unneeded="$IS_OWN AND NOT EXISTS (SELECT 1 $TABLES AND table_name = '$JOURNAL')"
+        print_program_drops "$db" "name = '$PROBE'" | sql_in "$db" || return 1
+        drops=$(print_table_drops "$unneeded")
+        if sql_in "$db" "SET foreign_key_checks = 1; $drops" 2>/dev/null; then return 0; fi
+
+        format_rows "$db" 'RENAME TABLE `%b` TO %b, %b TO `%b`;' "SELECT table_name, $ASIDE_NAME, $ASIDE_NAME, table_name
+          $TABLES AND table_type <> 'VIEW'
+          AND hex($ASIDE_NAME) IN (SELECT hex(table_name) $TABLES AND $unneeded)" >script || return
+        sql_in "$db" "$drops $(<script)"
+      }
+    mysql-names.sh: |
+      
+      OWN=minutehand_restore
+      JOURNAL=minutehand_restore
+
+      TABLES='FROM information_schema.tables WHERE table_schema = database()'
+      IS_OWN="left(table_name, ${#OWN}) = '$OWN'"
+
+      is_half_restored() {
+        local db=$1 count
+        count=$(sql_in "$db" "SELECT count(*) $TABLES AND table_name = '$JOURNAL'") || exit
+        [ "$count" = 1 ]
+      }
+
+      put_back_command() {
+        local db=$1
+        printf "%s -Nre 'SELECT script FROM %s' %q | %s -c --binary-mode %q" "$engine" "$JOURNAL" "$db" "$engine" "$db"
+      }
+    mysql-primary.sh: |
+      
+      is_writable() {
+        local read_only
+        read_only=$(sql 'SELECT @@read_only') || return 1
+        [[ $read_only =~ ^(0|OFF)$ ]]
+      }
+
+      is_replica() {
+        if replica_status >replica 2>error; then
+          [ -s replica ]
+          return
+        fi
+        sql 'SHOW GLOBAL STATUS' >replica || fail 'The state of replication cannot be read'
+        if grep -qE $'^Slaves?_running\t(ON|[1-9])' replica; then return 0; fi
+        grep -qE $'^Com_change_(master|replication_source)\t[1-9]' replica && grep -qx $'Com_reset\t0' replica
+      }
+
+      connect_to_primary() {
+        local problem use_primary="Name the primary's Service with --parameter service."
+        connect
+        for _ in {1..30}; do
+          if ! is_writable; then
+            problem="The server is read-only. $use_primary"
+          elif is_replica; then
+            problem="The server is a replica. $use_primary If it is the primary now, run STOP REPLICA; RESET REPLICA ALL."
+          else
+            stay_on_writable_server
+            read_account
+            return
+          fi
+          choose_server 2>error || fail "$(cause)"
+        done
+        fail "$problem"
+      }
+    mysql-programs.sh: |
+      
+      PROGRAMS="FROM (
+        SELECT routine_type kind, routine_name name, 0 place
+          FROM information_schema.routines WHERE hex(routine_schema) = hex(database())
+        UNION ALL SELECT 'EVENT', event_name, 0 FROM information_schema.events WHERE hex(event_schema) = hex(database())
+        UNION ALL SELECT 'TRIGGER', trigger_name, action_order
+          FROM information_schema.triggers WHERE event_object_schema = database()) programs"
+
+      replaced_programs() {
+        local db=$1 where="kind = 'TRIGGER' OR name = '$PROBE'"
+        keeps_present "$db" events || where+=" OR kind = 'EVENT'"
+        keeps_present "$db" routines || where+=" OR kind <> 'EVENT'"
+        echo "$where"
+      }
+
+      with_package_mode() {
+        sed -E "s/^(\/\*!50003 )?(DROP|SHOW CREATE) PACKAGE .*/SET sql_mode = ORACLE; & SET sql_mode = '';/"
+      }
+
+      print_program_drops() {
+        local db=$1 where=$2
+        format_rows "$db" 'DROP %b IF EXISTS `%b`;' "SELECT kind, name $PROGRAMS WHERE $where ORDER BY kind, place" |
+          with_package_mode
+      }
+
+      show_programs() {
+        local db=$1 where=$2
+        {
+          echo "USE $(identifier "$db"); SET character_set_results = binary;"
+          format_rows "$db" "SELECT '%b';\nSHOW CREATE %b \`%b\`;" \
+            "SELECT kind, kind, name $PROGRAMS WHERE $where ORDER BY kind, place" | with_package_mode
+        } | client
+      }
+
+      print_programs() {
+        local db=$1 where=$2 kind fields
+        show_programs "$db" "$where" | tr '\t' '\037' | while read -r kind && IFS=$'\037' read -ra fields; do
+          print_program "$db" "$kind" "${fields[@]}"
+        done
+      }
+
+      print_program() {
+        local db=$1 kind=$2 name=$3 settings="sql_mode = '$4'" text
+        shift 4
+        if [ "$kind" = EVENT ]; then
+          settings+=", time_zone = '$1'"
+          shift
+        fi
+        local escaped=$1 charset=$2 collation=$3 db_collation=$4
+        settings+=", character_set_client = $charset, collation_connection = $collation"
+        printf -v text %b "$escaped"
+        [[ $text == CREATE* ]] ||
+          fail "The user $DB_USER cannot read the routine $db.$name, so it could not put it back. $AS_ROOT"
+        echo "ALTER DATABASE COLLATE $db_collation;"
+        print_definition "$settings" "$text"
+        print_trial "$db" "$kind" "$name" "$settings" "$text" >>rehearsal
+      }
+
+      print_definition() {
+        local settings=$1 text=$2
+        printf '%s\n' "SET $settings;" 'DELIMITER ;;;;' "$text" ';;;;' 'DELIMITER ;' "SET NAMES utf8mb4, sql_mode = '';"
+      }
+
+      print_trial() {
+        local db=$1 kind=$2 name=$3 settings=$4 text=$5
+        [[ $text =~ ^CREATE(\ DEFINER=([\`\"][^\`\"]*[\`\"]@?)+)? ]]
+        local create="${BASH_REMATCH[0]} $kind $PROBE"
+        case $kind in
+          TRIGGER) print_trigger_trial "$db" "$name" "$settings" "$text" "$create" ;;
+          FUNCTION | PROCEDURE)
+            print_definition "$settings" "${text/ $kind ?"$name"?/ $kind $PROBE}"
+            echo "DROP $kind $PROBE;"
+            ;;
+          EVENT) echo "$create ON SCHEDULE EVERY 1 DAY DISABLE DO DO 0; DROP EVENT $PROBE;" ;;
+        esac
+      }
+
+      print_trigger_trial() {
+        local db=$1 name=$2 settings=$3 text=$4 create=$5 row
+        row=$(format_rows "$db" '%b %b\t`%b`' "SELECT action_timing, event_manipulation, event_object_table
+          FROM information_schema.triggers
+          WHERE event_object_schema = database() AND hex(trigger_name) = hex($(literal "$name"))")
+        local event=${row%%$'\t'*} table=${row#*$'\t'}
+        [[ ${text^^} =~ FOR[[:space:]]+EACH[[:space:]]+ROW.* ]]
+        local body=${text: -${#BASH_REMATCH[0]}}
+        echo "CREATE TABLE $PROBE LIKE $table;"
+        print_definition "$settings" "$create $event ON $PROBE $body"
+        echo "DROP TABLE $PROBE;"
+      }
+
+      print_routine_grants() {
+        local db=$1
+        sql_in "$db" "SELECT concat(
+            'GRANT ', replace(proc_priv, 'Grant', 'GRANT OPTION'),
+            ' ON ', p.routine_type, ' ', $(quoted db), '.', $(quoted p.routine_name),
+            ' TO ', quote(user), if(host = '', '', concat('@', quote(host))), ';')
+          FROM mysql.procs_priv p JOIN information_schema.routines r
+            ON hex(concat(routine_schema, '.', lower(r.routine_name), r.routine_type))
+            = hex(concat(db, '.', lower(p.routine_name), p.routine_type))
+          WHERE hex(db) = hex(database()) AND proc_priv <> ''" 2>/dev/null || true
+      }
+    mysql-restore.sh: |
+      . "${0%/*}/mysql-sql.sh"
+      . "${0%/*}/mysql-connect.sh"
+      . "${0%/*}/mysql-primary.sh"
+      . "${0%/*}/mysql-room.sh"
+      . "${0%/*}/mysql-stages.sh"
+
+      begin_restore
+      trap settle EXIT
+
+      scan_dump
+      connect_to_primary
+
+      if ! has_whole_databases; then
+        restore_as_written
+        exit
+      fi
+
+      if [ ${#databases[@]} != 0 ]; then
+        claim_databases
+
+        check_room
+        check_target "$account"
+        each_database draft_journal
+
+        set_aside
+        load_dump ''
+
+        confirm
+      fi
+
+      restore_system
+    mysql-rewrite.awk: |
+      
+      function print_with_defaults(   parts, count, i, separator, bare, in_string, column) {
+        count = split(substr($0, 2, length($0) - 3), parts, ",")
+        for (i = 1; i <= count; i++) {
+          separator = (i > 1 ? "," : "(")
+          if (!in_string) column++
+          if (!(column in generated)) printf "%s%s", separator, parts[i]
+          else if (!in_string) printf "%sDEFAULT", separator
+          bare = parts[i]
+          gsub(/\\./, "", bare)
+          in_string = (in_string + gsub(/'/, "", bare)) % 2
+        }
+        print substr($0, length($0) - 1)
+      }
+
+      is_row && !has_generated { print; next }
+
+      is_row {
+        at = index($0, " VALUES (")
+        if (/^INSERT/ && at) {
+          print substr($0, 1, at + 6)
+          $0 = substr($0, at + 8)
+        }
+        if (/^\(.*\)[,;]$/) print_with_defaults()
+        else print
+        next
+      }
+
+      !in_program && /^CREATE TABLE / {
+        columns = 0
+        has_generated = 0
+        split("", generated)
+      }
+      !in_program && /^  `/ {
+        columns++
+        if (engine != ENVIRON["FORMAT"] && / GENERATED ALWAYS AS /) {
+          generated[columns] = 1
+          has_generated = 1
+        }
+      }
+
+      !in_program && /^(\/\*!40000 DROP DATABASE|LOCK TABLES) / { next }
+
+      !in_program && sub(/^CREATE DATABASE \/\*!32312 IF NOT EXISTS\*\//, "ALTER DATABASE") {
+        print "/*M!100500 ALTER DATABASE " quoted_db " COMMENT '' */;"
+      }
+
+      ENVIRON["IMITATED"] != "" {
+        clause = "DEFINER=" ENVIRON["IMITATED"]
+        at = index($0, clause)
+        if (at) $0 = substr($0, 1, at - 1) "DEFINER=CURRENT_USER" substr($0, at + length(clause))
+      }
+
+      { print }
+    mysql-room.sh: |
+      
+      USER_TABLES="FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'performance_schema')"
+
+      sum_of() { awk -F '\t' -v column="$1" '{ total += $column } END { printf "%.0f\n", total }'; }
+
+      guess_log_bytes() {
+        local data=$1
+        if [ -n "${stated_capacity:-}" ]; then
+          echo "$data"
+          return
+        fi
+        sql "SHOW GLOBAL STATUS; SHOW GLOBAL VARIABLES LIKE 'binlog_expire_logs_seconds'" | awk -v data="$data" '
+          { value[$1] = $2 }
+          END {
+            bytes = ("Binlog_bytes_written" in value) ? value["Binlog_bytes_written"] : value["Innodb_os_log_written"]
+            retention = value["binlog_expire_logs_seconds"]
+            if (retention > 0 && retention < value["Uptime"]) bytes *= retention / value["Uptime"]
+            printf "%.0f\n", (bytes > data ? bytes : data)
+          }'
+      }
+
+      used_bytes() {
+        local has_log=$1 data files logs redo spaces=innodb_sys_tablespaces setting=innodb_log_file_size
+        if [ "$engine" = mysql ]; then
+          spaces=innodb_tablespaces
+          setting=innodb_redo_log_capacity
+        fi
+        if files=$(sql "SELECT file_size FROM information_schema.$spaces" 2>error | sum_of 1); then
+          data=$(sql "SELECT data_length + index_length $USER_TABLES AND engine <> 'InnoDB'" | sum_of 1)
+        else
+          format_rows '' 'ANALYZE LOCAL TABLE `%b`.`%b`;' "SELECT table_schema, table_name $USER_TABLES
+            AND engine = 'InnoDB'" | client --force >error 2>&1 || true
+          data=$(sql "SELECT data_length + index_length + data_free + 98304 $USER_TABLES" | sum_of 1)
+          files=$((64 * MIB))
+        fi
+        if ! logs=$(sql 'SHOW BINARY LOGS' 2>error | sum_of 2); then
+          logs=$(guess_log_bytes "$data")
+          logs=$((has_log * logs))
+        fi
+        redo=$(sql "SHOW GLOBAL VARIABLES LIKE '$setting'" | sum_of 2)
+        echo $((data + files + logs + redo + 32 * MIB))
+      }
+
+      needed_bytes() {
+        local has_log=$1 text overhead recorded tables
+        text=$(listed text)
+        overhead=$(listed overhead)
+        recorded=$(listed size | awk -F '\t' 'ENVIRON["DATABASE"] == "" || ENVIRON["DATABASE"] == $2' | sum_of 1)
+        if ((recorded > text / 2)); then
+          tables=$((text + overhead))
+        else
+          tables=$((text * 3 / 2 + overhead))
+        fi
+        if ((recorded > tables)); then tables=$recorded; fi
+        echo $((tables * 3 / 2 + has_log * text * 5 / 4 + 16 * MIB))
+      }
+
+      check_room() {
+        local capacity=${stated_capacity:-${declared_capacity:-}} has_log used needed missing
+        if [ -z "$capacity" ]; then
+          echo "${UNKNOWN_CAPACITY:-}"
+          return
+        fi
+        has_log=$(sql 'SELECT @@log_bin + 0')
+        used=$(used_bytes "$has_log")
+        needed=$(needed_bytes "$has_log")
+        missing=$((used + needed - capacity))
+        if ((missing > 0)); then
+          fail "The restore needs about $((needed / MIB)) MiB." \
+            "The server uses about $((used / MIB)) of $((capacity / MIB)) MiB," \
+            "so $((missing / MIB + 1)) MiB of room are missing." \
+            'Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity.'
+        fi
+      }
+    mysql-select.awk: |
+      
+      {
+        line = $0
+        while ((getline piece) > 0 && piece != "") line = line piece
+        $0 = line
+      }
+
+      /^DELIMITER ;;?$/ { in_program = ($2 == ";;") }
+
+      !in_program && /^-- Current Database: `/ {
+        quoted_db = substr($0, 22)
+        db = substr(quoted_db, 2, length(quoted_db) - 2)
+        gsub(/``/, "`", db)
+        wanted = ENVIRON["DATABASE"] ""
+        skip = (wanted != "" && wanted != db)
+        if (db == "mysql" && !skip && !as_written) {
+          skip = 1
+          print "" >"has-system"
+        }
+      }
+
+      skip { next }
+      as_written { print; next }
+      { is_row = (!in_program && /^(INSERT INTO |\()/) }
+    mysql-session.sh: |
+      . "${0%/*}/one-server.sh"
+
+      export MYSQL_PWD=${DB_PASSWORD:-}
+      COMMON_OPTIONS=(--default-character-set=utf8mb4 --max-allowed-packet=1G)
+      CLIENT_OPTIONS=(--connect-timeout=30 --skip-reconnect --binary-mode --comments --skip-column-names)
+      if [ "$FORMAT" = mariadb ]; then
+        CLIENT_OPTIONS+=(--skip-print-query-on-error)
+      else
+        COMMON_OPTIONS+=(--get-server-public-key)
+      fi
+
+      SERVER_IDENTITY="sha2(concat_ws(' ', hex(@@hostname), @@port, @@server_id, hex(@@datadir)), 256)"
+
+      any_client() { "$FORMAT" "${server[@]}" "${COMMON_OPTIONS[@]}" "${CLIENT_OPTIONS[@]}" "$@"; }
+
+      choose_server() {
+        local answer cluster schema=performance_schema
+        answer=$(any_client <<<"SELECT $SERVER_IDENTITY, version(); SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'") ||
+          return
+        cluster=$(sed -n 's/^wsrep_cluster_state_uuid\t\(.*[1-9a-f].*\)/\1/p' <<<"$answer")
+        if [ -z "$cluster" ]; then
+          local identity=${answer%%$'\t'*}
+          is_other="$SERVER_IDENTITY <> '$identity'"
+          on_connect=''
+          return
+        fi
+        if [[ $answer == *MariaDB* ]]; then schema=information_schema; fi
+        is_other="NOT EXISTS (SELECT 1 FROM $schema.global_status
+          WHERE variable_name = 'wsrep_cluster_state_uuid' AND variable_value = '$cluster')"
+        on_connect=', wsrep_sync_wait = 15'
+      }
+
+      stay_on_writable_server() { is_other="($is_other) OR concat(@@read_only) NOT IN ('0', 'OFF')"; }
+
+      server_check() { echo "(SELECT 1 UNION SELECT 2 FROM DUAL WHERE $is_other)" | tr '\n' ' '; }
+
+      client_missed() {
+        local errors=$2
+        [[ $errors =~ (^|$'\n')'ERROR 1242 (21000): ' ]]
+      }
+
+      client() { until_reached client_missed any_client --init-command="SET @checked = $(server_check)$on_connect" "$@"; }
+    mysql-settings.sh: |
+      
+      only_load_settings() {
+        local names='max_allowed_packet|lower_case_table_names|sql_mode|secure_timestamp|explicit_defaults_for_timestamp'
+        names+='|log_bin|log_bin_trust_function_creators|binlog_format|sql_require_primary_key'
+        names+='|innodb_(page_size|strict_mode|default_row_format|force_primary_key)'
+        grep -E "^($names)"$'\t'
+      }
+    mysql-sql.sh: |
+      . "${0%/*}/mysql-session.sh"
+      . "${0%/*}/mysql-account.sh"
+      . "${0%/*}/mysql-names.sh"
+
+      export LC_ALL=C
+      shopt -s inherit_errexit
+
+      ALLOW_ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
+
+      fail() {
+        echo "$*" >&2
+        exit 1
+      }
+
+      cause() {
+        { grep -a ^ERROR error || tail -n 1 error; } |
+          sed -E '1!d; s/ \([0-9A-Z]{5}\)( at line [0-9]+)?//; s/\.$//' |
+          cut -c -220
+      }
+
+      identifier() { printf '`%s`' "${1//\`/\`\`}"; }
+
+      literal() {
+        local encoded
+        encoded=$(printf %s "$1" | base64 -w0)
+        echo "convert(from_base64('$encoded') USING utf8mb4)"
+      }
+
+      session_start() {
+        local db=$1
+        echo "SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
+        lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */
+        $ALLOW_ANY_KEY;"
+        if [ "${engine:-}" = mysql ]; then echo '/*!80003 SET information_schema_stats_expiry = 0 */;'; fi
+        if [ -n "$db" ]; then echo "USE $(identifier "$db");"; fi
+      }
+
+      sql_in() {
+        local db=$1
+        {
+          session_start "$db"
+          if [ $# = 1 ]; then cat; else printf '%s\n' "$2"; fi
+        } | client --raw
+      }
+
+      sql() { sql_in '' "$@"; }
+
+      format_rows() {
+        local db=$1 template=$2 query=$3 fields
+        { session_start "$db" && echo "$query"; } | client | while IFS=$'\t' read -ra fields; do
+          printf "$template\n" "${fields[@]//\`/\`\`}"
+        done
+      }
+    mysql-stages.sh: |
+      . "${0%/*}/mysql-advice.sh"
+      . "${0%/*}/mysql-archive.sh"
+      . "${0%/*}/mysql-checks.sh"
+      . "${0%/*}/mysql-journal.sh"
+
+      begin_restore() {
+        phase=unchanged
+        claimed=()
+        created=()
+      }
+
+      lock_databases() {
         local db locks=1 answer
-        for db in "${names[@]}"; do locks+=" AND get_lock(sha2($(literal "$OWN $db"), 224), 70)"; done
+        for db in "${databases[@]}"; do locks+=" AND get_lock(sha2($(literal "$OWN $db"), 224), 70)"; done
         coproc holder {
           {
             echo "SET wait_timeout = 60; SELECT $locks;"
@@ -1300,361 +2105,298 @@ spec:
       }
 
       claim() {
-        local privilege name=$db
-        for privilege in SELECT INSERT CREATE DROP ALTER 'CREATE VIEW' TRIGGER; do
-          may "$privilege" "$db" || fail "The user $DB_USER lacks the privilege $privilege on $db. Grant it ALL on that database, or use root."
-        done
-        if ! sql 'DO 0' 2>error; then
-          db='' must "The database $name cannot be created" "CREATE DATABASE $(identifier "$name")"
+        local db=$1
+        require_privileges "$db"
+        if ! sql_in "$db" 'DO 0' 2>error; then
+          sql "CREATE DATABASE $(identifier "$db")" 2>error || explain "The database $db cannot be created"
           created+=("$db")
-        elif is_half_restored; then
-          phase=recovering
-          [ "$(sql "SELECT hex(definer) = hex(current_user()) FROM information_schema.views WHERE table_schema = database() AND table_name = '$JOURNAL'")" = 1 ] ||
-            fail "Another user's restore of $db was interrupted, and only that user should resume it."
-          put_back
+        elif is_half_restored "$db"; then
+          phase=half-done
+          require_own_journal "$db"
+          put_back "$db"
           echo "The old data of $db was put back after an interrupted restore."
-          phase=checking
+          phase=unchanged
         fi
         claimed+=("$db")
-        clean_up
+        clean_up "$db"
       }
 
-      check_damage() {
-        local damaged
-        sql "SELECT concat($(quoted table_schema), '.', $NAME) $TABLES AND table_type <> 'VIEW' AND coalesce(engine, 'InnoDB') = 'InnoDB'" >tables
-        sed 's/.*/SHOW CREATE TABLE &;/' tables | client --force >/dev/null 2>error || true
-        damaged=$(sed -n "$(sed -nE 's/^ERROR (1030|1812|1877|1932) .* at line ([0-9]+):.*/\2p/p' error)" tables | sed '6,$d' | paste -sd,)
-        [ -z "$damaged" ] ||
-          fail "Damaged tables cannot be set aside. Copy their files if you need them, and restore again after: SET foreign_key_checks = 0; DROP TABLE $damaged;"
+      claim_databases() {
+        if_killed "$(how_to_recover)"
+        lock_databases
+        each_database claim
       }
 
-      check_definers() {
-        local db=${names[0]} definer missing=''
-        while read -r definer; do
-          must "The user $DB_USER cannot create the objects of $definer" "CREATE DEFINER=$definer VIEW $PROBE AS SELECT 1; SHOW WARNINGS; DROP VIEW $PROBE" >warnings
-          if grep -qw 1449 warnings && ! grep -qxF "orphan"$'\t'"${definer//\`/}" contents; then missing+=", $definer"; fi
-        done < <(listed definer | grep -vxF "${STANDS_FOR:-$account}")
-        [ -z "$missing" ] || fail "The server lacks accounts that the Backup's objects run as. Run CREATE USER for ${missing#, }, and grant the privileges that they had."
+      set_aside() {
+        phase=loading
+        open_journals
+        sed 's/.*/CREATE SEQUENCE & NOCACHE;/' sequences | sql
+        each_database free_names
+        sed 's/.*/DROP SEQUENCE &;/' sequences | sql
       }
 
-      check_left_out() {
-        local kind
-        for kind in tables triggers routines events; do
-          lacks $kind || continue
-          [ "$(sql "SELECT count(*) FROM information_schema.$kind WHERE ${kind%s}_schema = database()")" != 0 ] || continue
-          if keeps $kind; then
-            echo "warning: The Backup lacks the $kind of $db, so the present ones were kept." >&2
-          elif [ "${DISCARD_EXCLUDED:-}" != true ]; then
-            fail "The Backup may lack $kind of $db, and a restore would drop the present ones. Save them, and pass --parameter discardExcluded=true."
-          fi
-        done
-      }
-
-      check_programs() {
-        local kind try
-        for kind in $(listed kind "$db"); do
-          case $kind in
-            TRIGGER) try="CREATE TABLE $PROBE (i int PRIMARY KEY); CREATE TRIGGER $PROBE AFTER INSERT ON $PROBE FOR EACH ROW DO 0; DROP TABLE $PROBE" ;;
-            FUNCTION) try="CREATE FUNCTION $PROBE() RETURNS int NO SQL RETURN 0; DROP FUNCTION $PROBE; DROP FUNCTION IF EXISTS $PROBE" ;;
-            *) try="DROP $kind IF EXISTS $PROBE" ;;
-          esac
-          must "The user $DB_USER cannot create the ${kind,,}s of $db" "$try"
-        done
-      }
-
-      check_packet() {
-        local limit need=$((($(listed longest) + 1024 >> 20) + 1 << 20))
-        limit=$(sql 'SELECT @@global.max_allowed_packet') raise='' lower=''
-        [ $need -gt "$limit" ] || return 0
-        raise="SET GLOBAL max_allowed_packet = $need;" lower="SET GLOBAL max_allowed_packet = $limit;"
-        sql "$lower" 2>error || fail "A row of the dump exceeds the server's max_allowed_packet. Restore as root, or have root run: ${raise%;}"
-      }
-
-      load() {
-        sql "$raise" && {
-          echo "$lower SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ANY_KEY;"
-          statements
+      send_statements() {
+        local imitated=$1 needed limit
+        needed=$(packet_needed)
+        limit=$(sql 'SELECT @@global.max_allowed_packet') || return
+        local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ALLOW_ANY_KEY;"
+        if [ "$needed" -gt "$limit" ]; then
+          sql "SET GLOBAL max_allowed_packet = $needed" || return
+          setup="SET GLOBAL max_allowed_packet = $limit; $setup"
+        fi
+        {
+          echo "$setup"
+          print_statements "$imitated"
         } | client
       }
 
-      settle() {
-        local status=$? db
-        set +e
-        if [ $phase = loading ]; then
-          phase=checking
-          for db in "${names[@]}"; do
-            { sql "DROP VIEW IF EXISTS $DRAFT; DO (SELECT 1 FROM $JOURNAL)" && put_back; } 2>error ||
-              grep -q "^ERROR 1146.*\.$JOURNAL'" error || { phase=recovering && cat error; }
-          done
-        fi
-        [ $phase != recovering ] || { echo "The restore is half done. $(how_to_recover)" >&2 && exit 98; }
-        for db in "${claimed[@]}"; do
-          clean_up 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
-        done
-        [ $phase != finished ] || exit $((status ? 98 : 0))
-        for db in "${created[@]}"; do
-          sql "DROP DATABASE $(identifier "$db")" 2>error && continue
-          echo "No data was changed, but the new, empty database $db may be left." >&2
-          exit 98
-        done
-        exit 99
+      load_dump() {
+        local imitated=$1
+        send_statements "$imitated" 2>error || explain 'The dump does not load'
+        client --force <routine-grants 2>error || true
+      }
+
+      confirm() {
+        phase=half-done
+        close_journals
+        phase=final
+        if_killed "The Backup is loaded. Drop the old tables and views ${OWN}_*, or run the restore again."
       }
 
       restore_system() {
+        phase=final
         [ -f has-system ] || return 0
         if_killed 'The database mysql may be partly restored. Run the restore again before the server restarts.'
-        DATABASE=mysql load_as_written ||
+        load_as_written mysql 2>error ||
           fail "The database mysql may be partly restored, and all others are restored: $(cause)."
       }
 
       restore_as_written() {
         local partly='The dump does not replace whole databases, so the target may be partly restored.'
-        phase=finished
+        phase=final
         if_killed "$partly Run the restore again."
-        load_as_written || fail "The dump does not load: $(cause). $partly"
-        rm -f has-system
-        echo 'note: The dump was loaded as it is written. For an exact and atomic restore, dump with --add-drop-database --databases.' >&2
+        load_as_written "${DATABASE:-}" 2>error || fail "The dump does not load: $(cause). $partly"
+        echo 'note: The dump was loaded as it is written.' \
+          'For an exact and atomic restore, dump with --add-drop-database --databases.' >&2
       }
 
-      close_journal() { echo "$(identifier "$db").$JOURNAL TO $(identifier "$db").$DRAFT"; }
-
-      restore() {
-        has_whole_databases || { restore_as_written && return; }
-        [ ${#names[@]} != 0 ] || { phase=finished && return; }
-        if_killed "$(how_to_recover)"
-        lock
-        each claim
-        "$@"
-        each check_damage
-        each check_left_out
-        check_packet
-        check_definers
-        each check_programs
-        each draft_journal
-
-        phase=loading
-        must 'The present tables cannot be set aside' "RENAME TABLE $(paste -sd, renames)"
-        sed 's/;$/ NOCACHE;/' sequences | sql
-        each free_names
-        sed s/CREATE/DROP/ sequences | sql
-        load 2>error || fail "The dump does not load: $(cause). $(advice)"
-        client --force <routine-grants 2>error || true
-
-        phase=recovering
-        sql "RENAME TABLE $(each close_journal | paste -sd,)"
-        phase=finished
-        if_killed "The Backup is loaded. Drop the old tables and views ${OWN}_*, or run the restore again."
-      }
-    mysql-primary.sh: |
-      
-      is_replica() {
-        if replica_status >replica 2>error; then
-          [ -s replica ]
-          return
+      settle() {
+        local status=$? db
+        set +e
+        if [ "$phase" = loading ]; then
+          phase=unchanged
+          for db in "${databases[@]}"; do
+            roll_back "$db" || phase=half-done
+          done
         fi
-        sql 'SHOW GLOBAL STATUS' >replica || fail 'The state of replication cannot be read'
-        grep -qE $'^Slaves?_running\t(ON|[1-9])' replica && return
-        grep -qE $'^Com_change_(master|replication_source)\t[1-9]' replica && grep -qx $'Com_reset\t0' replica
-      }
+        if [ "$phase" = half-done ]; then
+          echo "The restore is half done. $(how_to_recover)" >&2
+          exit 98
+        fi
 
-      connect_to_primary() {
-        local problem use_primary="Name the primary's Service with --parameter service."
-        connect
-        for _ in {1..30}; do
-          if [[ ! $(sql 'SELECT @@read_only') =~ ^(0|OFF)$ ]]; then
-            problem="The server is read-only. $use_primary"
-          elif is_replica; then
-            problem="The server is a replica. $use_primary If it is the primary now, run STOP REPLICA; RESET REPLICA ALL."
-          else
-            is_other="($is_other) OR concat(@@read_only) NOT IN ('0', 'OFF')"
-            read_account
-            return
-          fi
-          choose_server 2>error || fail "$(cause)"
+        for db in "${claimed[@]}"; do
+          clean_up "$db" 2>error || echo "warning: Drop the tables and views ${OWN}_* of $db: $(cause)." >&2
         done
-        fail "$problem"
+        if [ "$phase" = final ]; then
+          if [ "$status" = 0 ]; then exit 0; fi
+          exit 98
+        fi
+
+        for db in "${created[@]}"; do
+          if ! sql "DROP DATABASE $(identifier "$db")" 2>error; then
+            echo "No data was changed, but the new, empty database $db may be left." >&2
+            exit 98
+          fi
+        done
+        exit 99
       }
-    mysql-restore.sh: |
-      . "${0%/*}/mysql-load.sh"
-      . "${0%/*}/mysql-room.sh"
-      . "${0%/*}/mysql-primary.sh"
+    mysql-test-server.sh: |
+      . "${0%/*}/mysql-settings.sh"
 
-      trap settle EXIT
-      scan_dump
-      connect_to_primary
-      restore check_room
-      restore_system
-    mysql-room.sh: |
-      
-      sum() { awk -F '\t' -v column="$1" '{ total += $column } END { printf "%.0f\n", total }'; }
-
-      guess_logs() {
-        [ -z "${stated_capacity:-}" ] || { echo "$1" && return; }
-        sql "SHOW GLOBAL STATUS; SHOW GLOBAL VARIABLES LIKE 'binlog_expire_logs_seconds'" | awk -v data="$1" '{ of[$1] = $2 } END {
-          bytes = ("Binlog_bytes_written" in of) ? of["Binlog_bytes_written"] : of["Innodb_os_log_written"]
-          kept = of["binlog_expire_logs_seconds"]; if (kept > 0 && kept < of["Uptime"]) bytes *= kept / of["Uptime"]
-          printf "%.0f\n", (bytes > data ? bytes : data) }'
+      use_login() {
+        DB_USER=$1
+        server=(--no-defaults --socket="$PWD/socket" --user="$DB_USER")
+        if [ "$FORMAT" = mariadb ]; then server+=(--skip-ssl-verify-server-cert); fi
       }
 
-      used_bytes() {
-        local data files logs fixed spaces=innodb_sys_tablespaces redo=innodb_log_file_size
-        [ "$engine" = mariadb ] || spaces=innodb_tablespaces redo=innodb_redo_log_capacity
-        local tables="FROM information_schema.tables WHERE table_schema NOT IN ('information_schema', 'performance_schema')"
-        if files=$(sql "SELECT file_size FROM information_schema.$spaces" 2>error | sum 1); then
-          data=$(sql "SELECT data_length + index_length $tables AND engine <> 'InnoDB'" | sum 1)
+      fail_to_start() { fail "$(grep -i error server.log)"; }
+
+      initialize() {
+        if [ "$FORMAT" = mariadb ]; then
+          mariadb-install-db "$@" --innodb-force-primary-key=0 --auth-root-authentication-method=normal --skip-test-db --force
         else
-          sql "SELECT concat('ANALYZE LOCAL TABLE ', $(quoted table_schema), '.', $NAME, ';') $tables AND engine = 'InnoDB'" | client --force >error 2>&1 || true
-          data=$(sql "SELECT data_length + index_length + data_free + 98304 $tables" | sum 1) files=$((64 << 20))
+          mysqld "$@" --initialize-insecure
         fi
-        logs=$(sql 'SHOW BINARY LOGS' 2>error | sum 2) || logs=$((logged * $(guess_logs "$data")))
-        fixed=$(sql "SHOW GLOBAL VARIABLES LIKE '$redo'" | sum 2)
-        echo $((data + files + logs + fixed + (32 << 20)))
-      }
-
-      check_room() {
-        local capacity=${stated_capacity:-${declared_capacity:-}} free logged text need recorded
-        [ -n "$capacity" ] || { echo "${UNKNOWN_CAPACITY:-}" && return; }
-        logged=$(sql 'SELECT @@log_bin + 0')
-        free=$((capacity - $(used_bytes)))
-        text=$(listed text)
-        recorded=$(listed size | awk -F '\t' 'ENVIRON["DATABASE"] == "" || ENVIRON["DATABASE"] == $2' | sum 1)
-        need=$((text * (recorded > text / 2 ? 2 : 3) / 2 + $(listed overhead)))
-        need=$(((need > recorded ? need : recorded) * 3 / 2 + logged * text * 5 / 4 + (16 << 20)))
-        [ $need -le "$free" ] || fail "The restore needs about $((need >> 20)) MiB. The server uses about $(((capacity - free) >> 20)) of $((capacity >> 20)) MiB, so $((((need - free) >> 20) + 1)) MiB of room are missing. \
-      Free some space, or enlarge the volume. If it has the room, state its size with --parameter capacity."
-      }
-    mysql-session.sh: |
-      . "${0%/*}/one-server.sh"
-
-      SERVER_IDENTITY="sha2(concat_ws(' ', hex(@@hostname), @@port, @@server_id, hex(@@datadir)), 256)"
-      is_other=false on_connect=''
-
-      any_client() {
-        "$FORMAT" "${server[@]}" "${options[@]}" "${quiet[@]}" \
-          --connect-timeout=30 --skip-reconnect --binary-mode --comments --skip-column-names "$@"
-      }
-
-      is_primary_at() ( # HOST PORT
-        DB_PORT=$2 set_host "$1"
-        [[ $(any_client <<<'SELECT @@read_only') =~ ^(0|OFF)$ && -z $(any_client <<<'SHOW REPLICA STATUS') ]]
-      )
-
-      choose_server() {
-        local answer identity cluster status=performance_schema.global_status
-        answer=$(any_client <<<"SELECT $SERVER_IDENTITY, version(); SHOW GLOBAL STATUS LIKE 'wsrep_cluster_state_uuid'") ||
-          return
-        identity=${answer%%$'\t'*}
-        cluster=$(sed -n 's/^wsrep_cluster_state_uuid\t\(.*[1-9a-f].*\)/\1/p' <<<"$answer")
-        if [ -z "$cluster" ]; then
-          is_other="$SERVER_IDENTITY <> '$identity'" on_connect=''
-          return
-        fi
-        [[ $answer != *MariaDB* ]] || status=information_schema.global_status
-        is_other="NOT EXISTS (SELECT 1 FROM $status
-          WHERE variable_name = 'wsrep_cluster_state_uuid' AND variable_value = '$cluster')"
-        on_connect=', wsrep_sync_wait = 15'
-      }
-
-      server_check() { echo "(SELECT 1 UNION SELECT 2 FROM DUAL WHERE $is_other)" | tr '\n' ' '; }
-
-      client_missed() { [[ $2 =~ (^|$'\n')'ERROR 1242 (21000): ' ]]; } # STATUS ERRORS
-      client() { until_reached client_missed any_client --init-command="SET @checked = $(server_check)$on_connect" "$@"; }
-
-      dump_missed() { [[ $2 == *'(1242)'* ]]; } # STATUS ERRORS
-      dump_to_file() { { cat facts && "$@"; } | gzip >dump.gz; } # COMMAND...
-      run_dump() { # PROGRAM OPTION...
-        until_reached dump_missed dump_to_file "$1" "${server[@]}" "${options[@]}" --where="$(server_check)" "${@:2}"
-      }
-    mysql-test.sh: |
-      . "${0%/*}/mysql-load.sh"
-
-      log_in() {
-        DB_USER=$1 server=(--no-defaults --socket="$PWD/socket" --user="$1")
-        [ "$FORMAT" != mariadb ] || server+=(--skip-ssl-verify-server-cert)
       }
 
       start_server() {
-        local name value log=(--skip-log-bin)
-        local settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD" --innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
+        local name value log=(--skip-log-bin) settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD")
+        settings+=(--innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
+        listed setting | only_load_settings >settings || true
         while read -r name value; do
-          [ "$name $value" != 'log_bin ON' ] || log=(--log-bin=binlog --server-id=1 --binlog-do-db="$OWN")
-          [[ $name == log_bin || ! $name =~ ^($SETTINGS)$ ]] || settings+=("--loose-$name=$value")
-        done < <(listed setting)
-        if [ "$FORMAT" = mariadb ]; then
-          mariadb-install-db "${settings[@]}" --innodb-force-primary-key=0 --auth-root-authentication-method=normal --skip-test-db --force
-        else
-          settings+=(--secure-file-priv=NULL --performance-schema=OFF --loose-mysqlx=OFF)
-          mysqld "${settings[@]}" --initialize-insecure
-        fi >server.log 2>&1 || fail "$(grep -i error server.log)"
-        "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" --skip-networking --event-scheduler=OFF >server.log 2>&1 &
+          if [ "$name" != log_bin ]; then
+            settings+=("--loose-$name=$value")
+          elif [ "$value" = ON ]; then
+            log=(--log-bin=binlog --server-id=1 --binlog-do-db="$OWN")
+          fi
+        done <settings
+        if [ "$FORMAT" != mariadb ]; then settings+=(--secure-file-priv=NULL --performance-schema=OFF --loose-mysqlx=OFF); fi
+
+        initialize "${settings[@]}" >server.log 2>&1 || fail_to_start
+        "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" \
+          --skip-networking --event-scheduler=OFF >server.log 2>&1 &
         pid=$!
         trap 'kill -9 $pid' EXIT
         disown
-        until sql 'DO 0' 2>error; do
-          kill -0 $pid 2>error || { trap - EXIT && fail "$(grep -i error server.log)"; }
+        wait_for_server
+      }
+
+      wait_for_server() {
+        use_login root
+        until any_client <<<'DO 0' 2>error; do
+          if ! kill -0 "$pid" 2>error; then
+            trap - EXIT
+            fail_to_start
+          fi
           sleep 0.2
         done
       }
 
-      surroundings() {
-        listed definer | sed -E '/@/s/.*/CREATE USER &;\nGRANT ALL ON *.* TO &;/; t; s/.*/CREATE ROLE &;\nGRANT ALL ON *.* TO &;/'
-        listed zone | sed "s/.*/INSERT INTO mysql.time_zone () VALUES (); INSERT INTO mysql.time_zone_name VALUES (&, last_insert_id());\
-          INSERT INTO mysql.time_zone_transition_type (time_zone_id, transition_type_id) VALUES (last_insert_id(), 0);/"
-        echo "CREATE USER $OWN@localhost;"
-        awk -F '\t' -v user="$OWN@localhost" '{ for (i = split($1, list, ","); i; i--) print "GRANT", list[i], "ON", $2, "TO", user ";" }' grants
-      }
-
-      exec </dev/null
-      scan_dump
-      listed grant >grants
-      log_in root
-      start_server
-      surroundings | client --force 2>error || true
-      if [ "$(listed engine)" = "$FORMAT" ] && may CREATE "${names[0]:-}"; then
-        STANDS_FOR=$(listed account)
-        export STANDS_FOR
-        log_in "$OWN"
-        DB_USER=$STANDS_FOR
-      else
-        echo 'note: The test ran as root. A restore needs a user that may create everything in the Backup.' >&2
-      fi
-      connect
-      TERMINATION_LOG=/dev/null restore true
-      TERMINATION_LOG=/dev/null restore_system
-      each clean_up
-      [ -n "${CHECK:-}" ] || exit 0
-      [ ${#names[@]} != 1 ] || server+=(--database="${names[0]}")
-      answer=$(client <<<"$CHECK" 2>error) || fail "The check failed: $(cause)"
-      [ "$answer" = 1 ] || fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${names[0]}.TABLE"
-    mysql-tls.sh: |
-      
-      set_host() { # HOST
-        server=(--protocol=tcp --host="$1" --port="${DB_PORT:-3306}" --user="${DB_USER:-}")
-        case $FORMAT:${DB_CA_FILE:+verified} in
-          mariadb:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-verify-server-cert) ;;
-          mariadb:) server+=(--ssl --skip-ssl-verify-server-cert) ;;
-          mysql:verified) server+=(--ssl-ca="$DB_CA_FILE" --ssl-mode=VERIFY_CA) ;;
-        esac
-      }
-
-      try_other_names() {
-        local name
-        [[ $FORMAT == mariadb && -n ${DB_CA_FILE:-} && $DB_HOST == *.*.svc ]] || return 1
-        for name in "$DB_HOST.cluster.local" "${DB_HOST%.svc}" "${DB_HOST%.*.svc}"; do
-          set_host "$name"
-          if choose_server 2>other-error; then return 0; fi
-          if grep -q '^ERROR 1045' other-error; then cp other-error error; fi
+      print_definers() {
+        local definer
+        listed definer | while read -r definer; do
+          if [[ $definer == *@* ]]; then echo "CREATE USER $definer;"; else echo "CREATE ROLE $definer;"; fi
+          echo "GRANT ALL ON *.* TO $definer;"
         done
-        return 1
       }
 
-      tls_advice() {
-        local name=''
-        [ "$FORMAT" != mariadb ] || name=" for the name $DB_HOST"
-        echo "The Secret has ca.crt, so the server needs TLS with a certificate from that CA$name. Correct one of them"
+      print_time_zones() {
+        local zone
+        listed zone | while read -r zone; do
+          echo "INSERT INTO mysql.time_zone () VALUES ();
+            INSERT INTO mysql.time_zone_name VALUES ($zone, last_insert_id());
+            INSERT INTO mysql.time_zone_transition_type (time_zone_id, transition_type_id) VALUES (last_insert_id(), 0);"
+        done
       }
 
-      set_host "${DB_HOST:-}"
+      print_test_user() {
+        echo "CREATE USER $OWN@localhost;"
+        listed grant | awk -F '\t' -v user="$OWN@localhost" '{
+          count = split($1, privileges, ",")
+          for (i = 1; i <= count; i++) print "GRANT", privileges[i], "ON", $2, "TO", user ";"
+        }'
+      }
+
+      imitate_source() {
+        {
+          print_definers
+          print_time_zones
+          print_test_user
+        } | any_client --force 2>error || true
+      }
+
+      log_in() {
+        imitated=''
+        listed grant >grants
+        if is_listed engine "$FORMAT" && may CREATE "${databases[0]:-}"; then
+          imitated=$(listed account)
+          use_login "$OWN"
+          DB_USER=$imitated
+        else
+          echo 'note: The test ran as root. A restore needs a user that may create everything in the Backup.' >&2
+        fi
+        choose_server 2>error || fail "$(cause)"
+        read_account
+      }
+
+      run_check() {
+        local query=$1 answer options=()
+        if [ ${#databases[@]} = 1 ]; then options=(--database="${databases[0]}"); fi
+        answer=$(client "${options[@]}" <<<"$query" 2>error) || fail "The check failed: $(cause)"
+        [ "$answer" = 1 ] ||
+          fail "The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM ${databases[0]}.TABLE"
+      }
+    mysql-test.sh: |
+      . "${0%/*}/mysql-sql.sh"
+      . "${0%/*}/mysql-stages.sh"
+      . "${0%/*}/mysql-test-server.sh"
+
+      TERMINATION_LOG=/dev/null
+      exec </dev/null
+
+      begin_restore
+      scan_dump
+      start_server
+      imitate_source
+      log_in
+
+      if has_whole_databases; then
+        if [ ${#databases[@]} != 0 ]; then
+          claim_databases
+          check_target "${imitated:-$account}"
+          each_database draft_journal
+          set_aside
+          load_dump "$imitated"
+          confirm
+        fi
+        restore_system
+      else
+        restore_as_written
+      fi
+      each_database clean_up
+
+      if [ -n "${CHECK:-}" ]; then run_check "$CHECK"; fi
+    mysql-undo.sh: |
+      . "${0%/*}/mysql-constraints.sh"
+      . "${0%/*}/mysql-programs.sh"
+
+      ASIDE_NAME="concat('${OWN}_old_', left(sha2(table_name, 256), 16))"
+      IS_ASIDE="table_name LIKE '$OWN\_old\_%'"
+
+      quoted() { printf "concat('\`', replace(%s, '\`', '\`\`'), '\`')" "$1"; }
+
+      print_dynamic() {
+        local query=$1
+        echo "SET @s = coalesce(($query), 'DO 0'); PREPARE s FROM @s; EXECUTE s;"
+      }
+
+      print_table_drops() {
+        local where=$1 names
+        names="group_concat($(quoted table_name))"
+        print_dynamic "SELECT concat('DROP VIEW ', $names) $TABLES AND table_type = 'VIEW' AND $where"
+        print_dynamic "SELECT concat('DROP TABLE ', $names) $TABLES AND table_type <> 'VIEW' AND $where"
+      }
+
+      print_undo_script() {
+        local db=$1 count renames rename_back='DO 0' replaced
+        count=$(sql_in "$db" "SELECT count(*) $TABLES AND NOT $IS_OWN")
+        renames=$(format_rows "$db" '%b TO `%b`' "SELECT $ASIDE_NAME, table_name $TABLES AND NOT $IS_OWN" | paste -sd,)
+        if [ -n "$renames" ]; then rename_back="RENAME TABLE $renames"; fi
+        replaced=$(replaced_programs "$db")
+        : >rehearsal
+
+        session_start ''
+        echo "SET lock_wait_timeout = 600, @aside = (SELECT count(*) = $count $TABLES AND $IS_ASIDE);"
+
+        echo "DO (SELECT 1 FROM $JOURNAL);"
+        local stop='DO `Some old tables are gone. Rename the others back by hand`'
+        print_dynamic "SELECT if(count(*) IN (0, $count), NULL, '$stop') $TABLES AND $IS_ASIDE"
+
+        print_table_drops "@aside AND NOT $IS_OWN"
+        listed drop "$db" | with_package_mode
+        print_program_drops "$db" "$replaced"
+
+        print_dynamic "SELECT if(@aside, $(literal "$rename_back"), NULL)"
+
+        print_constraints "$db"
+        print_programs "$db" "$replaced"
+        print_routine_grants "$db" | tee -a routine-grants
+        sql_in "$db" "SELECT concat('ALTER DATABASE COLLATE ', default_collation_name
+          /*M!100500 , ' COMMENT ', quote(schema_comment) */, ';')
+          FROM information_schema.schemata WHERE schema_name = database()"
+
+        echo "DROP VIEW $JOURNAL;"
+      }
     one-server.sh: |
       
       NOT_REACHED=75
@@ -1666,7 +2408,7 @@ spec:
           status=0
           { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
           if [ $status = 0 ] || ! "$missed" $status "$errors"; then
-            [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+            if [ -n "$errors" ]; then printf '%s\n' "$errors" >&2; fi
             return $status
           fi
           attempts=$((attempts - 1))
@@ -1675,187 +2417,297 @@ spec:
           "Use a Service that selects only the primary" >&2
         return $NOT_REACHED
       }
-    sqlite-common.sh: |
-      #!/bin/sh
-      DAMAGE='malformed|not a database|unsupported file format'
-
-      fail() {
-        printf '%s\n' "$1" >&2
-        exit "${failure:-1}"
-      }
-      cause() { sed -E '/^\*\*\*/d; s/^[A-Za-z ]*[Ee]rror[^:]*: (in prepare, |stepping, )?//; s/ \([0-9]+\)$//; q' reply | cut -c -150; }
-      header() { od -An -tu1 -j"$1" -N"$2" "$3" | xargs; } # OFFSET COUNT FILE
-      uses_wal() { [ "$(header 18 1 "$1")" = 2 ]; }
-
+    sqlite-check.sh: |
+      
       query() { sqlite3 -bail -readonly 'file:copy?immutable=1' "$1" </dev/null; }
-      tables() { query "SELECT replace(name, '\"', '\"\"') FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'"; }
 
-      passes() { # SUBJECT SQL
-        if query "$2" >reply 2>&1; then
-          [ "$(cat reply)" != ok ] || return 0
-        else
-          grep -qE "$DAMAGE" reply || return 1
+      passes() {
+        local subject="$1" sql="$2"
+        if query "$sql" >reply 2>&1; then
+          if [ "$(cat reply)" = ok ]; then return 0; fi
+        elif ! reports_damage; then
+          return 1
         fi
-        fail "$1 is damaged, encrypted or too new for SQLite $(sqlite3 -version | cut -d ' ' -f 1): $(cause)."
+        fail "$subject is damaged, encrypted or too new for SQLite $(sqlite3 -version | cut -d ' ' -f 1): $(cause)."
       }
-      check() { # SUBJECT PRAGMA
-        local whole=true table
-        passes "$1" "PRAGMA $2(1)" || whole=false
-        tables >names 2>reply || fail "$1 cannot be read: $(cause)."
+
+      check_copy() {
+        local subject="$1" pragma="$2" is_checked=true table
+        passes "$subject" "PRAGMA $pragma(1)" || is_checked=false
+        query "SELECT replace(name, '\"', '\"\"') FROM sqlite_master
+          WHERE type = 'table' AND name NOT GLOB 'sqlite_*'" >names 2>reply || fail "$subject cannot be read: $(cause)."
         while IFS= read -r table; do
-          if passes "$1" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" WHERE 0)" && { $whole || passes "$1" "PRAGMA $2(\"$table\")"; }; then continue; fi
+          if passes "$subject" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" WHERE 0)"; then
+            if $is_checked || passes "$subject" "PRAGMA $pragma(\"$table\")"; then continue; fi
+          fi
           printf '%s (%s)\n' "$table" "$(cause)"
-          passes "$1" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" NOT INDEXED)" || true
+          passes "$subject" "SELECT 'ok' FROM (SELECT count(*) FROM \"$table\" NOT INDEXED)" || true
         done <names >skipped
       }
-      skipped() {
-        echo "The integrity check skipped $(wc -l <skipped) of $(wc -l <names) tables, which need the application's own SQLite: $(head -n 5 skipped | sed '$!s/$/, /' | tr -d '\n'). Their data is included."
+
+      describe_skipped() {
+        local examples
+        examples=$(head -n 5 skipped | sed '$!s/$/, /' | tr -d '\n')
+        echo "The integrity check skipped $(wc -l <skipped) of $(wc -l <names) tables," \
+          "which need the application's own SQLite: $examples. Their data is included."
+      }
+    sqlite-common.sh: |
+      
+      fail() {
+        printf '%s\n' "$*" >&2
+        exit "${failure_status:-1}"
       }
 
-      find_file() {
-        [ ! -d "${DATA_PATH:-.}" ] || fail 'The parameters dataClaim and path name no file. Set them to the claim, and the database file in it.'
-        file=$DATA_PATH
-        [ ! -L "$file" ] || file=$(readlink -f "$file") || fail "$PLAN_PATH is a broken link. Set the parameter path to the file itself."
-        directory=${file%/*}
+      cause() {
+        sed -E '/^\*\*\*/d; s/^[A-Za-z ]*[Ee]rror[^:]*: (in prepare, |stepping, )?//; s/ \([0-9]+\)$//; q' reply |
+          cut -c -150
       }
-      denied() { # VERB PATH
-        echo "User $(id -u) cannot $1 $2 ($(stat -c 'owner %u, mode %a' "$2")). Set runAsUser to the owner, in the application's securityContext or the class's pods.securityContext."
-      }
-      obstacle() {
-        local path="$directory"
-        [ ! -e "$file" ] || (true >>"$file") 2>/dev/null || { denied write "$file" && return; }
-        while [ ! -d "$path" ]; do path=${path%/*}; done
-        if mktemp "$path/.minutehand-XXXXXX" >reply 2>&1; then rm "$(cat reply)"; else grep -q 'No space' reply || denied write "$path"; fi
-      }
-    sqlite-dump.sh: |
-      #!/bin/sh
-      . "${0%/*}/contents.sh"
-      . "${0%/*}/sqlite-common.sh"
 
-      find_file
-      [ -f "$file" ] || fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH. The path starts at the root of the claim, not of the application's container."
-      (true <"$file") 2>/dev/null || fail "$(denied read "$file")"
-      reason=$(obstacle)
+      reports_damage() { grep -qE 'malformed|not a database|unsupported file format' reply; }
+    sqlite-copy.sh: |
+      
+      require_readable() {
+        [ -f "$file" ] ||
+          fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH." \
+            "The path starts at the root of the claim, not of the application's container."
+        (true <"$file") 2>/dev/null || fail "$(denial read "$file")"
+      }
 
-      copy_closed() { uses_wal "$file" && [ ! -e "$file-wal" ] && cat "$file" >copy && [ ! -e "$file-wal" ] && cmp -s "$file" copy; }
-      if [ -z "$reason" ] || ! copy_closed 2>/dev/null; then
+      copy_closed() {
+        if ! uses_wal || [ -e "$file-wal" ]; then return 1; fi
+        cat "$file" >copy || return 1
+        [ ! -e "$file-wal" ] && cmp -s "$file" copy
+      }
+
+      copy_database() {
+        local obstacle="$1"
+        if [ -n "$obstacle" ] && copy_closed 2>/dev/null; then return 0; fi
         rm -f copy
         sqlite3 -bail "$file" '.timeout 60000' BEGIN 'SELECT count(*) FROM sqlite_master' '.backup copy' >/dev/null 2>reply ||
-          fail "Cannot copy $PLAN_PATH: $(cause). ${reason:-It must be an intact, unencrypted database that the application does not keep locked.}"
-      fi
-      check 'The database' quick_check
+          fail "Cannot copy $PLAN_PATH: $(cause)." \
+            "${obstacle:-It must be an intact, unencrypted database that the application does not keep locked.}"
+      }
+    sqlite-dump.sh: |
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/sqlite-common.sh"
+      . "${0%/*}/sqlite-file.sh"
+      . "${0%/*}/sqlite-copy.sh"
+      . "${0%/*}/sqlite-check.sh"
+
+      find_file
+      require_readable
+      obstacle=$(find_obstacle)
+      copy_database "$obstacle"
+      check_copy 'The database' quick_check
 
       record databases "$PLAN_PATH"
-      [ -s names ] || record missing "$PLAN_PATH has no table. Set the Plan's parameters dataClaim and path to the file that the application uses."
-      [ ! -s skipped ] || record unchecked "$(skipped)"
-      [ -z "$reason" ] || echo "warning: A restore would fail. $reason" >&2
+      if [ ! -s names ]; then
+        record missing "$PLAN_PATH has no table." \
+          "Set the Plan's parameters dataClaim and path to the file that the application uses."
+      fi
+      if [ -s skipped ]; then record unchecked "$(describe_skipped)"; fi
+      if [ -n "$obstacle" ]; then echo "warning: A restore would fail. $obstacle" >&2; fi
       echo "$(stat -c '%a %u %g' "$file") $(stat -Lc %a "$directory")" >../roles
       wc -c <copy >../data-bytes
       cat copy
-    sqlite-restore.sh: |
-      #!/bin/sh
-      . "${0%/*}/sqlite-common.sh"
-      failure=99
+    sqlite-file.sh: |
+      
+      find_file() {
+        if [ -d "${DATA_PATH:-.}" ]; then
+          fail 'The parameters dataClaim and path name no file. Set them to the claim, and the database file in it.'
+        fi
+        file=$DATA_PATH
+        if [ -L "$file" ]; then
+          file=$(readlink -f "$file") || fail "$PLAN_PATH is a broken link. Set the parameter path to the file itself."
+        fi
+        directory=${file%/*}
+      }
+
+      header() {
+        local path="$1" offset="$2" count="$3"
+        od -An -tu1 -j"$offset" -N"$count" "$path" | xargs
+      }
+      uses_wal() { [ "$(header "$file" 18 1)" = 2 ]; }
+
+      denial() {
+        local verb="$1" path="$2"
+        echo "User $(id -u) cannot $verb $path ($(stat -c 'owner %u, mode %a' "$path"))." \
+          "Set runAsUser to the owner, in the application's securityContext or the class's pods.securityContext."
+      }
+
+      find_obstacle() {
+        local path="$directory"
+        if [ -e "$file" ] && ! (true >>"$file") 2>/dev/null; then
+          denial write "$file"
+          return
+        fi
+        while [ ! -d "$path" ]; do path=${path%/*}; done
+        if mktemp "$path/.minutehand-XXXXXX" >reply 2>&1; then
+          rm "$(cat reply)"
+        elif ! grep -q 'No space' reply; then
+          denial write "$path"
+        fi
+      }
+    sqlite-replace.sh: |
+      
+      NEW=.minutehand-new
 
       if_killed() { echo "The restore was interrupted. $1 Run it again." >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      target() { sqlite3 -bail -cmd '.timeout 15000' "$file" "$@" </dev/null >/dev/null 2>reply; }
-      rejected() {
-        ! grep -qE 'locked|busy' reply || fail "The application keeps $PLAN_PATH locked. Stop it, and restore again."
-        fail "Cannot write $PLAN_PATH: $(cause). Check the claim's free space, and the owner of the file and of its -wal and -shm."
+
+      on_target() { sqlite3 -bail -cmd '.timeout 15000' "$file" "$@" </dev/null >/dev/null 2>reply; }
+
+      fail_to_write() {
+        if grep -qE 'locked|busy' reply; then fail "The application keeps $PLAN_PATH locked. Stop it, and restore again."; fi
+        fail "Cannot write $PLAN_PATH: $(cause)." \
+          "Check the claim's free space, and the owner of the file and of its -wal and -shm."
       }
 
-      need_room() { # BYTES
-        local needed=$(($1 * 21 / 20 + 262144)) free
+      need_room() {
+        local needed=$(($1 * 21 / 20 + 262144)) used free
         if [ -n "${stated_capacity:-}" ]; then
-          free=$((stated_capacity - $({ du -sk "$DATA_DIRECTORY" 2>/dev/null || true; } | cut -f 1) * 1024))
+          used=$(du -sk "$DATA_DIRECTORY" 2>/dev/null | cut -f 1) || true
+          free=$((stated_capacity - ${used:?} * 1024))
         else
-          free=$(($(stat -fc '%a * %S' "$DATA_DIRECTORY")))
+          free=$(stat -fc '%a %S' "$DATA_DIRECTORY") || exit
+          free=$((${free% *} * ${free#* }))
         fi
         [ $needed -le $free ] ||
-          fail "The restore needs $((needed / 1048576 + 1)) MiB of free space on the claim: $(((needed - free) / 1048576 + 1)) MiB are missing. Enlarge the claim or delete files. If it is larger, state its size with --parameter capacity=SIZE."
+          fail "The restore needs $((needed / 1048576 + 1)) MiB of free space on the claim:" \
+            "$(((needed - free) / 1048576 + 1)) MiB are missing. Enlarge the claim or delete files." \
+            'If it is larger, state its size with --parameter capacity=SIZE.'
       }
 
-      overwrite() {
-        local old growth
+      can_open() {
+        local size="$1" keep_log=off
+        [ -e "$file" ] || return 1
+        if [ ! -s "$file" ] && [ -s "$file-wal" ]; then return 1; fi
+        if [ -e "$file-wal" ]; then keep_log=on; fi
+        local trial='BEGIN IMMEDIATE; SELECT count(*) FROM sqlite_master; ROLLBACK'
+        if on_target ".dbconfig no_ckpt_on_close $keep_log" "$trial"; then return 0; fi
+        if reports_damage; then return 1; fi
+        need_room "$size"
+        fail_to_write
+      }
+
+      prepare_overwrite() {
+        local size="$1" old growth
         old=$(wc -c <"$file")
         growth=$((size > old ? size - old : 0))
         if [ "$old" = 0 ]; then
           need_room "$size"
-        elif [ "$(header 16 2 "$file")" != "$(header 16 2 copy)" ]; then
+        elif [ "$(header "$file" 16 2)" != "$(header copy 16 2)" ]; then
           need_room $((old + growth))
-          if uses_wal "$file"; then
-            target 'PRAGMA journal_mode = delete' || rejected
-            trap "target 'PRAGMA journal_mode = wal' || true" EXIT
+          if uses_wal; then
+            on_target 'PRAGMA journal_mode = delete' || fail_to_write
+            trap "on_target 'PRAGMA journal_mode = wal' || true" EXIT
           fi
-        elif uses_wal "$file"; then
+        elif uses_wal; then
           need_room $((size + growth))
         else
           need_room "$size"
         fi
-        if target '.restore copy'; then
-          target '.timeout 2000' 'PRAGMA wal_checkpoint(TRUNCATE)' || true
-        else
-          grep -qE "$DAMAGE" reply || rejected
-          create
+      }
+
+      overwrite() {
+        if ! on_target '.restore copy'; then
+          reports_damage || fail_to_write
+          return 1
+        fi
+        on_target '.timeout 2000' 'PRAGMA wal_checkpoint(TRUNCATE)' || true
+      }
+
+      read_permissions() {
+        mode=644
+        owner=''
+        group=''
+        directory_mode=755
+        if [ -f ../roles ]; then read -r mode owner group directory_mode <../roles; fi
+        if [ -e "$file" ]; then
+          stat -c '%a %u %g' "$file" >current
+          read -r mode owner group <current
         fi
       }
 
-      create() {
-        local mode=644 owner='' group='' directory_mode=755 aside suffix moved=''
-        aside=.damaged-$(date -u +%Y%m%dT%H%M%SZ)
-        while [ -e "$file$aside" ]; do aside=$aside-2; done
-        [ ! -f ../roles ] || read -r mode owner group directory_mode <../roles
-        [ ! -e "$file" ] || { stat -c '%a %u %g' "$file" >current && read -r mode owner group <current; }
+      remove_new_file() { rm -f "$file$NEW"; }
+
+      write_new_file() {
+        local size="$1" new="$file$NEW"
         need_room "$size"
-        trap 'rm -f "$new"' EXIT
-        {
-          mkdir -p -m "$directory_mode" "$directory" && (umask 077 && cat copy >"$new") && sync "$new"
-        } 2>reply || rejected
+        trap remove_new_file EXIT
+        mkdir -p -m "$directory_mode" "$directory" 2>reply || fail_to_write
+        (umask 077 && cat copy >"$new") 2>reply || fail_to_write
+        sync "$new" 2>reply || fail_to_write
         chgrp "$group" "$new" 2>/dev/null || true
         chmod "$mode" "$new" 2>/dev/null || true
+      }
 
+      set_aside() {
+        local aside suffix
+        aside=.damaged-$(date -u +%Y%m%dT%H%M%SZ)
+        while [ -e "$file$aside" ]; do aside=$aside-2; done
+        moved=''
         if_killed "Any previous files are at $PLAN_PATH or $PLAN_PATH$aside."
         for suffix in '' -wal -shm -journal; do
           [ -e "$file$suffix" ] || continue
           mv "$file$suffix" "$file$aside$suffix" 2>reply || fail "Cannot move $PLAN_PATH$suffix aside: $(cause). $moved"
-          failure=98 moved="The unreadable files were moved to $PLAN_PATH$aside*."
+          failure_status=98
+          moved="The unreadable files were moved to $PLAN_PATH$aside*."
         done
-        mv "$new" "$file" 2>reply || fail "Cannot create $PLAN_PATH: $(cause). $moved"
-        sync "$directory" || true
-        [ -n "$moved" ] || echo "warning: $PLAN_PATH did not exist and was created. Check that the application uses this path, and restart it." >&2
-        [ -z "$moved" ] || echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
-        [ -z "$owner" ] || [ "$owner" = "$(stat -c %u "$file")" ] ||
-          echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u). Check that the application can write it." >&2
       }
 
+      put_in_place() {
+        mv "$file$NEW" "$file" 2>reply || fail "Cannot create $PLAN_PATH: $(cause). $moved"
+        sync "$directory" || true
+        if [ -n "$moved" ]; then
+          echo "warning: $moved Restart the application, which may still have them open, and delete them later." >&2
+        else
+          echo "warning: $PLAN_PATH did not exist and was created." \
+            'Check that the application uses this path, and restart it.' >&2
+        fi
+        if [ -n "$owner" ] && [ "$owner" != "$(stat -c %u "$file")" ]; then
+          echo "warning: $PLAN_PATH belonged to user $owner, and now belongs to user $(id -u)." \
+            'Check that the application can write it.' >&2
+        fi
+      }
+    sqlite-restore.sh: |
+      . "${0%/*}/sqlite-common.sh"
+      . "${0%/*}/sqlite-file.sh"
+      . "${0%/*}/sqlite-check.sh"
+      . "${0%/*}/sqlite-replace.sh"
+
+      failure_status=99
       if_killed 'SQLite undoes an unfinished restore when it next opens the file, so keep its -journal or -wal.'
+
       find_file
       ln -sf "$DUMP" copy
-      size=$(wc -c <copy) new=$file.minutehand-new
+      size=$(wc -c <copy)
       [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
-      check 'The Backup' quick_check
-      reason=$(obstacle)
-      [ -z "$reason" ] || fail "$reason"
-      rm -f "$new"
+      check_copy 'The Backup' quick_check
+      obstacle=$(find_obstacle)
+      [ -z "$obstacle" ] || fail "$obstacle"
+      remove_new_file
 
-      if [ ! -e "$file" ] || { [ ! -s "$file" ] && [ -s "$file-wal" ]; }; then
-        create
-      elif target ".dbconfig no_ckpt_on_close $([ -e "$file-wal" ] && echo on || echo off)" 'BEGIN IMMEDIATE; SELECT count(*) FROM sqlite_master; ROLLBACK'; then
-        overwrite
-      elif grep -qE "$DAMAGE" reply; then
-        create
-      else
-        need_room "$size"
-        rejected
+      if can_open "$size"; then
+        prepare_overwrite "$size"
+        if overwrite; then exit 0; fi
       fi
+
+      read_permissions
+      write_new_file "$size"
+
+      set_aside
+      put_in_place
     sqlite-test.sh: |
-      #!/bin/sh
       . "${0%/*}/sqlite-common.sh"
+      . "${0%/*}/sqlite-check.sh"
 
       ln -sf "$DUMP" copy
-      check 'The Backup' integrity_check
-      [ ! -s skipped ] || echo "note: $(skipped)" >&2
-      [ -z "${CHECK:-}" ] || [ "$(printf '%s\n' "$CHECK" | sqlite3 -safe -bail "$DUMP")" = 1 ] || fail 'The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM TABLE.'
+      check_copy 'The Backup' integrity_check
+      if [ -s skipped ]; then echo "note: $(describe_skipped)" >&2; fi
+
+      if [ -n "${CHECK:-}" ] && [ "$(printf '%s\n' "$CHECK" | sqlite3 -safe -bail "$DUMP")" != 1 ]; then
+        fail 'The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM TABLE.'
+      fi
     storage.sh: |
       #!/bin/sh
       . "${0%/*}/backend.sh"

@@ -334,19 +334,29 @@ spec:
         fi
       }
     capacity.sh: |
-      #!/bin/sh
-      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. To have it checked, pass --parameter capacity with the size of its volumes."
+      export UNKNOWN_CAPACITY="The capacity of the server is unknown, so its free space is not checked. \
+      To have it checked, pass --parameter capacity with the size of its volumes."
+
+      size_in_bytes() {
+        printf '%s\n' "$1" | awk '
+          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
+          {
+            bytes = $0 + 0
+            base = index($0, "i") ? 1024 : 1000
+            if (match(toupper($0), /[KMGTP]/)) power = index("KMGTP", toupper(substr($0, RSTART, 1)))
+            for (; power > 0; power--) bytes *= base
+            printf "%.0f\n", bytes
+          }'
+      }
 
       read_capacity() {
-        set -- "${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
-        stated_capacity=$([ -z "$1" ] || printf '%s\n' "$1" | awk '
-          NR > 1 || !/^[0-9]+(\.[0-9]+)?([kKMGTP]i?)?B?$/ { exit 1 }
-          { bytes = $0 + 0
-            if (match(toupper($0), /[KMGTP]/))
-              for (power = index("KMGTP", toupper(substr($0, RSTART, 1))); power > 0; power--) bytes *= index($0, "i") ? 1024 : 1000
-            printf "%.0f\n", bytes }') ||
-          fail "The capacity \"$1\" is not a size. Give the size of the server's volumes, such as 20Gi."
-        export stated_capacity declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
+        local size="${REQUESTED_CAPACITY:-${CAPACITY:-${PLAN_CAPACITY:-}}}"
+        export stated_capacity=''
+        if [ -n "$size" ]; then
+          stated_capacity=$(size_in_bytes "$size") ||
+            fail "The capacity \"$size\" is not a size. Give the size of the server's volumes, such as 20Gi."
+        fi
+        export declared_capacity="${DECLARED_CAPACITY:-}" declared_log_capacity="${DECLARED_LOG_CAPACITY:-}"
       }
     check.sh: |
       #!/bin/sh
@@ -359,23 +369,32 @@ spec:
       inspect_all print_state
       printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
     connection.sh: |
-      #!/bin/sh
-
+      
       ANNOTATION=minutehand.dev/parameter
 
       has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
-      secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
+      secret_keys() (
+        cd "$SECRET_DIRECTORY" 2>/dev/null || exit
+        for key in *; do
+          if [ -e "$key" ]; then printf ' %s' "$key"; fi
+        done
+      )
 
       first_value() ( # SOURCES
         IFS=,
         for source in $1; do
           case $source in
-            =*) printf %s "${source#=}" && exit ;;
+            =*)
+              printf %s "${source#=}"
+              exit
+              ;;
             @*) value=$(printenv "${source#@}") || true ;;
             *) value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true ;;
           esac
-          [ -z "$value" ] || { printf %s "$value" && exit; }
+          [ -n "$value" ] || continue
+          printf %s "$value"
+          exit
         done
         exit 1
       )
@@ -383,7 +402,7 @@ spec:
       ca_file() {
         local directory="${SECRET_DIRECTORY:-}"
         if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
-        [ ! -s "$directory/ca.crt" ] || echo "$directory/ca.crt"
+        if [ -s "$directory/ca.crt" ]; then echo "$directory/ca.crt"; fi
       }
 
       login_advice() {
@@ -438,12 +457,13 @@ spec:
         use_secret "${WORKLOAD_SECRET:-$default_secret}"
         [ -n "$(secret_keys)" ] || fail "$(login_advice)"
         local what="no password${PLAN_USER:+ for the user $PLAN_USER} in a usual key"
-        [ -z "${PLAN_PASSWORD_KEY:-}" ] || what="no key $PLAN_PASSWORD_KEY"
+        if [ -n "${PLAN_PASSWORD_KEY:-}" ]; then what="no key $PLAN_PASSWORD_KEY"; fi
         fail "Secret $SECRET has $what. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
       }
 
       read_address() {
-        : "${DB_HOST:=$(first_value host,PGHOST,=)}" "${DB_PORT:=$(first_value port,PGPORT,=)}"
+        : "${DB_HOST:=$(first_value host,PGHOST,=)}"
+        : "${DB_PORT:=$(first_value port,PGPORT,=)}"
         : "${DB_NAME:=$(first_value dbname,PGDATABASE,=)}"
       }
 
@@ -451,7 +471,8 @@ spec:
 
       use_default_address() {
         if [ -n "${CANDIDATES:-}" ]; then
-          fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
+          fail "The Services $CANDIDATES may lead to different servers. \
+      Name one in the Plan's annotation $ANNOTATION.service."
         fi
         if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
         DB_HOST=$SERVICE.$NAMESPACE.svc
@@ -465,17 +486,18 @@ spec:
         read_address
         choose_login || explain_missing_login
         read_address
-        [ -z "${PLAN_SERVICE:-}" ] || : "${DB_PORT:=${SERVICE_PORT:-}}"
+        if [ -n "${PLAN_SERVICE:-}" ]; then : "${DB_PORT:=${SERVICE_PORT:-}}"; fi
         [ -n "$DB_HOST" ] || use_default_address
       }
 
       find_primary_pod() { # COMMAND, which gets a host and a port
-        local pod
+        local is_primary="$1" pod
         [ -n "${PODS:-}" ] || return 1
         case $DB_HOST in "$SERVICE" | "$SERVICE.$NAMESPACE" | "$SERVICE.$NAMESPACE.svc"*) ;; *) return 1 ;; esac
         for pod in $PODS; do
-          if "$1" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
-            DB_HOST=$pod.$NAMESPACE.svc DB_PORT=$POD_PORT
+          if "$is_primary" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
+            DB_HOST=$pod.$NAMESPACE.svc
+            DB_PORT=$POD_PORT
             return 0
           fi
         done
@@ -509,10 +531,13 @@ spec:
         print "{" substr(json, 2) "}"
       }
     contents.sh: |
-      #!/bin/sh
       export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-      record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
+      record() {
+        local kind="$1"
+        shift
+        printf '%s %s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$CONTENTS"
+      }
     delete.sh: |
       #!/bin/sh
       set -eu
@@ -670,7 +695,7 @@ spec:
           status=0
           { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
           if [ $status = 0 ] || ! "$missed" $status "$errors"; then
-            [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+            if [ -n "$errors" ]; then printf '%s\n' "$errors" >&2; fi
             return $status
           fi
           attempts=$((attempts - 1))

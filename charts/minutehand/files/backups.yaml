@@ -1641,6 +1641,8 @@ strategies:
       - backend.sh
       - capacity.sh
       - check.sh
+      - command-report.sh
+      - command-run.sh
       - command.sh
       - connection.sh
       - contents.awk
@@ -1648,20 +1650,39 @@ strategies:
       - delete.sh
       - download.sh
       - inspect.sh
+      - mysql-account.sh
+      - mysql-advice.sh
       - mysql-archive.sh
-      - mysql-common.sh
+      - mysql-checks.sh
+      - mysql-connect.sh
+      - mysql-constraints.sh
+      - mysql-databases.sh
       - mysql-dump.sh
+      - mysql-export.sh
+      - mysql-gaps.sh
+      - mysql-index.awk
       - mysql-journal.sh
-      - mysql-load.sh
+      - mysql-names.sh
       - mysql-primary.sh
+      - mysql-programs.sh
       - mysql-restore.sh
+      - mysql-rewrite.awk
       - mysql-room.sh
+      - mysql-select.awk
       - mysql-session.sh
+      - mysql-settings.sh
+      - mysql-sql.sh
+      - mysql-stages.sh
+      - mysql-test-server.sh
       - mysql-test.sh
-      - mysql-tls.sh
+      - mysql-undo.sh
       - one-server.sh
+      - sqlite-check.sh
       - sqlite-common.sh
+      - sqlite-copy.sh
       - sqlite-dump.sh
+      - sqlite-file.sh
+      - sqlite-replace.sh
       - sqlite-restore.sh
       - sqlite-test.sh
       - storage.sh
@@ -2060,6 +2081,8 @@ strategies:
       - backend.sh
       - capacity.sh
       - check.sh
+      - command-report.sh
+      - command-run.sh
       - command.sh
       - connection.sh
       - contents.awk
@@ -2067,20 +2090,39 @@ strategies:
       - delete.sh
       - download.sh
       - inspect.sh
+      - mysql-account.sh
+      - mysql-advice.sh
       - mysql-archive.sh
-      - mysql-common.sh
+      - mysql-checks.sh
+      - mysql-connect.sh
+      - mysql-constraints.sh
+      - mysql-databases.sh
       - mysql-dump.sh
+      - mysql-export.sh
+      - mysql-gaps.sh
+      - mysql-index.awk
       - mysql-journal.sh
-      - mysql-load.sh
+      - mysql-names.sh
       - mysql-primary.sh
+      - mysql-programs.sh
       - mysql-restore.sh
+      - mysql-rewrite.awk
       - mysql-room.sh
+      - mysql-select.awk
       - mysql-session.sh
+      - mysql-settings.sh
+      - mysql-sql.sh
+      - mysql-stages.sh
+      - mysql-test-server.sh
       - mysql-test.sh
-      - mysql-tls.sh
+      - mysql-undo.sh
       - one-server.sh
+      - sqlite-check.sh
       - sqlite-common.sh
+      - sqlite-copy.sh
       - sqlite-dump.sh
+      - sqlite-file.sh
+      - sqlite-replace.sh
       - sqlite-restore.sh
       - sqlite-test.sh
       - storage.sh

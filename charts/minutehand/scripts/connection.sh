@@ -1,4 +1,4 @@
-#!/bin/sh
+# shellcheck shell=dash
 # Finds the server and its login. Minutehand has already chosen from the workload's objects, and this file adds what
 # only a pod can see: which keys the Secrets have, and which server is the primary.
 #
@@ -8,15 +8,19 @@
 #   LOGINS                  one line for each possible login: its Secret, the sources of its user and of its password
 #   SERVICE, SERVICE_PORT   the default address, unless CANDIDATES lists Services between which the user must choose
 #   PODS, POD_PORT          the servers behind that address, if there are several
-# Leaves DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME. SECRET and SECRET_DIRECTORY are then those of the login.
-# shellcheck shell=dash
+# Leaves: DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_NAME. SECRET and SECRET_DIRECTORY are then those of the login.
 
 ANNOTATION=minutehand.dev/parameter
 
 # Whether the Secret <application>-backup exists. It then has the whole connection.
 has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
 
-secret_keys() (cd "$SECRET_DIRECTORY" 2>/dev/null && for key in *; do [ ! -e "$key" ] || printf ' %s' "$key"; done)
+secret_keys() (
+  cd "$SECRET_DIRECTORY" 2>/dev/null || exit
+  for key in *; do
+    if [ -e "$key" ]; then printf ' %s' "$key"; fi
+  done
+)
 
 # Prints the first value of a list with commas, and fails if there is none. Each source is a key of the Secret,
 # @VARIABLE or =TEXT. Only a text can be empty.
@@ -24,11 +28,16 @@ first_value() ( # SOURCES
   IFS=,
   for source in $1; do
     case $source in
-      =*) printf %s "${source#=}" && exit ;;
+      =*)
+        printf %s "${source#=}"
+        exit
+        ;;
       @*) value=$(printenv "${source#@}") || true ;;
       *) value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true ;;
     esac
-    [ -z "$value" ] || { printf %s "$value" && exit; }
+    [ -n "$value" ] || continue
+    printf %s "$value"
+    exit
   done
   exit 1
 )
@@ -37,7 +46,7 @@ first_value() ( # SOURCES
 ca_file() {
   local directory="${SECRET_DIRECTORY:-}"
   if has_own_secret; then directory=${BACKUP_DIRECTORY:-/nonexistent}; fi
-  [ ! -s "$directory/ca.crt" ] || echo "$directory/ca.crt"
+  if [ -s "$directory/ca.crt" ]; then echo "$directory/ca.crt"; fi
 }
 
 login_advice() {
@@ -65,7 +74,8 @@ check_parameters() {
   fi
 }
 
-# A Secret that is not mounted gives its values through variables.
+# A Secret that is not mounted gives its values through variables. default_secret and default_directory are locals of
+# find_login, which keep the first values of SECRET and SECRET_DIRECTORY.
 use_secret() { # NAME
   SECRET=$1
   case $1 in
@@ -95,12 +105,14 @@ explain_missing_login() {
   use_secret "${WORKLOAD_SECRET:-$default_secret}"
   [ -n "$(secret_keys)" ] || fail "$(login_advice)"
   local what="no password${PLAN_USER:+ for the user $PLAN_USER} in a usual key"
-  [ -z "${PLAN_PASSWORD_KEY:-}" ] || what="no key $PLAN_PASSWORD_KEY"
+  if [ -n "${PLAN_PASSWORD_KEY:-}" ]; then what="no key $PLAN_PASSWORD_KEY"; fi
   fail "Secret $SECRET has $what. Set the Plan's annotation $ANNOTATION.passwordKey to one of:$(secret_keys)."
 }
 
+# Fills the variables that are still empty from the current Secret.
 read_address() {
-  : "${DB_HOST:=$(first_value host,PGHOST,=)}" "${DB_PORT:=$(first_value port,PGPORT,=)}"
+  : "${DB_HOST:=$(first_value host,PGHOST,=)}"
+  : "${DB_PORT:=$(first_value port,PGPORT,=)}"
   : "${DB_NAME:=$(first_value dbname,PGDATABASE,=)}"
 }
 
@@ -108,7 +120,8 @@ resolves() { getent hosts "$1.$NAMESPACE.svc" >/dev/null 2>&1; }
 
 use_default_address() {
   if [ -n "${CANDIDATES:-}" ]; then
-    fail "The Services $CANDIDATES may lead to different servers. Name one in the Plan's annotation $ANNOTATION.service."
+    fail "The Services $CANDIDATES may lead to different servers. \
+Name one in the Plan's annotation $ANNOTATION.service."
   fi
   # FIRST_POD is set if Minutehand has seen no Service of the server.
   if [ -n "${FIRST_POD:-}" ] && ! resolves "$SERVICE" && resolves "$FIRST_POD"; then SERVICE=$FIRST_POD; fi
@@ -124,19 +137,20 @@ find_login() {
   read_address
   choose_login || explain_missing_login
   read_address
-  [ -z "${PLAN_SERVICE:-}" ] || : "${DB_PORT:=${SERVICE_PORT:-}}"
+  if [ -n "${PLAN_SERVICE:-}" ]; then : "${DB_PORT:=${SERVICE_PORT:-}}"; fi
   [ -n "$DB_HOST" ] || use_default_address
 }
 
 # If DB_HOST is the Service of several servers, replaces it with the first pod that the command calls a primary.
 # Otherwise, and without such a pod, it fails and changes nothing.
 find_primary_pod() { # COMMAND, which gets a host and a port
-  local pod
+  local is_primary="$1" pod
   [ -n "${PODS:-}" ] || return 1
   case $DB_HOST in "$SERVICE" | "$SERVICE.$NAMESPACE" | "$SERVICE.$NAMESPACE.svc"*) ;; *) return 1 ;; esac
   for pod in $PODS; do
-    if "$1" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
-      DB_HOST=$pod.$NAMESPACE.svc DB_PORT=$POD_PORT
+    if "$is_primary" "$pod.$NAMESPACE.svc" "$POD_PORT" >/dev/null 2>&1; then
+      DB_HOST=$pod.$NAMESPACE.svc
+      DB_PORT=$POD_PORT
       return 0
     fi
   done

@@ -1,6 +1,13 @@
-#!/bin/sh
+# shellcheck shell=dash
 # Collects what a Backup holds and what it leaves out. The upload turns the lines of CONTENTS into its record.
+#
+# Reads: CONTENTS, the path of that file
+# Leaves: a line in it for each call of `record`
 export CONTENTS="${CONTENTS:-$PWD/contents}"
 
-# KIND is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds.
-record() { printf '%s %s\n' "$1" "$(printf %s "$2" | tr '\n' ' ')" >>"$CONTENTS"; } # KIND TEXT
+# The kind is databases, excluded, missing, stale, uncertain, unchecked or lagSeconds. The other arguments are the text.
+record() {
+  local kind="$1"
+  shift
+  printf '%s %s\n' "$kind" "$(printf %s "$*" | tr '\n' ' ')" >>"$CONTENTS"
+}

@@ -1,78 +1,77 @@
-# shellcheck shell=bash disable=SC2154,SC2016
-# Reads DUMP. A dump of release 0.3.0 has no facts, so all that a restore depends on comes from the SQL itself.
+# shellcheck shell=bash
+# Reads the artifact. A dump of release 0.3.0 has no facts, so all that a restore depends on comes from the SQL itself.
+#
+# Reads: DUMP, DATABASE and engine
+# Leaves, all from scan_dump:
+#   databases     the array of the databases to restore, without the system database mysql
+#   ./index       the lines that mysql-index.awk describes
+#   ./has-system  exists if the database mysql is to be restored too
 
-# Runs the awk rules $1 on the header and the selected databases. The variable code is true inside a stored program.
-# The database mysql is read only with SYSTEM. Otherwise, the file has-system says that it was selected.
-# The time that mawk takes to read a line grows with the square of its length, so it gets pieces.
+MIB=1048576
+
+# Runs awk with these further options on the dump's header and its selected databases.
 read_dump() {
-  gzip -d <"$DUMP" | sed G | fold -b -w 262144 | awk -v OFS='\t' -v engine="${engine:-}" '
-    { line = $0; while ((getline piece) > 0 && piece != "") line = line piece; $0 = line }
-    /^DELIMITER ;;?$/ { code = $2 == ";;" }
-    !code && /^-- Current Database: `/ {
-      name = substr($0, 22); db = substr(name, 2, length(name) - 2); gsub(/``/, "`", db)
-      skip = ENVIRON["DATABASE"] != "" && ENVIRON["DATABASE"] "" != db
-      if (db == "mysql" && !skip && !ENVIRON["SYSTEM"]) { skip = 1; print "" >"has-system" }
-    }
-    skip { next }
-    { row = !code && /^(INSERT INTO |\()/ }
-    '"$1"
+  # The time that mawk takes to read a line grows with the square of its length. It therefore gets each line in pieces,
+  # followed by an empty line.
+  gzip -d <"$DUMP" | sed G | fold -b -w 262144 | awk -f "${0%/*}/mysql-select.awk" "$@"
 }
 
-# Writes the file named contents, which `listed` reads, and sets names.
 scan_dump() {
-  read_dump '
-    function list(kind, text) { if (!seen[kind, text]++) print kind, text }
-    row {
-      statement = (/^I/ ? 0 : statement) + length($0) + 1; if (statement > longest) longest = statement
-      text += length($0); overhead += (1 + gsub(/\),\(/, "")) * 20 * (1 + keys); next
-    }
-    db == "" && sub(/^-- minutehand /, "") { sub(/ /, "\t"); print }
-    db == "" && /^-- Server version/ { list("engine", /MariaDB/ ? "mariadb" : "mysql") }
-    !code && /^\/\*!40000 DROP DATABASE / { list("replaces", db) }
-    db == "" { next }
-    { list("database", db) }
-    /^(CREATE|\/\*!500|\/\*!501)/ && match($0, /DEFINER=[`"][^`"]*[`"](@[`"][^`"]*[`"])?/) {
-      definer = substr($0, RSTART + 8, RLENGTH - 8); gsub(/"/, "`", definer); list("definer", definer)
-      if (match($0, / (TRIGGER|FUNCTION|PROCEDURE|EVENT) /)) list("kind", db OFS substr($0, RSTART + 1, RLENGTH - 2))
-    }
-    /^\/\*!50(003|106) DROP (FUNCTION|PROCEDURE|PACKAGE|EVENT)/ { sub(/;;$/, ";"); list("drop", db OFS $0) }
-    /^\/\*!50003 SET time_zone += \047[A-Za-z]/ { list("zone", $5) }
-    !code && /^CREATE TABLE / { keys = 0; overhead += 114688 }
-    !code && /^  ([A-Z]+ )?KEY [`"]/ { keys++ }
-    END { printf "longest\t%.0f\ntext\t%.0f\noverhead\t%.0f\n", longest, text, overhead }' >contents 2>error ||
-    fail "The dump cannot be read: $(cause)"
-  mapfile -t names < <(listed database)
-  [ ${#names[@]} != 0 ] || [ -f has-system ] || [ -z "${DATABASE:-}" ] || fail "The Backup has no database $DATABASE"
-}
-# A class's own dump command may hold only some tables, or lack the headings. Replacing its databases would lose the rest.
-has_whole_databases() { listed replaces | grep . >/dev/null || [ -n "$(listed account)" ]; }
-load_as_written() { SYSTEM=1 read_dump '{ print }' | client 2>error; }
-listed() { # KIND [DATABASE]
-  KEY=$1$'\t'${2:+$2$'\t'} awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' contents
+  read_dump -f "${0%/*}/mysql-index.awk" >index 2>error || fail "The dump cannot be read: $(cause)"
+  listed database >selected
+  mapfile -t databases <selected
+  if [[ -n ${DATABASE:-} && ! -s selected && ! -f has-system ]]; then fail "The Backup has no database $DATABASE"; fi
 }
 
-# Prints the SQL to load, which keeps each database. Objects of the account STANDS_FOR go to the user.
-statements() {
-  read_dump '
-    # mariadb-dump writes the values of generated columns, which MySQL rejects.
-    function print_defaults(   parts, count, i, bare, inside, column) {
-      count = split(substr($0, 2, length($0) - 3), parts, ",")
-      for (i = 1; i <= count; i++) {
-        if (!inside) column++
-        if (!(column in generated)) printf "%s%s", (i > 1 ? "," : "("), parts[i]
-        else if (!inside) printf "%sDEFAULT", (i > 1 ? "," : "(")
-        bare = parts[i]; gsub(/\\./, "", bare); inside = (inside + gsub(/\047/, "", bare)) % 2
-      }
-      print substr($0, length($0) - 1)
-    }
-    row && rejected && /^INSERT/ && (at = index($0, " VALUES (")) { print substr($0, 1, at + 6); $0 = substr($0, at + 8) }
-    row { if (rejected && /^\(.*\)[,;]$/) print_defaults(); else print; next }
-    !code && /^CREATE TABLE / { columns = rejected = 0; split("", generated) }
-    !code && /^  `/ && ++columns && / GENERATED ALWAYS AS / && engine != ENVIRON["FORMAT"] { generated[columns] = rejected = 1 }
-    !code && /^(\/\*!40000 DROP DATABASE|LOCK TABLES) / { next }
-    !code && sub(/^CREATE DATABASE \/\*!32312 IF NOT EXISTS\*\//, "ALTER DATABASE") { print "/*M!100500 ALTER DATABASE " name " COMMENT \047\047 */;" }
-    ENVIRON["STANDS_FOR"] != "" && (at = index($0, own = "DEFINER=" ENVIRON["STANDS_FOR"])) {
-      $0 = substr($0, 1, at + 7) "CURRENT_USER" substr($0, at + length(own))
-    }
-    { print }'
+# Calls a function with each database.
+each_database() {
+  local action=$1 db
+  for db in "${databases[@]}"; do "$action" "$db"; done
 }
+
+# Prints the rest of each line of the index that starts with this kind, and with this database if one is given.
+listed() {
+  local prefix=$1$'\t' db=${2:-}
+  if [ -n "$db" ]; then prefix+=$db$'\t'; fi
+  KEY=$prefix awk 'index($0, ENVIRON["KEY"]) == 1 { print substr($0, length(ENVIRON["KEY"]) + 1) }' index
+}
+
+# Whether the index has a line of exactly these fields.
+is_listed() {
+  local IFS=$'\t'
+  grep -qxFe "$*" index
+}
+
+# A class's own dump command may hold only some tables, or lack the headings. Replacing its databases would lose the
+# rest. A dump has whole databases if it drops them, or if it has the facts that the shipped script writes.
+has_whole_databases() { grep -qE $'^(replaces|account)\t.' index; }
+
+# Whether the present objects of this kind stay as they are, because the backup could not read any.
+# Only routines and events can stay. Tables are set aside, and their triggers with them.
+keeps_present() {
+  local db=$1 kind=$2 pattern drops
+  case $kind in
+    routines) pattern=' DROP (FUNCTION|PROCEDURE|PACKAGE) ' ;;
+    events) pattern=' DROP EVENT ' ;;
+    *) return 1 ;;
+  esac
+  is_listed lacks "$db" "$kind" || return 1
+  drops=$(listed drop "$db")
+  [[ ! $drops =~ $pattern ]]
+}
+
+# Prints the max_allowed_packet that the longest statement needs, in whole MiB.
+packet_needed() {
+  local longest
+  longest=$(listed longest)
+  echo $((((longest + 1024) / MIB + 1) * MIB))
+}
+
+# Prints the SQL that loads the selected databases. The objects of the given account, if any, go to the session's user.
+print_statements() {
+  local imitated=$1
+  IMITATED=$imitated read_dump -f "${0%/*}/mysql-rewrite.awk" -v engine="$engine"
+}
+
+# Loads one database as it is written, including its DROP DATABASE. An empty name selects all.
+load_as_written() { DATABASE=$1 read_dump -v as_written=1 | client; }

@@ -1,7 +1,10 @@
 # shellcheck shell=dash
 # Keeps a run on one server, although a Service sends each connection to any of its pods.
 # An engine records the identity of the first server, and starts each later connection with a check of it.
-# This file repeats a connection whose check has failed. It reads no variables and leaves no files.
+# This file repeats a connection whose check has failed.
+#
+# Reads: nothing
+# Leaves: nothing
 
 # The exit status after the last attempt.
 NOT_REACHED=75
@@ -13,9 +16,10 @@ until_reached() { # MISSED COMMAND...
   shift
   while [ $attempts -gt 0 ]; do
     status=0
+    # Descriptor 9 passes the command's output on, while its errors are captured.
     { errors=$("$@" 2>&1 >&9 9>&-) || status=$?; } 9>&1
     if [ $status = 0 ] || ! "$missed" $status "$errors"; then
-      [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+      if [ -n "$errors" ]; then printf '%s\n' "$errors" >&2; fi
       return $status
     fi
     attempts=$((attempts - 1))

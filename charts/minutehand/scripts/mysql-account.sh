@@ -1,0 +1,44 @@
+# shellcheck shell=bash disable=SC2016
+# Finds out which server and account the login leads to, and what the account may do.
+#
+# Reads: FORMAT
+# Leaves, all from read_account:
+#   engine    mariadb or mysql. It differs from FORMAT if MariaDB's programs connect to MySQL.
+#   account   the account as a dump spells it, such as `app`@`%`
+#   ./grants  a line for each grant: its privileges, a tab, and *.* or `DATABASE`.*
+
+read_account() {
+  local answer user
+  answer=$(sql 'SELECT version(), current_user()' 2>error) || fail "$(cause)"
+  user=${answer#*$'\t'}
+  account=$(identifier "${user%@*}")@$(identifier "${user##*@}")
+  if [[ $answer != *MariaDB*$'\t'* ]]; then
+    engine=mysql
+  elif [ "$FORMAT" = mysql ]; then
+    fail 'The server is MariaDB. Use the class mariadb for it.'
+  else
+    engine=mariadb
+  fi
+  # The text after TO can hold a password's hash.
+  sql 'SHOW GRANTS' | sed -nE 's/^GRANT ([A-Z_, ]+) ON ((\*|`([^`]|``)+`)\.\*) TO .*/\1\t\2/p' >grants
+}
+
+# Whether the level of a grant includes a database. The level is a LIKE pattern, which this turns into a glob.
+level_includes() {
+  local level=$1 db=$2 glob
+  # A newline holds the place of an escaped underscore while the other underscores become wildcards.
+  glob=$(sed 's/[][*?]/\\&/g; s/%/*/g; s/\\_/\n/g; s/_/?/g; s/\n/_/g' <<<"$level")
+  # shellcheck disable=SC2053
+  [[ "$(identifier "$db").*" == $glob ]]
+}
+
+# Whether the account has a privilege on all of a database. Without a database, it asks about the whole server.
+may() {
+  local privilege=$1 db=${2:-} list level
+  while IFS=$'\t' read -r list level; do
+    if [[ ,${list//, /,}, != *,"$privilege",* && $list != 'ALL PRIVILEGES' ]]; then continue; fi
+    if [ "$level" = '*.*' ]; then return 0; fi
+    if [ $# = 2 ] && level_includes "$level" "$db"; then return 0; fi
+  done <grants
+  return 1
+}
