@@ -1209,7 +1209,8 @@ spec:
         local db=$1 line table keep_keys version='M!100502'
         local index_line='^  KEY (`([^`]|``)+`)' constraint_line='^  CONSTRAINT `(([^`]|``)+)` (.*)'
         if [ "$engine" = mysql ]; then version='!'; fi
-        format_rows "$db" 'SHOW CREATE TABLE `%b`;' "SELECT DISTINCT table_name $CONSTRAINTS" | sql_in "$db" >definitions
+        format_rows "$db" 'SHOW CREATE TABLE `%b`;' "SELECT min(table_name) $CONSTRAINTS GROUP BY hex(table_name)" |
+          sql_in "$db" >definitions
         while IFS= read -r line; do
           if [[ $line == *$'\tCREATE TABLE '* ]]; then
             table=${line%%$'\t'*}

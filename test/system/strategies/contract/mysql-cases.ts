@@ -126,6 +126,16 @@ export async function describeMysql(format: Format) {
     await shop.restoresExactly();
   });
 
+  test('a failing restore puts back the foreign keys of two tables whose names differ only in case', async () => {
+    const shop = await given();
+    await shop.backUp();
+    await shop.sql(
+      'CREATE TABLE ORDERS (id int PRIMARY KEY, CONSTRAINT shouted FOREIGN KEY (id) REFERENCES customers (id))',
+    );
+    await requireKeys(shop);
+    await shop.refuses('does not load');
+  });
+
   test('a foreign key from a database that the user cannot see refers to the restored table', async () => {
     const shop = await given(
       'CREATE DATABASE crm; CREATE TABLE crm.calls (who int, FOREIGN KEY (who) REFERENCES shop.customers (id))',
