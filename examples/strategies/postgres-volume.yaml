@@ -749,113 +749,647 @@ spec:
         return $NOT_REACHED
       }
     postgres-archive.sh: |
+      
       NAME='(("[^"]*")+|[A-Za-z0-9_$]+)'
-      options=(--no-subscriptions)
 
-      list() { pg_restore -l "$1" | sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
-      entries() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; }
-      without() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; }
-      except() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; }
+      add_restore_option() { restore_options+=("$1"); } # OPTION
 
-      script() {
-        pg_restore -f - "${options[@]}" -L "$2" "${@:3}" "$1" | {
+      dumped_version() { # from|by ARCHIVE
+        local which=$1 archive=$2
+        pg_restore -l "$archive" | sed -nE "s/^; +Dumped $which .* version: ([0-9]+).*/\1/p"
+      }
+
+      rename_rows() { sed -E '/^;/d;s/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /'; }
+      list_entries() { pg_restore -l "$1" | rename_rows; } # ARCHIVE
+      only_types() { sed -nE "/^[0-9]+; [0-9]+ [0-9]+ ($1) /p"; } # PATTERN
+      without_types() { sed -E "/^[0-9]+; [0-9]+ [0-9]+ ($1) /d"; } # PATTERN
+      without_lines() { awk 'FILENAME == ARGV[1] { seen[$0]; next } !($0 in seen)' "$1" -; } # FILE
+
+      archive_sql() { # ARCHIVE [OPTION...]
+        local archive=$1 line
+        shift
+        pg_restore -f - --no-subscriptions "${restore_options[@]}" -L /dev/fd/0 "$@" "$archive" | {
           while IFS= read -r line; do
             case $line in
               'SET lock_timeout'*) ;;
-              'SET transaction_timeout'*) echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';" ;;
+              'SET transaction_timeout'*)
+                echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout';"
+                ;;
               *) printf '%s\n' "$line" ;;
             esac
-            [[ $line != 'SET row_security'* ]] || break
+            if [[ $line = 'SET row_security'* ]]; then break; fi
           done
           cat
         }
       }
 
-      definitions() {
-        script "$1" <(without 'ROWS|BLOBS' <"$2") "${@:3}" | awk '
-          function finish() { if (open) print ""; open = 0 }
-          quote == "" && /^(--|\\|$)/ { if (/^--/) { finish(); print }; next }
-          !open { whole = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
+      definitions() { # ARCHIVE [OPTION...]
+        without_types 'ROWS|BLOBS' | archive_sql "$@" | awk '
+          function end_statement() {
+            if (lines) print ""
+            lines = 0
+          }
+          quote == "" && /^--/ { end_statement(); print; next }
+          quote == "" && /^(\\|$)/ { next }
+          !lines { has_body = /^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE|RULE) / }
           {
-            if (open++) printf "\001n"
+            if (lines++) printf "\001n"
             rest = $0
             gsub("\001", "\001e", rest)
             while (rest != "") {
+              text = rest
               if (quote != "") {
-                n = index(rest, quote)
-                text = n ? substr(rest, 1, n - 1 + length(quote)) : rest
+                at = index(rest, quote)
+                if (at) {
+                  text = substr(rest, 1, at - 1 + length(quote))
+                  quote = ""
+                }
                 rest = substr(rest, length(text) + 1)
                 gsub(" ", "\001s", text)
-                if (n) quote = ""
               } else if (match(rest, "[\"\047]|[$][A-Za-z_]*[$]")) {
                 quote = substr(rest, RSTART, RLENGTH)
                 text = substr(rest, 1, RSTART + RLENGTH - 1)
                 rest = substr(rest, RSTART + RLENGTH)
-              } else { text = rest; rest = "" }
+              } else rest = ""
               printf "%s", text
             }
-            if (quote == "" && !whole && /;$/) finish()
+            if (quote == "" && !has_body && /;$/) end_statement()
           }
-          END { finish() }'
+          END { end_statement() }'
       }
-      UNMASK='function unmask(s) { gsub("\001s", " ", s); gsub("\001n", "\n", s); gsub("\001e", "\001", s); return s }'
+
+      UNMASK='
+        function unmask(text) {
+          gsub("\001s", " ", text)
+          gsub("\001n", "\n", text)
+          gsub("\001e", "\001", text)
+          return text
+        }'
       unmask() { awk "$UNMASK"' { print unmask($0) }'; }
 
-      DB=$'\001d'
-      execute() {
-        awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
-          /^--/ { next }
-          { s = $0; gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, s); print (n++ ? "," : "SELECT"), tag unmask(s) tag }
-          n == 100 { print "\\gexec"; n = 0 }
-          END { if (n) print "\\gexec" }'
+      unlogged_without_rows() { # FILE with the oids of tables to skip
+        local skipped=$1
+        list_entries dump | cat "$skipped" - | awk '
+          NF == 1 { skip[$1] }
+          $4 == "ROWS" { skip[$3] }
+          $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
+          END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in skip)) print table[i] }' >"$tmp/list"
+        definitions dump <"$tmp/list" |
+          sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
+      }
+    postgres-cause.sh: |
+      
+      image_advice() { # VERSION
+        local version=$1
+        local advice="Set the BackupClass parameter image to postgres:$version"
+        if [ "$step" = dump ]; then
+          echo "$advice, or use the chart's class postgres-$version"
+        else
+          echo "$advice, and pass --parameter image=postgres:$version"
+        fi
       }
 
-      render() {
-        local parts part
-        parts=$(mktemp -d "$tmp/parts.XXXXXX")
-        awk -v to="$parts/" '{ line[NR] = $0; type[NR] = $4 ~ /^(ROWS|BLOBS)$/ ? $4 : $4 == "ACL" || $4 $5 == "DEFAULTACL" ? "ACL" : "SQL" }
-          $4 ~ /^(ROWS|BLOBS)$/ { last = NR }
-          END { for (i = 1; i <= NR; i++) {
-            if (i > last || type[i] == "ACL") { print line[i] >(to "last.SQL"); continue }
-            if (type[i] != current) { close(file); current = type[i]; file = to (1000000 + i) "." current }
-            print line[i] >file } }' "$2"
-        touch "$parts/last.SQL"
-        for part in "$parts"/*; do
-          case $part:${3:-} in
-            *.SQL:*) definitions "$1" "$part" | execute ;;
-            *.BLOBS:in-transaction) script "$1" "$part" | sed -E '/^(BEGIN|COMMIT);$/d' ;;
-            *) script "$1" "$part" ;;
-          esac
+      first_error() {
+        local error level='(ERROR|FATAL|PANIC|error):'
+        error=$(grep -aEm1 "$level" "$tmp/errors" || tail -n1 "$tmp/errors")
+        if grep -aq 'failed: SSL error' "$tmp/errors"; then printf 'The TLS handshake failed: '; fi
+        sed -E "s/^.*$level +//" <<<"$error"
+      }
+
+      cause() { # [SPACE that the restore needs]
+        local space=${1:-} error version fix='See the log of the pod'
+        error=$(first_error)
+        case $error in
+          *'No space left'*)
+            fix="A disk is full${space:+, and the restore needs $space on the server}. Free some space or enlarge the volume"
+            ;;
+          *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | \
+            *'no connection to the server'*)
+            error='The connection to the server was lost'
+            fix="Check the server's log"
+            if [ -n "$space" ]; then fix="A full disk is a likely cause: the restore needs $space. $fix and volume"; fi
+            ;;
+          *'depend on it'*)
+            error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
+            fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact'
+            ;;
+          *'lock timeout'* | *'statement timeout'* | *deadlock*)
+            fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS'
+            ;;
+          *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
+          *'being accessed'*) fix='End its sessions and prepared transactions' ;;
+          'permission denied to create extension '*)
+            fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again"
+            ;;
+          *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
+          *'version mismatch'*)
+            error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
+            version=$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")
+            fix=$(image_advice "$version")
+            ;;
+          *'unsupported version'*)
+            version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
+            fix=$(image_advice "$version")
+            ;;
+          *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
+          *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
+          *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
+          'The TLS handshake'* | *'does not support SSL'*)
+            fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them'
+            ;;
+          *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
+          'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
+        esac
+        echo "${error:0:330}. ${fix%.}."
+      }
+    postgres-checks.sh: |
+      
+      check_restore() {
+        if $target_exists; then check_replication; fi
+        if $target_exists; then list_readers; fi >"$tmp/readers"
+        if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then
+          warn 'The subscriptions of the backup were not restored. Create them again.'
+        fi
+        check_exclusions
+        warn_about_standby_backup
+        forget_errors
+      }
+
+      check_replication() {
+        local subscriptions slots
+        subscriptions=$(sql "$home_db" <<<"
+          SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
+          WHERE datname = current_database()")
+        if [ -n "$subscriptions" ]; then fail "A restore would break the subscriptions $subscriptions. Drop them first."; fi
+        slots=$(sql "$home_db" <<<"
+          SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
+        if [ -z "$slots" ]; then return 0; fi
+        if [ "$mode" != merge ]; then
+          fail "A restore would break the replication slots $slots. Stop their consumers and drop them first."
+        fi
+        warn "Resynchronize the consumers of the replication slots $slots."
+      }
+
+      warn_about_standby_backup() {
+        local tables is_current time
+        tables=$(unlogged_without_rows /dev/null)
+        if [[ -n $tables && ! -s $tmp/emptied ]]; then
+          warn "These unlogged tables are now empty, because the backup was taken from a standby: $tables."
+        fi
+        is_current=$(read_record "$home_db" standby,current)
+        if [ "$is_current" = false ]; then
+          time=$(read_record "$home_db" standby,dataTime)
+          warn "The backup was taken from a standby that was behind. Its data is from $time."
+        fi
+      }
+
+      list_readers() {
+        sql "$PGDATABASE" <<'SQL'
+      SELECT rolname FROM pg_roles r
+      WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT') AND (
+        EXISTS (SELECT FROM pg_class c
+          WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+        OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database())
+          AND NOT EXISTS (TABLE pg_stat_user_tables)))
+      SQL
+      }
+
+      warn_about_lost_readers() {
+        local lost
+        list_readers >"$tmp/readers.now" || return 0
+        lost=$(without_lines "$tmp/readers.now" <"$tmp/readers" | enumerate) || return 0
+        if [ -n "$lost" ]; then
+          warn "These roles can no longer read any table, because the backup grants them none: $lost."
+        fi
+      }
+    postgres-child.sh: |
+      
+      is_plain() { # NAME
+        local name=$1
+        [[ -n $name && $name != *=* && $name != *://* && $name != *$'\n'* ]]
+      }
+
+      require_plain() { # NAME
+        local name=$1
+        if ! is_plain "$name"; then
+          fail "The database \"$name\" cannot be selected by name. Rename it, or give it its own Plan and Secret."
+        fi
+      }
+
+      refuse_connection_string() { # MESSAGE...
+        if ! is_plain "${PGDATABASE:-unset}"; then fail "$@"; fi
+      }
+
+      run_child() { # SCRIPT DIRECTORY NAME VARIABLE=VALUE
+        local script=$1 directory=$2 name=$3 setting=$4 status=0 line
+        : >"$tmp/message"
+        echo "Starting the $step step of the database $name."
+        (cd "$directory" && env TERMINATION_LOG="$tmp/message" "$setting" bash "$script" 2>&3) || status=1
+        while IFS= read -r line; do
+          if [[ $line =~ ^(warning|note):\ (.*) ]]; then
+            echo "${BASH_REMATCH[1]}: $name: ${BASH_REMATCH[2]}" >>"$tmp/each.${BASH_REMATCH[1]}"
+          fi
+        done <"$tmp/message"
+        return $status
+      }
+
+      hand_over() { # SCRIPT
+        local script=$1
+        rm -rf "$tmp"
+        unset SERVER_FILE
+        exec bash "$script" 2>&3
+      }
+
+      pass_on_failure() { # MESSAGE...
+        trap - EXIT
+        echo "$*" | tee "$log" >&3
+        exit 1
+      }
+
+      pass_on_success() {
+        touch "$tmp/each.warning" "$tmp/each.note"
+        cat "$tmp/each.warning" "$tmp/each.note" >>"$tmp/warnings"
+        succeed
+      }
+    postgres-clean-up.sh: |
+      
+      RESTORED='The database was restored.'
+
+      prepare_clean_up() {
+        set_scratch ''
+        watcher=''
+        needed_space=''
+        announce_interruption
+        set_outcome "$UNCHANGED"
+      }
+
+      announce_interruption() { echo "The restore was interrupted. $UNKNOWN$(advise_clean_up '')" >"$log"; }
+
+      advise_clean_up() { # ROLES
+        local roles=$1 commands=''
+        if [ -n "$scratch" ]; then commands+=" DROP DATABASE IF EXISTS $scratch;"; fi
+        if [ -n "$roles" ]; then commands+=" DROP ROLE IF EXISTS $roles;"; fi
+        if [ -n "$commands" ]; then echo " To remove what may be left, run:$commands"; fi
+      }
+
+      has_unused_roles() { [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; }
+
+      end_restore() {
+        local status=$?
+        set +e
+        if [ $status != 0 ]; then
+          diagnose_failure
+          report_failure
+        fi
+        forget_errors
+        clean_up 2>&3
+        if [ $status != 0 ]; then
+          report_failure
+          cat "$log" >&3
+        fi
+        rm -rf "$tmp"
+      }
+
+      diagnose_failure() {
+        if [ -s "$tmp/stopped" ] && { [ -n "$scratch" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
+          cp "$tmp/stopped" "$tmp/failure"
+        elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
+          touch "$tmp/lost"
+        fi
+        if [ ! -s "$tmp/failure" ]; then cause "$needed_space" >"$tmp/failure"; fi
+        if [[ $outcome = "$UNCHANGED" && -e $tmp/committing ]]; then set_outcome "$UNKNOWN"; fi
+      }
+
+      report_failure() {
+        local state=$outcome roles=''
+        if [[ $outcome = "$UNCHANGED" && -e $tmp/lost ]]; then
+          state='The restore was not committed, but the server may be down.'
+          if [ -e "$tmp/in-place" ]; then
+            state+=" A crash leaves unused files in the database's directory, until a swap replaces it."
+          fi
+        fi
+        if has_unused_roles; then roles=$(sed 's/, /\n/g' "$tmp/created" | enumerate); fi
+        write_failure " $state$(advise_clean_up "$roles")"
+      }
+
+      clean_up() {
+        stop_watching
+        if [ -z "$scratch" ] && ! has_unused_roles; then return 0; fi
+        for _ in {1..10}; do
+          if pg_isready -q -t 3 -d "$home_db"; then break; fi
+          sleep 1
         done
+        if [ -n "$scratch" ] && drop_database "$scratch"; then set_scratch ''; fi
+        if has_unused_roles && sql "$home_db" <<<"DROP ROLE IF EXISTS $(<"$tmp/created")"; then rm "$tmp/created"; fi
+      }
+    postgres-databases.sh: |
+      #!/usr/bin/env bash
+      set -euo pipefail
+      . "${0%/*}/connection.sh"
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/postgres-step.sh"
+      . "${0%/*}/postgres-cause.sh"
+      . "${0%/*}/postgres-session.sh"
+      . "${0%/*}/postgres-login.sh"
+      . "${0%/*}/postgres-child.sh"
+      . "${0%/*}/postgres-selection.sh"
+      . "${0%/*}/postgres-pack.sh"
+      . "${0%/*}/postgres-unpack.sh"
+
+      script_name=${1##*-}
+      start_step "${script_name%.sh}"
+      trap on_exit EXIT
+      share_server
+      use_login
+
+      if [ "$step" = dump ]; then
+        if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then
+          dump_one "$1"
+        else
+          dump_all "$1"
+        fi
+      else
+        if [ "$step" = restore ]; then set_outcome "$UNCHANGED"; fi
+        if [ -n "${INTO:-}" ]; then require_plain "$INTO"; fi
+        if ! is_tar_file; then
+          choose_only_database
+          hand_over "$1"
+        elif [ "$step" = restore ]; then
+          read_index
+          restore_all "$1"
+        else
+          read_index
+          verify_all "$1"
+        fi
+      fi
+    postgres-dump.sh: |
+      #!/usr/bin/env bash
+      set -euo pipefail
+      . "${0%/*}/contents.sh"
+      . "${0%/*}/postgres-step.sh"
+      . "${0%/*}/postgres-cause.sh"
+      . "${0%/*}/postgres-session.sh"
+      . "${0%/*}/postgres-archive.sh"
+      . "${0%/*}/postgres-standby.sh"
+      . "${0%/*}/postgres-exclusions.sh"
+      . "${0%/*}/postgres-size.sh"
+      . "${0%/*}/postgres-space.sh"
+      . "${0%/*}/postgres-record.sh"
+
+      start_step dump
+      trap on_exit EXIT
+
+      share_server
+      database=$(sql "$PGDATABASE" <<<'SELECT current_database()')
+      record databases "$database"
+      standby=null
+      if is_standby; then standby=$(wait_for_standby); fi
+
+      prepare_exclusions
+      mapfile -t exclusions <"$tmp/exclusions"
+      run_pg_dump "$PGDATABASE" --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" \
+        "${exclusions[@]}"
+      if [ -e "$tmp/unconfirmed" ]; then
+        record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
+      fi
+
+      excluded=$(report_exclusions "$database")
+      warn_about_settings
+      if is_standby; then report_unlogged_tables "$database"; fi
+
+      if size=$(measure_database); then report_size "$size"; else size=null; fi
+      forget_errors
+      write_record "$size" "$standby" "$excluded"
+      succeed
+    postgres-exclusions.sh: |
+      
+      pattern_options() { # OPTION PATTERNS
+        local option=$1 patterns=$2 pattern
+        if [[ -n $patterns && $(pg_dump --help) = *-and-children* ]]; then option+=-and-children; fi
+        while read -r pattern; do
+          if [ -n "$pattern" ]; then echo "$option=$pattern"; fi
+        done <<<"${patterns//,/$'\n'}"
       }
 
-      drops() {
-        awk 'NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
-          !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$2" "$2" >"$tmp/drops"
-        definitions "$1" "$tmp/drops" --clean --if-exists | sed -E '/^-- (Data for )?Name: /,$d' | execute
+      prepare_exclusions() {
+        pattern_options --exclude-table "${EXCLUDE_TABLES:-}" >"$tmp/exclusions"
+        pattern_options --exclude-table-data "${EXCLUDE_ROWS:-}" >>"$tmp/exclusions"
+        if [ ! -s "$tmp/exclusions" ]; then return 0; fi
+        sql "$PGDATABASE" >"$tmp/tables" <<'SQL'
+      SELECT oid FROM pg_class c WHERE oid >= 16384 AND relkind IN ('r', 'p') AND relpersistence <> 't'
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e'))
+      SQL
       }
 
-      properties() {
-        pg_restore -l --create "$1" | entries 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' >"$tmp/list"
-        definitions "$1" "$tmp/list" --create | sed -nE "/^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
-          s/ DATABASE $NAME/ DATABASE $DB/;s/ LOCALE_PROVIDER = libc//;p"
+      list_chosen_tables() {
+        local options
+        pattern_options --table "${EXCLUDE_ROWS:-}" >"$tmp/patterns"
+        mapfile -t options <"$tmp/patterns"
+        if [ ${#options[@]} != 0 ] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${options[@]}"; then
+          list_entries "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
+        fi
       }
 
-      unlogged() { # FILE with the oids of tables to skip
-        list dump | cat "$1" - | awk 'NF == 1 { filled[$1] } $4 == "ROWS" { filled[$3] } $2 == 1259 && $4 == "TABLE" { table[NR] = $0; oid[NR] = $3 }
-          END { for (i = 1; i <= NR; i++) if (i in table && !(oid[i] in filled)) print table[i] }' >"$tmp/list"
-        definitions dump "$tmp/list" | sed -nE "/nPARTITION BY /d;s/^CREATE UNLOGGED TABLE ($NAME\.$NAME).*/\1/p" | unmask | enumerate
+      report_exclusions() { # NAME of the database
+        local name=$1 item
+        if is_standby; then list_chosen_tables; fi >"$tmp/chosen"
+        forget_errors
+        if [ ! -s "$tmp/exclusions" ]; then
+          echo null
+          return
+        fi
+        list_entries dump >"$tmp/entries"
+        awk '$2 == 1259 { print $3 }' "$tmp/entries" >"$tmp/defined"
+        awk '$4 == "ROWS" { print $3 }' "$tmp/entries" >"$tmp/filled"
+        compare_with_dump >>"$tmp/warnings"
+        while IFS= read -r item; do record excluded "$item in $name"; done <"$tmp/items"
+        cat "$tmp/excluded"
       }
 
+      compare_with_dump() {
+        sql "$PGDATABASE" -v tmp="$tmp" <<'SQL'
+      \set tables `paste -sd, :'tmp'/tables`
+      \set defined `paste -sd, :'tmp'/defined`
+      \set chosen `paste -sd, :'tmp'/chosen`
+      \set filled `paste -sd, :'tmp'/filled`
+      SELECT coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE NOT defined), '{}') AS gone,
+        coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (
+          WHERE defined AND relkind = 'r' AND oid <> ALL(string_to_array(:'filled', ',')::oid[])), '{}') AS emptied
+      FROM pg_class, LATERAL (SELECT oid = ANY(string_to_array(:'defined', ',')::oid[])) d(defined)
+      WHERE oid = ANY(string_to_array(:'tables', ',')::oid[]) \gset
+
+      SELECT jsonb_build_object('tables', :'gone'::text[], 'rows', :'emptied'::text[]) \g :tmp/excluded
+
+      SELECT 'table ' || unnest(:'gone'::text[])
+      UNION ALL SELECT 'rows of ' || oid::regclass FROM pg_class WHERE oid = ANY(:'emptied'::regclass[])
+        AND (relpersistence = 'p' OR NOT pg_is_in_recovery() OR oid = ANY(string_to_array(:'chosen', ',')::oid[]))
+      \g :tmp/items
+
+      SELECT format('warning: A restore will fail, because %s needs %s, which is left out. Leave out both or neither.',
+        dependent, needed)
+      FROM (
+        SELECT conrelid::regclass, confrelid::regclass FROM pg_constraint
+        WHERE contype = 'f' AND conrelid <> ALL(:'gone'::regclass[]) AND (confrelid = ANY(:'gone'::regclass[])
+          OR (confrelid = ANY(:'emptied'::regclass[]) AND conrelid = ANY(string_to_array(:'filled', ',')::oid[])))
+        UNION ALL SELECT ev_class, refobjid FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid)
+        WHERE refobjid = ANY(:'gone'::regclass[]) AND ev_class = ANY(string_to_array(:'defined', ',')::oid[])
+        LIMIT 1
+      ) d(dependent, needed)
+      UNION ALL SELECT 'note: The Backup leaves out ' || concat_ws(' and ',
+        'the tables ' || nullif(array_to_string(:'gone'::text[], ', '), ''),
+        'the rows of ' || nullif(array_to_string(:'emptied'::text[], ', '), '')) || '.'
+      WHERE :'gone' <> '{}' OR :'emptied' <> '{}';
+      SQL
+      }
+    postgres-extensions.sh: |
+      
+      skip_absent_extensions() {
+        local needed_by_tables names
+        sql postgres <<<'SELECT name FROM pg_available_extensions' >"$tmp/available"
+        only_types EXTENSION <"$tmp/all" | cut -d' ' -f6 | without_lines "$tmp/available" >"$tmp/absent"
+        if [ ! -s "$tmp/absent" ]; then return 0; fi
+        list_dependents "$tmp/absent" | rename_rows >"$tmp/dependents"
+        needed_by_tables=$(without_types 'DEFAULT ACL' <"$tmp/dependents" |
+          only_types 'TABLE|MATERIALIZED VIEW|DEFAULT|INDEX|(CHECK |FK )?CONSTRAINT|TRIGGER')
+        if [ -n "$needed_by_tables" ]; then return 0; fi
+        without_lines "$tmp/dependents" <"$tmp/all" >"$tmp/list"
+        mv "$tmp/list" "$tmp/all"
+        names=$(enumerate <"$tmp/absent")
+        warn "The test skipped the extensions $names, which its image lacks, and what needs them. No table does."
+      }
+
+      list_dependents() { # FILE with the names of the extensions
+        local extensions=$1
+        pg_restore -lv dump | awk '
+          FILENAME == ARGV[1] { absent[$0]; next }
+          /^[0-9]+; / {
+            id = $1 + 0
+            entry[id] = $0
+            if ($4 == "EXTENSION" && $6 in absent) dependent[id]
+          }
+          /^;\tdepends on:/ {
+            parents[id] = $0
+            sub(/^[^:]*:/, "", parents[id])
+          }
+          END {
+            do {
+              grew = 0
+              for (id in parents) {
+                if (id in dependent || entry[id] ~ / - SCHEMA public /) continue
+                is_attached = entry[id] ~ /^[0-9]+; [0-9]+ [0-9]+ (ACL|TABLE DATA|SEQUENCE SET) /
+                for (i = split(parents[id], parent, " "); i > 0; i--)
+                  if (parent[i] in dependent || (is_attached && !(parent[i] in entry))) {
+                    dependent[id]
+                    grew = 1
+                  }
+              }
+            } while (grew)
+            for (id in dependent) print entry[id]
+          }' "$extensions" -
+      }
+    postgres-foreign.sh: |
+      
+      find_foreign_entries() {
+        sql "$home_db" -v exists="$target_exists" -v encoding="$dump_encoding" >"$tmp/endings" <<'SQL'
+      \encoding :encoding
+      SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname
+      FROM pg_roles;
+
+      WITH kept AS (
+        SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
+          SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
+          WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
+      SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept
+      UNION ALL
+      SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
+      WHERE nspname <> 'public' AND oid IN (
+        SELECT extnamespace FROM kept
+        UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
+      SQL
+        select_entries foreign <"$tmp/all" >"$tmp/foreign"
+      }
+
+      select_entries() { # own|foreign
+        local wanted=$1
+        awk -v wanted="$wanted" '
+          NR == FNR { endings[substr($0, 2)] = substr($0, 1, 1); next }
+          {
+            is_own = / $/
+            for (i = length; i > 0; i--) if (substr($0, i) in endings) is_own = endings[substr($0, i)] + 0
+            if (wanted == (is_own ? "own" : "foreign")) print
+          }' "$tmp/endings" -
+      }
+
+      first_foreign_table() { only_types TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
+
+      name_foreign_objects() {
+        cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
+      }
+
+      dump_target() {
+        local options
+        sql "$home_db" -v encoding="$dump_encoding" -0 >"$tmp/skip" <<'SQL' || return
+      \encoding :encoding
+      SELECT '--exclude-table-data=' || oid::regclass FROM pg_class
+      WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
+      SQL
+        mapfile -d '' options <"$tmp/skip"
+        run_pg_dump "$home_db" -Fc -B -E "$dump_encoding" -f "$tmp/target" --lock-wait-timeout="$LOCK_TIMEOUT" "${options[@]}"
+      }
+
+      digest_entries() { # ARCHIVE LIST TYPES of which only the names count
+        local archive=$1 list=$2 types=$3
+        {
+          only_types "$types" <"$list" | cut -d' ' -f4- | sort
+          without_types "$types" <"$list" | definitions "$archive" | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
+          only_types 'ROWS|BLOBS' <"$list" | archive_sql "$archive" | sed '1,/^SET row_security/d;/^\\unrestrict /d'
+        } | sha256sum
+      }
+
+      has_same_digests() { # TYPES of which only the names count
+        local types=$1 wanted present
+        wanted=$(digest_entries dump "$tmp/foreign" "$types") || return
+        present=$(digest_entries "$tmp/target" "$tmp/target.foreign" "$types") || return
+        [ "$wanted" = "$present" ]
+      }
+
+      is_foreign_equal() {
+        list_entries "$tmp/target" | select_entries foreign | awk -v mode="$mode" '
+          { object = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", object) }
+          FILENAME == ARGV[1] { dumped[object]; next }
+          mode == "exact" || object in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
+        if has_same_digests NONE; then return 0; fi
+        if [ "$(dumped_version from dump)" = "$(dumped_version from "$tmp/target")" ]; then return 1; fi
+        has_same_digests '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
+        warn 'The views, functions and policies of other roles were kept, and compared only by name,' \
+          'because the backup is from another major version.'
+      }
+    postgres-foundation.sh: |
+      
       FOUNDATION='SCHEMA|ACL - SCHEMA|EXTENSION'
-      foundation() {
+
+      foundation_sql() { # LIST
+        local list=$1
+        awk '
+          $4 == "SCHEMA" { has_entry[$6] }
+          $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in has_entry)' "$list" >"$tmp/late-grants" || return
+        reset_public_schema_sql || return
+        only_types 'SCHEMA|ACL - SCHEMA' <"$list" | without_lines "$tmp/late-grants" | render || return
+        recorded_extensions_sql || return
+        only_types EXTENSION <"$list" | render || return
+        if [ -s "$tmp/late-grants" ]; then render <"$tmp/late-grants"; fi
+      }
+
+      reset_public_schema_sql() {
         cat <<'SQL'
       SELECT 'CREATE SCHEMA public' WHERE to_regnamespace('public') IS NULL AND :'mode' = 'exact' \gexec
-      SELECT count(*) > 0 AS reset FROM pg_namespace WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
+      SELECT count(*) > 0 AS reset FROM pg_namespace
+      WHERE nspname = 'public' AND pg_has_role(nspowner, 'USAGE') AND :'mode' = 'exact' \gset
       \if :reset
         SELECT 'ALTER SCHEMA public OWNER TO pg_database_owner' WHERE :SERVER_VERSION_NUM >= 150000 \gexec
         COMMENT ON SCHEMA public IS 'standard public schema';
-        SELECT DISTINCT format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
+        SELECT DISTINCT
+          format('REVOKE ALL ON SCHEMA public FROM %s CASCADE', coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC'))
           FROM pg_namespace, aclexplode(nspacl) WHERE nspname = 'public' \gexec
         SELECT format('GRANT ALL ON SCHEMA public TO %s', nspowner::regrole),
           format('GRANT %s ON SCHEMA public TO PUBLIC', CASE WHEN :client < 15 THEN 'ALL' ELSE 'USAGE' END)
@@ -863,32 +1397,118 @@ spec:
         SELECT 'DROP SCHEMA public' WHERE current_setting('minutehand.record')::jsonb->>'public' = 'false' \gexec
       \endif
       SQL
-        grants_on_extension_schemas <"$1" >"$tmp/late-grants"
-        render dump <(entries 'SCHEMA|ACL - SCHEMA' <"$1" | except "$tmp/late-grants")
-        cat <<'SQL'
-      DO $do$ DECLARE e jsonb; BEGIN
-        FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP BEGIN
-          EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE', e->>'owner', e->>'name', e->>'schema',
-            (SELECT format('VERSION %L', version) FROM pg_available_extension_versions WHERE name = e->>'name' AND version = e->>'version'));
-        EXCEPTION WHEN OTHERS THEN NULL; END; END LOOP;
-      END $do$;
-      SQL
-        render dump <(entries EXTENSION <"$1")
-        [ ! -s "$tmp/late-grants" ] || render dump "$tmp/late-grants"
-      }
-      grants_on_extension_schemas() {
-        awk '$4 == "SCHEMA" { own[$6] } $4 $5 $6 == "ACL-SCHEMA" && $7 !~ /^(public$|")/ && !($7 in own)'
       }
 
-      reset_default_privileges() {
+      recorded_extensions_sql() {
+        cat <<'SQL'
+      DO $do$ DECLARE e jsonb; BEGIN
+        FOR e IN SELECT jsonb_array_elements(current_setting('minutehand.record')::jsonb->'extensions') LOOP
+          BEGIN
+            EXECUTE format('SET ROLE %I; CREATE EXTENSION IF NOT EXISTS %I SCHEMA %I %s; RESET ROLE',
+              e->>'owner', e->>'name', e->>'schema',
+              (SELECT format('VERSION %L', version) FROM pg_available_extension_versions
+                WHERE name = e->>'name' AND version = e->>'version'));
+          EXCEPTION WHEN OTHERS THEN NULL; END;
+        END LOOP;
+      END $do$;
+      SQL
+      }
+    postgres-in-place.sh: |
+      
+      ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
+        SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
+        UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
+        UNION ALL SELECT classid, objid, pubowner
+          FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
+      ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
+
+      plan_in_place() {
+        select_entries own <"$tmp/all" >"$tmp/own"
+        if [ "$mode" = exact ]; then
+          dump_target
+          read_properties "$tmp/target" >"$tmp/target.properties"
+          require_same_locale
+          if ! is_foreign_equal; then
+            fail "Objects that PGUSER does not own differ from the backup: $(name_foreign_objects)." \
+              "$USE_OWNER, or $USE_MERGE."
+          fi
+          list_entries "$tmp/target" | select_entries own >"$tmp/target.own"
+        elif [ -s "$tmp/foreign" ]; then
+          if ! dump_target || ! is_foreign_equal; then adopt_foreign_objects; fi
+        fi
+        forget_errors
+      }
+
+      require_same_locale() {
+        local wanted present
+        wanted=$(sed 1q "$tmp/properties")
+        present=$(sed 1q "$tmp/target.properties")
+        if [ "${wanted//UTF-8/utf8}" != "${present//UTF-8/utf8}" ]; then
+          wanted=$(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask)
+          fail "The backup needs a database with $wanted. Create one, or $USE_MERGE."
+        fi
+      }
+
+      adopt_foreign_objects() {
+        local owners locked_out
+        owners=$(sort -u "$tmp/owners")
+        locked_out=$(sql "$home_db" -v owners="$owners" <<<"
+          SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
+          WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user
+            AND NOT rolsuper AND rolname !~ '^pg_'
+            AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n'))))
+            AND NOT pg_has_role(r.oid, current_user, 'USAGE')")
+        if [ -n "$locked_out" ]; then
+          fail "PGUSER cannot restore the objects of $locked_out with their owners. $USE_OWNER."
+        fi
+        warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $(name_foreign_objects)."
+        add_restore_option --no-owner
+        only_types '(COMMENT - )?EXTENSION' <"$tmp/foreign" >"$tmp/list"
+        without_lines "$tmp/list" <"$tmp/all" >"$tmp/own"
+      }
+
+      load_in_place() {
+        touch "$tmp/in-place"
+        transaction_sql | load "$home_db"
+      }
+
+      transaction_sql() {
+        echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
+        if [ "$mode" = exact ]; then
+          render_drops "$tmp/target" "$tmp/target.own"
+          echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
+          if ! cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties"); then
+            properties_sql "$tmp/target.properties"
+          fi
+        else
+          detach_kept_sql
+          render_drops dump "$tmp/own"
+        fi
+        echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
+          FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
+
+        reset_default_privileges_sql
+        foundation_sql "$tmp/own"
+        without_types "$FOUNDATION" <"$tmp/own" | render in-transaction
+        attach_kept_sql
+        if [ "$mode" = merge ]; then printf '%s\n' "SELECT :'redo' \gexec"; fi
+        printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
+      }
+
+      reset_default_privileges_sql() {
         cat <<'SQL'
       SELECT coalesce(string_agg(CASE WHEN added THEN take ELSE give END, '' ORDER BY added DESC), '') AS undo,
         coalesce(string_agg(CASE WHEN added THEN give ELSE take END, '' ORDER BY added), '') AS redo
-      FROM pg_default_acl, LATERAL (
-        SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i]) UNION ALL
-        SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole)) WHERE defaclnamespace = 0) a,
-        concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole, ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
-        concat(privilege_type, ' ON ', ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
+      FROM pg_default_acl,
+        LATERAL (
+          SELECT true AS added, * FROM unnest(defaclacl) i, aclexplode(ARRAY[i])
+          UNION ALL
+          SELECT false, NULL, * FROM aclexplode(acldefault(translate(defaclobjtype::text, 'S', 's')::"char", defaclrole))
+          WHERE defaclnamespace = 0) a,
+        concat('ALTER DEFAULT PRIVILEGES FOR ROLE ', defaclrole::regrole,
+          ' IN SCHEMA ' || nullif(defaclnamespace, 0)::regnamespace) head,
+        concat(privilege_type, ' ON ',
+          ('{TABLES,SEQUENCES,FUNCTIONS,TYPES,SCHEMAS,LARGE OBJECTS}'::text[])[strpos('rSfTnL', defaclobjtype::text)]) what,
         coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC') who,
         format('%s GRANT %s TO %s%s;', head, what, who, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END) give,
         format('%s REVOKE %s FROM %s;', head, what, who) take
@@ -897,411 +1517,1109 @@ spec:
       SQL
       }
 
-      set_properties() {
-        cat <<'SQL'
-      COMMENT ON DATABASE :"db" IS NULL;
-      ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
-      SELECT format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
-        format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC', datname, datdba::regrole)
-        FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
-      SQL
-        {
-          definitions dump /dev/null
-          except "$tmp/properties" <"$1" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
-          sed 1d "$tmp/properties" | except <(sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$1")
-        } | execute
-      }
-    postgres-common.sh: |
-      set -euo pipefail
-      shopt -s inherit_errexit
-      export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
-      log=${TERMINATION_LOG:-/dev/termination-log}
-      mode=${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}
-      lock_timeout=${LOCK_TIMEOUT_SECONDS:-60}
-      tmp=$(mktemp -d "$PWD/tmp.XXXXXX")
-      UNCHANGED='The database was not changed.'
-      UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
-      UNCOMMITTED='The restore was not committed, but the server may be down.'
-      outcome=''
-      touch "$tmp/warnings"
-      exec 3>&2 2>>"$tmp/errors"
-      . "${0%/*}/postgres-session.sh"
-
-      warn() { echo "warning: $*" >>"$tmp/warnings"; }
-      note() { echo "note: $*" >>"$tmp/warnings"; }
-      fail() {
-        echo "$*" >"$tmp/failure"
-        exit 1
-      }
-      forget_errors() {
-        cat "$tmp/errors" >&3
-        : >"$tmp/errors"
-      }
-
-      enumerate() {
-        awk '!more && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next } { more++ }
-          END { if (NR) print text (more ? " and " more " more" : "") }'
-      }
-      use_image() { echo "Set the BackupClass parameter image to postgres:$1, and pass --parameter image=postgres:$1"; }
-
-      cause() {
-        local error fix='See the log of the pod'
-        error=$(grep -aEm1 '(ERROR|FATAL|PANIC|error):' "$tmp/errors" || tail -n1 "$tmp/errors")
-        error=$(sed -E 's/^.*(ERROR|FATAL|PANIC|error): +//' <<<"$error")
-        if grep -aq 'failed: SSL error' "$tmp/errors"; then error="The TLS handshake failed: $error"; fi
-        case $error in
-          *'No space left'*)
-            fix="A disk is full${needs:+, and the restore needs ${needs%% (*} on the server}. Free some space or enlarge the volume" ;;
-          *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | *'no connection to the server'*)
-            error='The connection to the server was lost'
-            fix="Check the server's log"
-            [ -z "${needs:-}" ] || fix="A full disk is a likely cause: the restore needs ${needs%% (*}. $fix and volume" ;;
-          *'depend on it'*)
-            error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
-            fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact' ;;
-          *'lock timeout'* | *'statement timeout'* | *deadlock*) fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS' ;;
-          *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
-          *'being accessed'*) fix='End its sessions and prepared transactions' ;;
-          'permission denied to create extension '*)
-            fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again" ;;
-          *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
-          *'version mismatch'*)
-            error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
-            fix=$(use_image "$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")") ;;
-          *'unsupported version'*) fix=$(use_image "$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)") ;;
-          *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
-          *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
-          *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
-          'The TLS handshake'* | *'does not support SSL'*)
-            fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them' ;;
-          *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
-          'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
-        esac
-        echo "${error:0:330}. ${fix%.}."
-      }
-
-      leftovers() { :; }
-      report() {
-        local rest
-        rest=${outcome:+ $outcome}
-        [[ $outcome != "$UNCHANGED" || ! -e $tmp/lost ]] || rest=" $UNCOMMITTED"
-        rest+=$(leftovers)
-        echo "$(head -c $((${#rest} > 390 ? 200 : 590 - ${#rest})) "$tmp/failure")$rest" >"$log"
-      }
-
-      on_exit() {
-        local status=$?
-        set +e
-        if [ "$status" != 0 ]; then
-          if [ -s "$tmp/stopped" ] && { [ -n "${scratch:-}" ] || grep -aq 'administrator command' "$tmp/errors"; }; then
-            cp "$tmp/stopped" "$tmp/failure"
-          elif grep -aqE 'PANIC|connection to (the )?server was lost|closed the connection unexpectedly' "$tmp/errors"; then
-            touch "$tmp/lost"
-          fi
-          [ -s "$tmp/failure" ] || cause >"$tmp/failure"
-          [[ $outcome != "$UNCHANGED" || ! -e $tmp/committing ]] || outcome=$UNKNOWN
-          report
+      confirm_in_place() {
+        if [ ! -e "$tmp/committing" ]; then fail 'The dump ends inside a statement. Use another Backup.'; fi
+        if [ -s "$tmp/unvalidated" ]; then
+          warn 'Kept rows refer to rows that the Backup lacks, so these foreign keys are now NOT VALID:' \
+            "$(enumerate <"$tmp/unvalidated")."
         fi
-        forget_errors
-        "$@" 2>&3
-        if [ "$status" != 0 ]; then report && cat "$log" >&3; fi
-        rm -rf "$tmp"
+        analyze "$home_db"
+        if [ -n "$swap_obstacle" ]; then
+          warn "The database was restored in place, without a copy for undo: $swap_obstacle."
+        fi
       }
-      succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
-
-      dumped() { pg_restore -l "${2:-dump}" | sed -nE "s/^; +Dumped $1 .* version: ([0-9]+).*/\1/p"; }
-    postgres-databases.sh: |
-      #!/usr/bin/env bash
-      . "${0%/*}/postgres-common.sh"
-      . "${0%/*}/connection.sh"
-      . "${0%/*}/contents.sh"
-      . "${0%/*}/postgres-tls.sh"
-      trap on_exit EXIT
-      script=$1 step=${1##*-}
-      step=${step%.sh}
-
-      [ "${PGUSER:-}:${PGPASSWORD:-}" = "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ] || advice='Check the Secret <application>-restore.'
-      if ! has_own_secret; then
-        find_login
-        export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT} PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
-        [ "$DB_NAME" = '*' ] || export PGDATABASE=${PGDATABASE:-$DB_NAME}
-      fi
-      use_ca
-      if [ "${PGHOST:-}" = "${DB_HOST:-?}" ] && find_primary_pod is_primary_at; then
-        export PGHOST=$DB_HOST PGPORT=$DB_PORT
-      fi
-      export LOGIN_ADVICE=${advice:-$(login_advice)}
-
-      is_plain() { [[ -n $1 && $1 != *=* && $1 != *://* && $1 != *$'\n'* ]]; }
-      require_plain() { is_plain "$1" || fail "The database \"$1\" cannot be selected by name. Rename it, or give it its own Plan and Secret."; }
-
-      run_in() { # DIRECTORY NAME [VARIABLE=VALUE...]
-        local status=0 line
-        : >"$tmp/message"
-        echo "Starting the $step step of the database $2."
-        (cd "$1" && env TERMINATION_LOG="$tmp/message" "${@:3}" bash "$script" 2>&3) || status=1
-        while IFS= read -r line; do
-          if [[ $line =~ ^(warning|note):\ (.*) ]]; then echo "${BASH_REMATCH[1]}: $2: ${BASH_REMATCH[2]}" >>"$tmp/${BASH_REMATCH[1]}"; fi
-        done <"$tmp/message"
-        return $status
-      }
-      pass_on() {
-        trap - EXIT
-        echo "$*" | tee "$log" >&3
-        exit 1
-      }
-      finish() {
-        touch "$tmp/warning" "$tmp/note"
-        cat "$tmp/warning" "$tmp/note" >>"$tmp/warnings"
-        succeed
+    postgres-kept.sh: |
+      
+      check_exclusions() {
+        kept_tables=''
+        if ! grep -q '"excluded": {' "$tmp/record"; then return 0; fi
+        find_losses
+        if [ "${DISCARD_EXCLUDED:-}" != true ]; then refuse_losses; fi
+        if [ -s "$tmp/gone" ]; then
+          warn "These tables were left out of the Backup, and are not restored: $(enumerate <"$tmp/gone")."
+        fi
+        if [ -s "$tmp/emptied" ]; then
+          warn "These tables are now empty, because their rows were left out of the Backup: $(enumerate <"$tmp/emptied")."
+        fi
+        kept_tables=$(<"$tmp/kept")
+        if [ -n "$kept_tables" ]; then keep_dependencies; fi
       }
 
-      find_databases() { # DATABASE
-        sql "$1" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" >"$tmp/found" <<'SQL'
-      SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted, regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
-      SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
-      SELECT CASE WHEN datname = ANY(:'unwanted'::text[]) THEN 'X' WHEN datname = ANY(:'wanted'::text[]) THEN 'N' WHEN '*' <> ALL(:'wanted'::text[]) THEN 'X'
-        WHEN datname = current_database() THEN 'C' WHEN has_database_privilege(oid, 'CONNECT') THEN 'F' ELSE 'D' END || datname
-      FROM pg_database WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
-        -- The copies that a restore makes, and the databases of hosted services.
-        AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
-      ORDER BY datname;
+      find_losses() {
+        sql "$home_db" -v tmp="$tmp" -v mode="$mode" -v exists="$target_exists" >"$tmp/lost-rows" <<'SQL'
+      \set record `cat :'tmp'/record`
+      SELECT :'record'::jsonb #> '{excluded,tables}' AS gone, :'record'::jsonb #> '{excluded,rows}' AS emptied \gset
+      SELECT name FROM jsonb_array_elements_text(:'gone') name \g :tmp/gone
+      SELECT name FROM jsonb_array_elements_text(:'emptied') name \g :tmp/emptied
+
+      SELECT array(SELECT oid FROM pg_class WHERE :exists AND :'gone'::jsonb ? oid::regclass::text) AS present \gset
+      SELECT array(SELECT id FROM unnest(:'present'::oid[]) id
+        WHERE :'mode' = 'merge' AND coalesce(pg_partition_root(id), id) = ANY(:'present'::oid[])) AS kept \gset
+      SELECT nullif(:'kept', '{}') \g :tmp/kept
+      SELECT id::regclass::text FROM unnest(:'present'::oid[]) id WHERE id <> ALL(:'kept'::oid[]) ORDER BY 1 \g :tmp/dropped
+
+      SELECT format('SELECT %L WHERE EXISTS (SELECT FROM %s)', name, to_regclass(name))
+      FROM jsonb_array_elements_text(:'emptied') name WHERE :exists AND to_regclass(name) IS NOT NULL \gexec
       SQL
       }
 
-      counts() { # NAME
-        local tables
-        [ "$1" = postgres ] || return 0
-        tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3) ||
-          record uncertain "The database postgres may have tables, but PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
-        [ "${tables:-0}" != 0 ]
-      }
-      exclude() { [ "$1" = postgres ] || record excluded "database $1"; }
-
-      expect_tables() { # DUMP...
-        local file
-        [[ ${DATABASES:-*} = *'*'* ]] || return 0
-        for file; do
-          [ "$(pg_restore -l "$file" | grep -acE '^[0-9]+; 1259 [0-9]+ TABLE ')" = 0 ] || return 0
-        done
-        record uncertain "The Backup has no table. Check the server and the Secret. If that is intended, name the databases in $ANNOTATION.databases."
+      refuse_losses() {
+        local tables rows advice="To keep the tables, $USE_MERGE" discard='pass --parameter discardExcluded=true'
+        tables=$(enumerate <"$tmp/dropped")
+        rows=$(enumerate <"$tmp/lost-rows")
+        if [ "$mode" = merge ]; then advice='To keep these partitions, detach them first'; fi
+        if [ -n "$tables" ]; then
+          fail "The Backup leaves out $tables, so a restore would drop these tables${rows:+, and remove the rows of $rows}." \
+            "$advice. To have them dropped, $discard."
+        fi
+        if [ -n "$rows" ]; then
+          fail "The Backup leaves out $rows, so a restore would remove their rows. To accept that, $discard."
+        fi
       }
 
-      dump_one() {
-        local name others=()
-        find_databases "$PGDATABASE"
-        while IFS= read -rd '' -u4 name; do
-          [[ $name != C* ]] || continue
-          if has_own_secret || [[ $SECRET = *-backup ]]; then exclude "${name:1}"; elif counts "${name:1}"; then others+=("${name:1}"); fi
-        done 4<"$tmp/found"
-        [ ${#others[@]} = 0 ] ||
-          record missing "Secret $SECRET names only $PGDATABASE, so these databases were left out: $(printf '%s\n' "${others[@]}" | enumerate). Set $ANNOTATION.databases to \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
-        bash "$script" 2>&3 || { trap - EXIT && exit 1; }
+      list_dependencies() {
+        sql "$home_db" -v kept="$kept_tables" -v encoding="$dump_encoding" <<'SQL'
+      \encoding :encoding
+      WITH RECURSIVE needed(class, id) AS (
+        SELECT 'pg_class'::regclass::oid, unnest(:'kept'::oid[])
+        UNION SELECT d.* FROM needed n, LATERAL (
+          SELECT refclassid, refobjid FROM pg_depend WHERE (classid, objid) = (n.class, n.id)
+          UNION ALL
+          SELECT classid, objid FROM pg_depend WHERE (refclassid, refobjid) = (n.class, n.id) AND deptype IN ('a', 'i')
+        ) d(class, id)
+        WHERE d.id >= 16384 AND (d.class, d.id) NOT IN (
+          SELECT tableoid, oid FROM pg_constraint WHERE contype = 'f'
+          UNION ALL SELECT tableoid, oid FROM pg_class WHERE relkind IN ('r', 'p')))
+      SELECT concat_ws(' ', type, coalesce(nspname, '-'), name) FROM needed JOIN (
+        SELECT tableoid, oid, 'SEQUENCE', relnamespace, relname::text FROM pg_class WHERE relkind = 'S'
+        UNION ALL SELECT tableoid, oid, CASE typtype WHEN 'd' THEN 'DOMAIN' ELSE 'TYPE' END, typnamespace, typname
+          FROM pg_type
+        UNION ALL SELECT tableoid, oid, 'FUNCTION', pronamespace, format('%s(%s)', proname, oidvectortypes(proargtypes))
+          FROM pg_proc
+        UNION ALL SELECT tableoid, oid, 'COLLATION', collnamespace, collname FROM pg_collation
+        UNION ALL SELECT tableoid, oid, 'EXTENSION', 0, extname FROM pg_extension
+        UNION ALL SELECT tableoid, oid, 'SCHEMA', 0, nspname FROM pg_namespace
+      ) o(class, id, type, schema, name) USING (class, id) LEFT JOIN pg_namespace s ON s.oid = schema
+      SQL
+      }
+
+      keep_dependencies() {
+        local names
+        list_dependencies >"$tmp/needed"
+        awk -v spared="$tmp/spared" '
+          FILENAME == ARGV[1] { needed[$0]; next }
+          {
+            object = $0
+            sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", object)
+            sub(/^SEQUENCE SET /, "SEQUENCE ", object)
+            sub(/ [^ ]*$/, "", object)
+            if (object in needed) print object >spared
+            else print
+          }' "$tmp/needed" "$tmp/all" >"$tmp/list"
+        mv "$tmp/list" "$tmp/all"
+        if [ -s "$tmp/spared" ]; then
+          names=$(sort -u "$tmp/spared" | sed 's/ /./2;s/ -\./ /' | enumerate)
+          warn "The tables that were left out need these objects, which were kept as they are: $names."
+        fi
+      }
+
+      detach_kept_sql() {
+        if [ -z "$kept_tables" ]; then return 0; fi
+        cat <<SQL
+      SELECT
+        coalesce(string_agg(format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname), ''), '') AS detach,
+        coalesce(array_agg(
+          format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
+        ), '{}') AS attach,
+        coalesce(array_agg(conname) FILTER (WHERE convalidated), '{}') AS validated
+      FROM pg_constraint
+      WHERE contype = 'f' AND conparentid = 0 AND conrelid = ANY('$kept_tables') AND confrelid <> ALL('$kept_tables') \gset
+      SELECT :'detach' \gexec
+      SQL
+      }
+
+      attach_kept_sql() {
+        if [ -z "$kept_tables" ]; then return 0; fi
+        cat <<SQL
+      SELECT format('DO %L',
+        format('BEGIN %s; EXCEPTION WHEN foreign_key_violation THEN %s NOT VALID; END', command, command))
+      FROM unnest(:'attach'::text[]) command \gexec
+      SELECT conname FROM pg_constraint
+      WHERE conrelid = ANY('$kept_tables') AND conname = ANY(:'validated') AND NOT convalidated \g :tmp/unvalidated
+      SQL
+      }
+    postgres-login.sh: |
+      
+      use_login() {
+        local advice=''
+        if [ "${PGUSER:-}:${PGPASSWORD:-}" != "${OWN_PGUSER:-}:${OWN_PGPASSWORD:-}" ]; then
+          advice='Check the Secret <application>-restore.'
+        fi
+        if ! has_own_secret; then
+          find_login
+          export PGHOST=${PGHOST:-$DB_HOST} PGPORT=${PGPORT:-$DB_PORT}
+          export PGUSER=${PGUSER:-$DB_USER} PGPASSWORD=${PGPASSWORD:-$DB_PASSWORD}
+          if [ "$DB_NAME" != '*' ]; then export PGDATABASE=${PGDATABASE:-$DB_NAME}; fi
+        fi
+        use_ca
+        if [ "${PGHOST:-}" = "${DB_HOST:-?}" ] && find_primary_pod is_primary_at; then
+          export PGHOST=$DB_HOST PGPORT=$DB_PORT
+        fi
+        LOGIN_ADVICE=${advice:-$(login_advice)}
+        export LOGIN_ADVICE
+      }
+
+      use_ca() {
+        local ca
+        ca=${DB_CA_FILE-$(ca_file)}
+        if [[ -z $ca || -n ${PGSSLROOTCERT:-} ]]; then return 0; fi
+        export PGSSLMODE=${PGSSLMODE:-verify-ca}
+        if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
+      }
+
+      is_primary_at() { # HOST PORT
+        local host=$1 port=$2
+        [ "$(PGHOST=$host PGPORT=$port PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
+      }
+    postgres-method.sh: |
+      
+      choose_method() {
+        local table
+        method=in-place
+        swap_obstacle=''
+        if [ "$mode" = merge ]; then return 0; fi
+        if [ -z "$admin_db" ]; then
+          swap_obstacle='PGUSER cannot connect to postgres or template1'
+        elif $target_exists && [[ $owns_target = f || -s $tmp/foreign ]]; then
+          table=$(first_foreign_table)
+          if [[ $owns_target != t && -n $table ]]; then fail "PGUSER owns neither the database nor $table. $USE_OWNER."; fi
+          swap_obstacle='PGUSER does not own everything'
+        else
+          method=swap
+        fi
+      }
+
+      try_scratch() {
+        if create_scratch; then return 0; fi
+        if ! $target_exists; then exit 1; fi
+        if ! grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors"; then exit 1; fi
+        method=in-place
+        swap_obstacle=$(cause)
+        swap_obstacle=${swap_obstacle%%. *}
+        abandon_scratch 2>/dev/null
+        forget_errors
+      }
+    postgres-pack.sh: |
+      
+      dump_one() { # SCRIPT
+        local script=$1
+        record_other_databases
+        if ! bash "$script" 2>&3; then
+          trap - EXIT
+          exit 1
+        fi
         expect_tables dump
       }
 
-      select_databases() {
-        local home name
-        for home in ${PGDATABASE:+"$PGDATABASE"} postgres template1 ''; do
-          [ -n "$home" ] || exit 1
-          ! find_databases "$home" || break
-        done
-        forget_errors
-        name=$(tr -d '\0' <"$tmp/missing")
-        [ -z "$name" ] || fail "The server has no database $name. Correct $ANNOTATION.databases."
-        while IFS= read -rd '' -u4 name; do
-          [[ $name = [NX]* ]] || counts "${name:1}" || continue
-          case $name in
-            X*) exclude "${name:1}" ;;
-            D*) record missing "The database ${name:1} was left out, because PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases." ;;
-            *) printf '%s\0' "${name:1}" ;;
-          esac
-        done 4<"$tmp/found"
-      }
-
-      dump_all() {
-        local names name directory directories=()
-        is_plain "${PGDATABASE:-unset}" || fail "PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead."
+      dump_all() { # SCRIPT
+        local script=$1 names name directory directories=() listed
+        refuse_connection_string 'PGDATABASE is a connection string. To select databases, use PGHOST and PGUSER instead.'
         select_databases >"$tmp/names"
         mapfile -d '' names <"$tmp/names"
-        [ ${#names[@]} != 0 ] || fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
+        if [ ${#names[@]} = 0 ]; then
+          fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
+        fi
         for name in "${names[@]}"; do
-          require_plain "$name"
           directory=$((${#directories[@]} + 1))-${name//[^A-Za-z0-9_-]/_}
           directories+=("$directory")
-          mkdir "$directory"
-          printf %s "$name" >"$directory/name"
-          run_in "$directory" "$name" PGDATABASE="$name" || pass_on "Database $name: $(<"$tmp/message")"
-          if [ -f "$directory/data-bytes" ]; then cat "$directory/data-bytes" >>"$tmp/sizes" && rm "$directory/data-bytes"; fi
+          dump_into "$script" "$directory" "$name"
         done
         expect_tables "${directories[@]/%//dump}"
         tar -cf dump "${directories[@]}"
         rm -r "${directories[@]}"
-        [ ! -f "$tmp/sizes" ] || sort -n "$tmp/sizes" | tail -n1 >data-bytes
-        note "The Backup has the databases $(printf '%s\n' "${names[@]}" | enumerate). To restore one alone, pass --parameter database=NAME."
-        finish
+        if [ -f "$tmp/sizes" ]; then sort -n "$tmp/sizes" | tail -n1 >data-bytes; fi
+        listed=$(printf '%s\n' "${names[@]}" | enumerate)
+        note "The Backup has the databases $listed. To restore one alone, pass --parameter database=NAME."
+        pass_on_success
       }
 
-      read_index() {
-        local directory name
-        directories=() names=()
-        tar -tf dump | sed -nE 's|^([0-9]+-[A-Za-z0-9_-]*)/name$|\1|p' >"$tmp/index" || fail 'The dump is damaged. Use another Backup.'
-        while read -r directory; do
-          name=$(tar -xOf dump "$directory/name")
-          require_plain "$name"
-          echo "$name" >>"$tmp/stored"
-          [[ -n ${DATABASE:-} && $name != "$DATABASE" ]] || directories+=("$directory") names+=("$name")
-        done <"$tmp/index"
-        [ -s "$tmp/stored" ] || fail 'The dump is damaged. Use another Backup.'
-        [ ${#names[@]} != 0 ] || fail "The Backup has no database $DATABASE. It has $(enumerate <"$tmp/stored")."
-      }
-
-      restore_all() {
-        local index name restored=() failed=() first
-        is_plain "${PGDATABASE:-unset}" || fail 'PGDATABASE is a connection string. For a Backup of several databases, use PGHOST and PGUSER instead.'
-        [[ -z ${INTO:-} || ${#names[@]} = 1 ]] || fail 'The parameter into needs one database. Pass --parameter database=NAME too.'
-        for index in "${!names[@]}"; do
-          name=${names[index]}
-          echo "The restore was interrupted at the database $name, which is either unchanged or completely restored. Run it again." >"$log"
-          tar -xf dump "${directories[index]}"
-          outcome=''
-          if run_in "${directories[index]}" "$name" PGDATABASE="${INTO:-$name}"; then
-            restored+=("$name")
-          else
-            failed+=("$name") first=${first:-"Database $name: $(<"$tmp/message")"}
-          fi
-          rm -r "${directories[index]}"
-        done
-        [ ${#failed[@]} != 0 ] || { finish && return; }
-        [ ${#names[@]} != 1 ] || pass_on "$first"
-        pass_on "$first Failed: $(printf '%s\n' "${failed[@]}" | enumerate). Restored: $(printf '%s\n' "${restored[@]:-none}" | enumerate)."
-      }
-
-      verify_all() {
-        local index name line seconds=0 common=${CHECK:-}
-        local -A checks=()
-        while IFS= read -r line; do
-          if [[ $line =~ ^([^\ :]+):\ (.+) ]]; then
-            name=${BASH_REMATCH[1]} common=''
-            checks[$name]=${BASH_REMATCH[2]}
-            grep -qxF -- "$name" "$tmp/stored" || fail "The check names the database $name, but the Backup has $(enumerate <"$tmp/stored")."
-          elif [ ${#checks[@]} = 0 ]; then
-            break
-          else
-            checks[$name]+=$'\n'$line
-          fi
-        done <<<"${CHECK:-}"
-        for index in "${!names[@]}"; do
-          name=${names[index]}
-          tar -xf dump "${directories[index]}"
-          run_in "${directories[index]}" "$name" CHECK="${checks[$name]:-$common}" || pass_on "Database $name: $(<"$tmp/message")"
-          seconds=$((seconds + $(head -n1 "$tmp/message" | tr -dc 0-9)))
-          rm -r "${directories[index]}"
-        done
-        echo 'The restore test has passed.'
-        echo "{\"restoreSeconds\":$seconds}" >"$log"
-        [ ! -f "$tmp/warning" ] || head -n 7 "$tmp/warning" | cut -c-500 >>"$log"
-      }
-
-      if [ "$step" = dump ]; then
-        if [[ -z ${DATABASES:-}${EXCLUDE_DATABASES:-} && -n ${PGDATABASE:-} ]]; then dump_one; else dump_all; fi
-        exit
-      fi
-      [ "$step" != restore ] || outcome=$UNCHANGED
-      [ -z "${INTO:-}" ] || require_plain "$INTO"
-      if [ "$(head -c 262 dump | tail -c 5 | tr -d '\0')" = ustar ] && [ "$(head -c 5 dump | tr -d '\0')" != PGDMP ]; then
-        read_index
-        "${step}_all"
-        exit
-      fi
-      if [[ -n ${DATABASE:-} || ( $step = restore && -z ${INTO:-}${PGDATABASE:-} ) ]]; then
-        name=$(pg_restore -l dump | sed -n 's/^; *dbname: //p')
-        [ "${DATABASE:-$name}" = "$name" ] || fail "The Backup has no database $DATABASE. It has only $name."
-        [ -n "${PGDATABASE:-}" ] || { require_plain "$name" && export PGDATABASE=$name; }
-      fi
-      if [ -n "${INTO:-}" ]; then
-        is_plain "${PGDATABASE:-unset}" || fail 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
-        export PGDATABASE=$INTO
-      fi
-      rm -rf "$tmp"
-      unset SERVER_FILE
-      exec bash "$script" 2>&3
-    postgres-dump.sh: |
-      #!/usr/bin/env bash
-      . "${0%/*}/postgres-common.sh"
-      . "${0%/*}/postgres-archive.sh"
-      . "${0%/*}/postgres-space.sh"
-      . "${0%/*}/postgres-exclusions.sh"
-      . "${0%/*}/contents.sh"
-      trap on_exit EXIT
-      use_image() { echo "Set the BackupClass parameter image to postgres:$1, or use the chart's class postgres-$1"; }
-
-      inspect_standby() {
-        local target='' patience problem last age checked lag wait=${STANDBY_WAIT_SECONDS:-60}
-        [[ $wait =~ ^[0-9]+$ ]] || fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."
-        SECONDS=0
-        while true; do
-          sql "$PGDATABASE" -v target="$target" -v wait="$wait" >"$tmp/standby" <<'SQL'
-      SET TimeZone = 'UTC';
-      SET IntervalStyle = postgres;
-      SELECT coalesce(min(pid), 0) AS pid, coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
-        coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target FROM pg_stat_wal_receiver \gset
-      SELECT pg_sleep(1) \g /dev/null
-      SELECT CASE WHEN receiving THEN :'target' END, patience, problem, to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-        date_trunc('second', greatest(now() - last, '0')), to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
-        CASE WHEN problem IS NULL THEN 0 ELSE greatest(0, extract(epoch FROM now() - last))::bigint END
-      FROM (SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
-          coalesce(pg_last_xact_replay_timestamp(), checkpoint_time), :'target'::pg_lsn - pg_last_wal_replay_lsn(),
-          (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay') FROM pg_control_checkpoint()) s(receiving, last, behind, delay)
-      LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
-        (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
-        (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
-        (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
-        (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
-        (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)), :wait, 'receives its log late')
-      ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
-      SQL
-          IFS='|' read -r target patience problem last age checked lag <"$tmp/standby"
-          ((SECONDS < ${patience:-0})) || break
-        done
-        record lagSeconds "$lag"
-        if [ -n "$problem" ]; then
-          record stale "The standby $problem, so the backup may lack everything after $last ($age ago). Repair it, or back up from the primary."
-          note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
-          standby="{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
-        else
-          note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
-          standby="{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
+      dump_into() { # SCRIPT DIRECTORY NAME
+        local script=$1 directory=$2 name=$3
+        require_plain "$name"
+        mkdir "$directory"
+        printf %s "$name" >"$directory/name"
+        run_child "$script" "$directory" "$name" PGDATABASE="$name" || pass_on_failure "Database $name: $(<"$tmp/message")"
+        if [ -f "$directory/data-bytes" ]; then
+          cat "$directory/data-bytes" >>"$tmp/sizes"
+          rm "$directory/data-bytes"
         fi
       }
 
-      measure() {
+      expect_tables() { # ARCHIVE...
+        local archive tables advice="If that is intended, name the databases in $ANNOTATION.databases."
+        if [[ ${DATABASES:-*} != *'*'* ]]; then return 0; fi
+        for archive; do
+          tables=$(pg_restore -l "$archive" | grep -acE '^[0-9]+; 1259 [0-9]+ TABLE ') || true
+          if [ "$tables" != 0 ]; then return 0; fi
+        done
+        record uncertain "The Backup has no table. Check the server and the Secret. $advice"
+      }
+    postgres-properties.sh: |
+      
+      read_properties() { # ARCHIVE
+        local archive=$1
+        pg_restore -l --create "$archive" | only_types 'DATABASE|(ACL|COMMENT|SECURITY LABEL) - DATABASE' |
+          definitions "$archive" --create | sed -nE "
+            /^(CREATE|ALTER|COMMENT|SECURITY|GRANT|REVOKE|(RE)?SET SESSION) /!d
+            s/ DATABASE $NAME/ DATABASE $DB/
+            s/ LOCALE_PROVIDER = libc//
+            p"
+      }
+
+      create_database() { # DATABASE to connect to, NAME
+        local database=$1 name=$2
+        as_psql_input | sql "$database" -v db="$name" -c "\\encoding $dump_encoding"
+      }
+
+      properties_sql() { # FILE with the present properties
+        local present=$1
+        cat <<'SQL'
+      COMMENT ON DATABASE :"db" IS NULL;
+      ALTER DATABASE :"db" CONNECTION LIMIT -1 IS_TEMPLATE false;
+      SELECT
+        format('REVOKE ALL ON DATABASE %I FROM %s CASCADE', datname, coalesce(nullif(grantee, 0)::regrole::text, 'PUBLIC')),
+        format('GRANT ALL ON DATABASE %1$I TO %2$s; GRANT CONNECT, TEMPORARY ON DATABASE %1$I TO PUBLIC',
+          datname, datdba::regrole)
+      FROM pg_database, aclexplode(datacl) WHERE datname = :'db' \gexec
+      SQL
+        sed -nE "/^ALTER .* $DB (SET|OWNER TO) /p" "$present" >"$tmp/settings"
+        {
+          definitions dump </dev/null
+          without_lines "$tmp/properties" <"$present" | sed -nE "s/^(ALTER .* $DB) SET ($NAME) TO .*/\1 RESET \2;/p"
+          sed 1d "$tmp/properties" | without_lines "$tmp/settings"
+        } | as_psql_input
+      }
+    postgres-record.sh: |
+      
+      warn_about_settings() {
+        local server client mode
+        server=$(dumped_version from dump)
+        client=$(dumped_version by dump)
+        if [ "$server" != "$client" ]; then
+          warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $(image_advice "$server")."
+        fi
+        mode=$(configured_mode)
+        if [[ ! $mode =~ ^(exact|merge)$ ]]; then warn "A restore will reject the mode \"$mode\". Use exact or merge."; fi
+      }
+
+      write_record() { # SIZE STANDBY EXCLUDED, each JSON
+        local size=$1 standby=$2 excluded=$3 mode
+        mode=$(configured_mode)
+        if ! { record_sql && obstacles_sql; } | sql "$PGDATABASE" -v size="$size" -v taken="$standby" \
+          -v excluded="$excluded" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings"; then
+          warn "Roles and privileges could not be checked: $(cause)"
+        fi
+        if [ -s roles ]; then return 0; fi
+        if [ "$excluded" != null ]; then exit 1; fi
+        rm -f roles
+      }
+
+      record_sql() {
+        cat <<'SQL'
+      SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby,
+        coalesce(nullif(:'user', ''), session_user) AS "user",
+        current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
+      FROM pg_database WHERE datname = current_database() \gset
+
+      WITH RECURSIVE users(id) AS (
+        SELECT oid FROM pg_roles WHERE rolname !~ '^pg_' AND (oid = 10 OR rolname IN (:'user', session_user)
+          OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
+          OR oid IN (SELECT refobjid FROM pg_shdepend
+            WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
+        UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
+      ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
+      SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
+        'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
+        'preload', coalesce(
+          (SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
+          (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
+            SELECT FROM pg_settings, split_part(name, '.', 1) prefix
+            WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
+        'public', to_regnamespace('public') IS NOT NULL,
+        'extensions', array(
+          SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner),
+            'schema', nspname)
+          FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
+        'roles', array(
+          SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
+            'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
+            'bypassrls', rolbypassrls, 'limit', rolconnlimit, 'until', rolvaliduntil,
+            'settings', array(SELECT s FROM unnest(rolconfig) s WHERE s ~ '^\w+='))
+          FROM pg_roles JOIN needed ON oid = id WHERE rolname !~ '^pg_'),
+        'members', array(
+          SELECT jsonb_build_object('role', pg_get_userbyid(roleid), 'member', pg_get_userbyid(member),
+            'admin', bool_or(admin_option), 'inherit', bool_or((to_jsonb(m)->>'inherit_option')::bool),
+            'set', bool_or((to_jsonb(m)->>'set_option')::bool))
+          FROM pg_auth_members m JOIN needed ON member = id GROUP BY roleid, member)) \g roles
+      SQL
+      }
+
+      obstacles_sql() {
+        cat <<'SQL'
+      WITH me AS (SELECT * FROM pg_roles WHERE rolname = :'user'),
+      objects(name, owner, schema) AS (
+        SELECT pg_describe_object(class, id, 0), owner, schema FROM (
+          SELECT tableoid, oid, relowner, relnamespace FROM pg_class
+            WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
+          UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
+          UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
+          UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
+          UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
+        ) o(class, id, owner, schema)
+        WHERE id >= 16384 AND NOT EXISTS (
+          SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
+      )
+      SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret.', :'user', name) FROM (
+        SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
+        UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
+          WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
+        UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
+          WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
+        LIMIT 1) p(name)
+      UNION ALL
+      SELECT format('note: A restore as role %I is in place, without a copy for undo. Take a backup first.', :'user')
+        FROM me WHERE NOT rolsuper AND NOT rolcreatedb
+      UNION ALL
+      SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.'
+        WHERE :'standby'
+      UNION ALL
+      SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
+        FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
+          AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks
+      UNION ALL
+      SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
+        FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
+      UNION ALL
+      SELECT format('warning: Subscription %I must be dropped before a restore, and is not restored.', subname)
+        FROM pg_subscription WHERE subdbid = :db
+      UNION ALL
+      SELECT format('warning: Extension %s needs its own restore procedure, which this strategy does not run.', extname)
+        FROM pg_extension WHERE extname IN ('timescaledb', 'citus');
+      SQL
+      }
+    postgres-render.sh: |
+      
+      DB=$'\001d'
+
+      as_psql_input() {
+        awk -v tag="\$q$RANDOM$RANDOM$RANDOM$RANDOM\$" "$UNMASK"'
+          /^--/ { next }
+          {
+            statement = $0
+            gsub("\001d", tag " || quote_ident(:\047db\047) || " tag, statement)
+            print (columns++ ? "," : "SELECT"), tag unmask(statement) tag
+          }
+          columns == 100 { print "\\gexec"; columns = 0 }
+          END { if (columns) print "\\gexec" }'
+      }
+
+      split_list() { # DIRECTORY
+        local directory=$1
+        : >"$directory/last.SQL"
+        awk -v to="$directory/" '
+          { entry[NR] = $0; kind[NR] = "SQL" }
+          $4 == "ACL" || $4 $5 == "DEFAULTACL" { kind[NR] = "ACL" }
+          $4 ~ /^(ROWS|BLOBS)$/ { kind[NR] = $4; last_data = NR }
+          END {
+            for (i = 1; i <= NR; i++) {
+              if (i > last_data || kind[i] == "ACL") {
+                print entry[i] >(to "last.SQL")
+                continue
+              }
+              if (kind[i] != current) {
+                close(file)
+                current = kind[i]
+                file = to (1000000 + i) "." current
+              }
+              print entry[i] >file
+            }
+          }'
+      }
+
+      render() { # [in-transaction]
+        local place=${1:-} parts part
+        parts=$(mktemp -d "$tmp/parts.XXXXXX") || return
+        split_list "$parts" || return
+        for part in "$parts"/*; do
+          case $part:$place in
+            *.SQL:*) definitions dump | as_psql_input ;;
+            *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
+            *) archive_sql dump ;;
+          esac <"$part" || return
+        done
+      }
+
+      render_drops() { # ARCHIVE LIST
+        local archive=$1 list=$2
+        awk '
+          NR == FNR { if ($4 $5 == "INDEXATTACH") attached[$6, $(NF - 1)]; next }
+          !($4 ~ /^(INDEX|CONSTRAINT)$/ && ($5, $(NF - 1)) in attached)' "$list" "$list" >"$tmp/drops"
+        definitions "$archive" --clean --if-exists <"$tmp/drops" | sed -E '/^-- (Data for )?Name: /,$d' | as_psql_input
+      }
+    postgres-replicas.sh: |
+      
+      end_replica_sessions() { # UNDO
+        local undo=$1 replicas
+        replicas=$(list_replicas | enumerate)
+        if [ -z "$replicas" ]; then
+          if [ "$(sql "$admin_db" <<<'SHOW archive_mode')" != off ]; then
+            warn "If a replica replays the archive, restart its clients: they still read $undo."
+          fi
+        elif ! has_room_for_copy "$undo" || ! copy_to_scratch "$undo" || ! replace_with_scratch "$undo"; then
+          warn 'Open sessions on replicas still read the previous data.' \
+            "Restart their clients, or end them with DROP DATABASE $undo. The replicas: $replicas."
+          abandon_scratch
+        fi
+      }
+
+      list_replicas() {
+        sql "$admin_db" <<'SQL'
+      SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
+      FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
+      WHERE datid IS NULL AND r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_)'
+      UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots
+      WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL
+      SQL
+      }
+
+
+      has_room_for_copy() { # NAME
+        local name=$1 size answer
+        size=$(sql "$admin_db" -v db="$name" <<<"
+          SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
+          FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") || return
+        answer=$(measure_room "$size" false) || return
+        [[ $answer = 't|'* ]]
+      }
+
+      copy_to_scratch() { # NAME
+        local name=$1 version template="TEMPLATE = $1"
+        run_pg_dump "$(sibling "$name")" -Fc -s -N '*' -E "$dump_encoding" -f "$tmp/undo" || return
+        read_properties "$tmp/undo" >"$tmp/undo.properties" || return
+        version=$(dumped_version from "$tmp/undo") || return
+        if ((version >= 15)); then template+=' STRATEGY = FILE_COPY'; fi
+        name_scratch
+        announce_interruption
+        sed "s/ TEMPLATE = template0/ $template/;q" "$tmp/undo.properties" | create_database "$admin_db" "$scratch" || return
+        { definitions "$tmp/undo" </dev/null && sed 1d "$tmp/undo.properties"; } |
+          as_psql_input | load "$(sibling "$scratch")"
+      }
+
+      replace_with_scratch() { # NAME
+        local name=$1 original=minutehand_new_${target_key}_0
+        sql "$admin_db" <<<"BEGIN;
+          ALTER DATABASE $name RENAME TO $original;
+          ALTER DATABASE $scratch RENAME TO $name;
+          COMMIT" || return
+        set_scratch "$original"
+        drop_database "$scratch" || return
+        set_scratch ''
+      }
+    postgres-restore-parts.sh: |
+      . "${0%/*}/postgres-cause.sh"
+      . "${0%/*}/postgres-session.sh"
+      . "${0%/*}/postgres-archive.sh"
+      . "${0%/*}/postgres-render.sh"
+      . "${0%/*}/postgres-properties.sh"
+      . "${0%/*}/postgres-foundation.sh"
+      . "${0%/*}/postgres-source.sh"
+      . "${0%/*}/postgres-target.sh"
+      . "${0%/*}/postgres-checks.sh"
+      . "${0%/*}/postgres-kept.sh"
+      . "${0%/*}/postgres-roles.sh"
+      . "${0%/*}/postgres-foreign.sh"
+      . "${0%/*}/postgres-method.sh"
+      . "${0%/*}/postgres-scratch.sh"
+      . "${0%/*}/postgres-swap.sh"
+      . "${0%/*}/postgres-in-place.sh"
+    postgres-restore.sh: |
+      #!/usr/bin/env bash
+      set -euo pipefail
+      . "${0%/*}/capacity.sh"
+      . "${0%/*}/postgres-step.sh"
+      . "${0%/*}/postgres-restore-parts.sh"
+      . "${0%/*}/postgres-space.sh"
+      . "${0%/*}/postgres-room.sh"
+      . "${0%/*}/postgres-replicas.sh"
+      . "${0%/*}/postgres-clean-up.sh"
+
+      start_step restore
+      prepare_clean_up
+      trap end_restore EXIT
+
+      read_dump
+      share_server
+      open_target "$(configured_mode)"
+      check_restore
+      drop_abandoned_scratches
+      check_and_watch_space
+
+      create_roles
+
+      find_foreign_entries
+      choose_method
+      if [ "$method" = swap ]; then
+        name_scratch
+        announce_interruption
+        try_scratch
+      fi
+
+      if [ "$method" = swap ]; then
+        fill_scratch
+        stop_watching
+        analyze "$(sibling "$scratch")"
+
+        undo=$(name_undo_copy)
+        swap_databases "$undo"
+
+        copies=$(prune_undo_copies "$undo")
+        set_outcome "$RESTORED"
+        for copy in $copies; do end_replica_sessions "$copy"; done
+      else
+        plan_in_place
+        load_in_place
+        stop_watching
+        confirm_in_place
+      fi
+
+      warn_about_lost_readers
+      set_outcome "$RESTORED"
+      succeed
+    postgres-roles.sh: |
+      
+      create_roles() {
+        local created memberships
+        list_owners >"$tmp/owners"
+        list_grantees >"$tmp/grantees"
+        create_missing_roles >"$tmp/created"
+        if [ -s "$tmp/failure" ]; then exit 1; fi
+        created=$(<"$tmp/created")
+        memberships=$(<"$tmp/memberships")
+        if [ -n "$memberships" ]; then
+          warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $memberships."
+        fi
+        if [ -n "$created" ]; then
+          echo "Created the roles $created."
+          warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $created."
+        fi
+      }
+
+      list_owners() {
+        definitions dump <"$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
+          sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask
+        if [ "$mode" = exact ]; then
+          sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask
+        fi
+      }
+
+      list_grantees() {
+        only_types 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" | definitions dump >"$tmp/grants"
+        if [ "$mode" = exact ]; then cat "$tmp/properties" >>"$tmp/grants"; fi
+        sed -nE "
+          s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
+          s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
+          /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
+          { grep -oE "$NAME" || true; } | unmask
+      }
+
+      create_missing_roles() {
+        sql "$home_db" -v mode="$mode" -v encoding="$dump_encoding" -v tmp="$tmp" <<'SQL'
+      \set owners `sort -u :'tmp'/owners`
+      \set grantees `sort -u :'tmp'/grantees`
+      \set record `cat :'tmp'/record`
+      SELECT rolsuper AS super FROM pg_roles WHERE rolname = current_user \gset
+      BEGIN;
+      \encoding :encoding
+      SELECT set_config('minutehand.owners', :'owners', true), set_config('minutehand.grantees', :'grantees', true)
+      \g /dev/null
+      \encoding UTF8
+
+      WITH named AS (
+        SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners') AS owns
+        FROM unnest(ARRAY['owners', 'grantees']) kind,
+          unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n
+        WHERE kind = 'grantees' OR :'super' OR :'mode' = 'exact' GROUP BY 1),
+      recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r),
+      me AS (SELECT rolsuper OR rolcreaterole AS can FROM pg_roles WHERE rolname = current_user)
+      SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns)), '{}') AS missing,
+        coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names,
+        bool_or(NOT can) IS TRUE AS stuck
+      FROM named FULL JOIN recorded USING (name), me
+      WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND (owns IS NOT NULL OR :'super'
+        OR (can AND :'mode' = 'exact' AND r @> '{"superuser":false,"replication":false,"bypassrls":false}')) \gset
+      \if :stuck
+        SELECT format('The server lacks the roles %s. Create them, or restore as a role with CREATEROLE.', :'names')
+        \g :tmp/failure
+        \quit
+      \endif
+
+      SELECT concat_ws(' ', format('CREATE ROLE %I', name),
+        'CONNECTION LIMIT ' || (r->>'limit')::int,
+        'VALID UNTIL ' || quote_literal(r->>'until'),
+        (SELECT string_agg(CASE r->>a WHEN 'true' THEN a WHEN 'false' THEN 'no' || a END, ' ')
+          FROM unnest('{superuser,inherit,createrole,createdb,login,replication,bypassrls}'::text[]) a))
+      FROM jsonb_each(:'missing') m(name, r) \gexec
+
+      -- The memberships that involve a new role.
+      SELECT format('GRANT %I TO %I', role, member) || CASE
+        WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL THEN
+          format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
+        WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
+      FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
+      WHERE :'missing'::jsonb ?| ARRAY[role, member] AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles)
+      \gexec
+
+      -- Only a member of a role can give objects to it.
+      SELECT format('GRANT %I TO CURRENT_USER', name)
+        || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
+      FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
+
+      SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1], CASE
+        WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (
+          SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
+          FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item)
+        ELSE quote_literal(s[2]) END)
+      FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s
+      \gexec
+
+      SELECT string_agg(format('%I in %I', member, role), ', ')
+      FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
+      WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
+      \echo -n :names
+      COMMIT;
+      SQL
+      }
+    postgres-room.sh: |
+      
+      check_and_watch_space() {
+        local size answer fits pause shortage needs
+        read_capacity
+        {
+          needed_space_sql
+          volumes_sql
+          shortage_sql
+        } >"$tmp/room.sql"
+        size=$(read_record "$home_db" size)
+        if [ -z "$size" ]; then size=$(guess_size); fi
+        if ! answer=$(measure_room "$size" true); then
+          warn "The free space was not checked: $(cause)"
+          forget_errors
+          return
+        fi
+        IFS='|' read -r fits pause shortage needs <<<"$answer"
+        needed_space=${needs%% (*}
+        if [ "$fits" = f ]; then fail "The restore needs $needs. $shortage"; fi
+        echo "The restore needs $needs."
+        if [ "$fits" = t ]; then
+          watch_space "$size" "$pause" >/dev/null 2>&1 3>&- &
+          watcher=$!
+        else
+          echo "$UNKNOWN_CAPACITY"
+        fi
+        forget_errors
+      }
+
+      measure_room() { # SIZE LOGGED, as in postgres-space.sh
+        local size=$1 logged=$2
+        sql "${admin_db:-$home_db}" -v size="$size" -v logged="$logged" -v reuse=true -v stated="${stated_capacity:-NULL}" \
+          -v declared="${declared_capacity:-NULL}" -v declared_log="${declared_log_capacity:-NULL}" <"$tmp/room.sql"
+      }
+
+      volumes_sql() {
+        cat <<'SQL'
+      BEGIN;
+      SET LOCAL minutehand.volumes = '[]';
+      SELECT set_config('minutehand.paths', string_agg(' pg_tblspc/' || oid, ''), true)
+      FROM pg_tablespace WHERE oid >= 16384 \g /dev/null
+      DO $do$ BEGIN
+        CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
+        EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')',
+          'for p in base pg_wal' || current_setting('minutehand.paths')
+          || '; do echo $p $(stat -c %d $p/) $(stat -fc "%a %S" $p/); done');
+        PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
+      EXCEPTION WHEN OTHERS THEN NULL; END $do$;
+      SQL
+      }
+
+      shortage_sql() {
+        cat <<'SQL'
+      WITH wanted(path, bytes) AS (
+        SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
+        FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
+        UNION ALL VALUES ('base', :sort), ('pg_wal', :log)),
+      measured AS (
+        SELECT * FROM jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb)
+          v(path text, device text, blocks numeric, block numeric)),
+      used(base, total) AS MATERIALIZED (
+        SELECT base, :wal + greatest(base, (SELECT sum(pg_database_size(oid)) FROM pg_database
+          WHERE has_database_privilege(oid, 'CONNECT') AND current_setting('minutehand.paths') <> ''))
+        FROM pg_database, coalesce(
+          CASE dattablespace WHEN 1663 THEN pg_tablespace_size(dattablespace) END,
+          (SELECT sum(pg_database_size(oid)) FROM pg_database
+            WHERE has_database_privilege(oid, 'CONNECT') AND dattablespace = 1663)) base
+        WHERE datname = current_database()),
+      places(rank, place, need, free) AS (
+        SELECT 1, 'of the stated capacity', :need, :stated - total FROM used
+        UNION ALL
+        SELECT 2, 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '),
+          sum(bytes), min(blocks * block)
+        FROM wanted JOIN measured USING (path) GROUP BY device
+        UNION ALL
+        SELECT 3, format('on the application''s %s of %s', name, pg_size_pretty(size)), sum(bytes), size * 0.93 - sum(taken)
+        FROM used, LATERAL (VALUES
+          ('base', base, 'volume', :declared::numeric),
+          ('pg_wal', :wal, CASE WHEN :declared_log IS NULL THEN 'volume' ELSE 'WAL volume' END,
+            coalesce(:declared_log, :declared::numeric))) d(path, taken, name, size)
+        JOIN (SELECT path, sum(bytes) AS bytes FROM wanted GROUP BY path) w USING (path) GROUP BY name, size)
+      SELECT need <= free,
+        round(least(5, greatest(0.2, (free - need) / 2e9)), 1),
+        format('Only %s are free %s, so %s are missing. Free some space%s, or enlarge the volume. '
+          'If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
+          pg_size_pretty(greatest(0, floor(free))), place, pg_size_pretty(ceil(need - free)),
+          (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database
+            WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'),
+          ceil((total + :need) / 1048576)),
+        :'needs'
+      FROM used LEFT JOIN places ON free IS NOT NULL ORDER BY rank, free - need LIMIT 1;
+      ROLLBACK;
+      SQL
+      }
+
+      guess_size() {
+        local rows bytes packed most tables indexes
+        only_types 'ROWS|BLOBS' <"$tmp/all" | archive_sql dump | wc -lc >"$tmp/counts"
+        read -r rows bytes <"$tmp/counts"
+        packed=$(wc -c <dump)
+        most=$((rows * 2000 + 3 * packed))
+        if ((bytes > most)); then bytes=$most; fi
+        tables=$(only_types ROWS <"$tmp/all" | wc -l)
+        indexes=$(only_types 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
+        bytes=$((8000000 + bytes + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
+        echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
+      }
+
+      watch_space() { # SIZE PAUSE
+        local size=$1 pause=$2 reserve answer fits shortage
+        reserve=$(sql "$home_db" -v size="$size" <<<"
+          SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8)))
+          FROM jsonb_each_text(:'size'::jsonb->'tablespaces')")
+        while sleep "$pause"; do
+          answer=$(measure_room "$reserve" true) || continue
+          IFS='|' read -r fits pause shortage _ <<<"$answer"
+          if [ "$fits" != f ]; then continue; fi
+          echo 'The restore was stopped, because the server was about to run out of space.' \
+            "${shortage%%, so *}. Free some space, or enlarge the volume." >"$tmp/stopped"
+          sql "$home_db" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+            WHERE application_name = 'minutehand load $target_key'" || true
+        done
+      }
+
+      stop_watching() {
+        if [ -n "$watcher" ]; then kill "$watcher" || true; fi
+        watcher=''
+      }
+    postgres-scratch.sh: |
+      
+      set_scratch() { scratch=$1; } # NAME, or empty if nothing is to be dropped
+      name_scratch() { set_scratch "minutehand_new_${target_key}_$(date +%s)$RANDOM"; }
+
+      list_databases() { # PATTERN
+        local pattern=$1
+        sql "$admin_db" <<<"SELECT datname FROM pg_database WHERE datname ~ '$pattern' ORDER BY 1"
+      }
+
+      drop_database() { # NAME
+        local name=$1
+        sql "$admin_db" -v db="$name" <<'SQL'
+      SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false)
+      FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
+      SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname)
+      FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
+      DROP DATABASE IF EXISTS :"db" WITH (FORCE);
+      SQL
+      }
+
+      abandon_scratch() {
+        if [ -n "$scratch" ]; then drop_database "$scratch" || true; fi
+        set_scratch ''
+      }
+
+      drop_abandoned_scratches() {
+        local names name
+        if [ -z "$admin_db" ]; then return 0; fi
+        names=$(list_databases "^minutehand_new_${target_key}_[0-9]+$") || true
+        for name in $names; do drop_database "$name" || true; done
+        forget_errors
+      }
+
+      create_scratch() {
+        sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | create_database "$admin_db" "$scratch" || return
+        {
+          foundation_sql "$tmp/all" || exit
+          echo 'BEGIN;'
+          properties_sql /dev/null || exit
+          echo 'ROLLBACK;'
+        } | load "$(sibling "$scratch")"
+      }
+
+      fill_scratch() {
+        local database
+        database=$(sibling "$scratch")
+        without_types "$FOUNDATION" <"$tmp/all" >"$tmp/remaining"
+        if can_load_directly "$database"; then load_tables_directly "$database"; fi
+        {
+          echo 'SET synchronous_commit = off;'
+          render <"$tmp/remaining"
+          properties_sql /dev/null
+        } | load "$database"
+      }
+
+      can_load_directly() { # DATABASE
+        local database=$1 client server
+        if [ -e "$tmp/balanced" ]; then return 1; fi
+        client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+        server=$(sql "$database" <<<'SHOW server_version_num') || return
+        [ "$client" -le $((server / 10000)) ]
+      }
+
+      load_tables_directly() { # DATABASE
+        local database=$1 jobs
+        only_types ROWS <"$tmp/remaining" >"$tmp/rows"
+        awk '
+          NR == FNR { if ($4 == "ROWS") last_rows = FNR; next }
+          FNR < last_rows' "$tmp/remaining" "$tmp/remaining" | without_types 'ROWS|ACL|DEFAULT ACL' >"$tmp/before-rows"
+        {
+          echo 'SET synchronous_commit = off;'
+          render <"$tmp/before-rows"
+        } | load "$database"
+        jobs=$(count_jobs)
+        if [ -s "$tmp/rows" ]; then
+          PGAPPNAME="minutehand load $target_key" \
+            PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
+            pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$database" dump
+        fi
+        without_types "$FOUNDATION|ROWS" <"$tmp/all" | without_lines "$tmp/before-rows" >"$tmp/remaining"
+      }
+
+      count_jobs() {
+        local bytes
+        bytes=$(wc -c <dump)
+        sql "$home_db" -v most="${RESTORE_JOBS:-4}" -v bytes="$bytes" <<'SQL'
+      SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
+        current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
+        nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
+      FROM pg_roles WHERE rolname = session_user
+      SQL
+      }
+    postgres-selection.sh: |
+      
+      GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
+
+      find_databases() { # DATABASE to connect to
+        local database=$1
+        sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
+          >"$tmp/found" <<'SQL'
+      SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
+        regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
+
+      SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name
+      WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+
+      SELECT CASE
+        WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
+        WHEN datname = ANY(:'wanted'::text[]) THEN 'named '
+        WHEN '*' <> ALL(:'wanted'::text[]) THEN 'excluded '
+        WHEN datname = current_database() THEN 'connected '
+        WHEN has_database_privilege(oid, 'CONNECT') THEN 'allowed '
+        ELSE 'denied ' END || datname
+      FROM pg_database
+      WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
+        AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|'
+          'rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+      ORDER BY datname;
+      SQL
+      }
+
+      is_in_use() { # NAME
+        local name=$1 tables
+        if [ "$name" != postgres ]; then return 0; fi
+        if ! tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3); then
+          record uncertain "The database postgres may have tables, but $GRANT_OR_EXCLUDE"
+        fi
+        [ "${tables:-0}" != 0 ]
+      }
+
+      record_excluded() { # NAME
+        local name=$1
+        if [ "$name" != postgres ]; then record excluded "database $name"; fi
+      }
+
+      record_other_databases() {
+        local entry name text others=()
+        find_databases "$PGDATABASE"
+        while IFS= read -rd '' -u4 entry; do
+          name=${entry#* }
+          if [[ $entry = connected* ]]; then continue; fi
+          if has_own_secret || [[ $SECRET = *-backup ]]; then
+            record_excluded "$name"
+          elif is_in_use "$name"; then
+            others+=("$name")
+          fi
+        done 4<"$tmp/found"
+        if [ ${#others[@]} = 0 ]; then return 0; fi
+        text=$(printf '%s\n' "${others[@]}" | enumerate)
+        text="Secret $SECRET names only $PGDATABASE, so these databases were left out: $text. Set $ANNOTATION.databases to"
+        text+=" \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
+        record missing "$text"
+      }
+
+      select_databases() {
+        local missing entry name
+        if [ -z "${PGDATABASE:-}" ] || ! find_databases "$PGDATABASE"; then
+          find_databases postgres || find_databases template1 || exit 1
+        fi
+        forget_errors
+        missing=$(tr -d '\0' <"$tmp/missing")
+        if [ -n "$missing" ]; then fail "The server has no database $missing. Correct $ANNOTATION.databases."; fi
+        while IFS= read -rd '' -u4 entry; do
+          name=${entry#* }
+          if [[ $entry = excluded* ]]; then
+            record_excluded "$name"
+          elif [[ $entry != named* ]] && ! is_in_use "$name"; then
+            continue
+          elif [[ $entry = denied* ]]; then
+            record missing "The database $name was left out, because $GRANT_OR_EXCLUDE"
+          else
+            printf '%s\0' "$name"
+          fi
+        done 4<"$tmp/found"
+      }
+    postgres-session.sh: |
+      . "${0%/*}/one-server.sh"
+
+      LOCK_TIMEOUT=${LOCK_TIMEOUT_SECONDS:-60}s
+      IDENTITY="to_char(pg_postmaster_start_time() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS')"
+
+      share_server() { export SERVER_FILE=${SERVER_FILE:-$tmp/server}; }
+      is_standby() { [[ $(<"$SERVER_FILE") = *'|t' ]]; }
+
+      run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; } # DATABASE [OPTION...]
+
+      choose_server() { # DATABASE
+        local database=$1 answer
+        for _ in {1..30}; do
+          answer=$(run_psql "$database" -c "SET search_path = pg_catalog; SELECT $IDENTITY, pg_is_in_recovery()") || return
+          if [[ $answer != *'|t' ]]; then break; fi
+        done
+        echo "$answer" >"$SERVER_FILE"
+      }
+
+      psql_missed() { # STATUS ERRORS
+        local status=$1 errors=$2
+        case $status:$errors in
+          1:*minutehand_other_server*) touch "$tmp/balanced" ;;
+          '2:psql: error: '*'database "minutehand_new_'*'does not exist'*) touch "$tmp/balanced" ;;
+          *) return 1 ;;
+        esac
+      }
+
+      sql() { # DATABASE [OPTION...]
+        local database=$1 identity
+        if [ ! -s "$SERVER_FILE" ]; then choose_server "$database" || return; fi
+        IFS='|' read -r identity _ <"$SERVER_FILE"
+        until_reached psql_missed run_psql "$@" -c "
+          SET statement_timeout = 0; SET lock_timeout = '$LOCK_TIMEOUT'; SET search_path = pg_catalog;
+          SELECT 1 WHERE (CASE $IDENTITY WHEN '$identity' THEN 'false' ELSE 'minutehand_other_server' END)::boolean;
+          SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
+          SET standard_conforming_strings = on; SET client_min_messages = warning;
+          SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+      }
+
+      pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
+
+      dump_snapshot() ( # DATABASE OPTION...
+        local database=$1 snapshot
+        rm -f "$tmp/snapshot"
+        mkfifo "$tmp/snapshot"
+        exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
+          sql "$database" >"$tmp/snapshot")
+        read -r snapshot <"$tmp/snapshot" || exit
+        until_reached pg_dump_missed pg_dump -w --snapshot="$snapshot" -d "$@"
+      )
+
+      run_pg_dump() { # DATABASE OPTION...
+        local database=$1 status=0
+        dump_snapshot "$@" 2>"$tmp/dump-errors" || status=$?
+        if [ $status = "$NOT_REACHED" ] || grep -q 'too many connections' "$tmp/dump-errors"; then
+          sql "$database" </dev/null || return
+          if [ ! -e "$tmp/balanced" ]; then
+            touch "$tmp/unconfirmed"
+            pg_dump -w -d "$@"
+            return
+          fi
+        fi
+        cat "$tmp/dump-errors" >&2
+        return $status
+      }
+    postgres-size.sh: |
+      
+      measure_database() {
         sql "$PGDATABASE" <<'SQL'
-      DO $do$ DECLARE t record; share float8; live float8; widths float8[]; raw float8; bytes float8; part record; sort float8 = 0; sizes jsonb = '{}'; BEGIN
-        FOR t IN SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
-            relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE') AND pg_total_relation_size(oid) > 1e6 AS sampled,
+      DO $do$
+      DECLARE
+        t record; part record;
+        share float8; live float8; widths float8[]; raw float8; bytes float8;
+        sort float8 = 0; sizes jsonb = '{}';
+      BEGIN
+        FOR t IN
+          SELECT oid, reltablespace, pg_table_size(oid) AS stored, pg_relation_size(oid) AS heap,
+            relispopulated AND has_table_privilege(oid, 'SELECT') AND has_schema_privilege(relnamespace, 'USAGE')
+              AND pg_total_relation_size(oid) > 1e6 AS sampled,
             coalesce(substring(reloptions::text, 'fillfactor=([0-9]+)')::int, 100) / 100.0 AS fill
-          FROM pg_class WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
+          FROM pg_class
+          WHERE relkind IN ('r', 'm') AND relpersistence <> 't' AND NOT relisshared
+            AND (relpersistence = 'p' OR NOT pg_is_in_recovery())
         LOOP
-          live = NULL; bytes = t.stored;
+          live = NULL;
+          bytes = t.stored;
           IF t.sampled THEN
             share = least(1, 16e6 / (t.heap + 1));
             EXECUTE format('SELECT count(*) / $1, ARRAY[%s]::float8[] FROM ONLY %s TABLESAMPLE SYSTEM ($1 * 100)', (
-              SELECT string_agg(CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END, ', ' ORDER BY attnum)
-              FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0), t.oid::regclass) INTO live, widths USING share;
+              SELECT string_agg(
+                CASE WHEN attisdropped THEN '0' ELSE format('avg(coalesce(pg_column_size(%I), 0))', attname) END,
+                ', ' ORDER BY attnum)
+              FROM pg_attribute WHERE attrelid = t.oid AND attnum > 0
+            ), t.oid::regclass) INTO live, widths USING share;
             raw = live * (28 + (SELECT coalesce(sum(w), 0) FROM unnest(widths) w)) / t.fill;
             bytes = greatest(raw, least(t.stored, raw * 1.2));
           END IF;
-          FOR part IN SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted UNION ALL
-            SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
-            FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam, pg_relation_size(indexrelid) stored,
-              LATERAL (SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8)) FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
+          -- The table, and then each of its indexes.
+          FOR part IN
+            SELECT t.reltablespace AS place, bytes AS size, 0 AS sorted
+            UNION ALL SELECT reltablespace, size, CASE WHEN indpred IS NULL THEN entries ELSE least(entries, size) END
+            FROM pg_index JOIN pg_class c ON c.oid = indexrelid JOIN pg_am a ON a.oid = relam,
+              pg_relation_size(indexrelid) stored,
+              LATERAL (
+                SELECT live * (12 + 8 * ceil(sum(coalesce(widths[k], 32)) / 8))
+                FROM unnest(indkey::int2[]) k HAVING amname = 'btree'
                 UNION ALL SELECT NULL WHERE amname <> 'btree') e(entries),
               LATERAL (SELECT least(stored, coalesce(entries * 1.15, stored * 2 * bytes / (t.stored + 1)))) s(size)
             WHERE indrelid = t.oid
           LOOP
-            SELECT jsonb_set(sizes, ARRAY[spcname::text], to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
-            FROM pg_tablespace s, pg_database WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
+            SELECT jsonb_set(sizes, ARRAY[spcname::text],
+              to_jsonb(coalesce((sizes->>spcname)::bigint, 0) + coalesce(part.size, 0)::bigint)) INTO sizes
+            FROM pg_tablespace s, pg_database
+            WHERE datname = current_database() AND s.oid = coalesce(nullif(part.place, 0), dattablespace);
             IF part.sorted > 1e6 THEN sort = greatest(sort, part.sorted); END IF;
           END LOOP;
         END LOOP;
@@ -1311,417 +2629,263 @@ spec:
       SQL
       }
 
-      database=$(sql "$PGDATABASE" <<<'SELECT current_database()')
-      record databases "$database"
-      standby=null
-      if is_standby; then inspect_standby; fi
-
-      prepare_exclusions
-      run_pg_dump "$PGDATABASE" --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" \
-        "${exclusions[@]}"
-      $is_confirmed || record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
-      report_exclusions
-
-      server=$(dumped from) client=$(dumped by)
-      [ "$server" = "$client" ] ||
-        warn "The server is PostgreSQL $server and pg_dump is $client, so a restore may fail. $(use_image "$server")."
-      [[ $mode =~ ^(exact|merge)$ ]] || warn "A restore will reject the mode \"$mode\". Use exact or merge."
-
-      if [ "$standby" != null ]; then
-        tables=$(unlogged "$tmp/chosen")
-        [ -z "$tables" ] ||
-          record missing "A standby has no rows of unlogged tables, so a restore of $database empties: $tables. Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows."
-      fi
-
-      size=$(measure) || size=null
-      if [ "$size" != null ]; then
+      report_size() { # SIZE
+        local size=$1
         grep -oE ': [0-9]+' <<<"$size" | awk '{ sum += $2 } END { printf "%.0f\n", sum }' >data-bytes
-        { needs && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
+        { needed_space_sql && echo "SELECT 'note: A restore needs ' || :'needs' || ' on the server.'"; } |
           sql "$PGDATABASE" -v size="$size" -v logged=true -v reuse=false >>"$tmp/warnings" || true
-      fi
-      forget_errors
-
-      sql "$PGDATABASE" -v size="$size" -v taken="$standby" -v excluded="$excluded" -v mode="$mode" -v user="${RESTORE_USER:-}" >>"$tmp/warnings" <<'SQL' ||
-      SELECT oid AS db, :'user' = '' AND pg_is_in_recovery() AS standby, coalesce(nullif(:'user', ''), session_user) AS "user",
-        current_setting('max_locks_per_transaction')::int * current_setting('max_connections')::int AS locks
-      FROM pg_database WHERE datname = current_database() \gset
-
-      -- The roles that the database refers to, their members, and the groups of both.
-      WITH RECURSIVE users(id) AS (
-        SELECT oid FROM pg_roles WHERE rolname !~ '^pg_' AND (oid = 10 OR rolname IN (:'user', session_user)
-          OR oid IN (SELECT setrole FROM pg_db_role_setting WHERE setdatabase = :db)
-          OR oid IN (SELECT refobjid FROM pg_shdepend WHERE dbid = :db OR (classid = 'pg_database'::regclass AND objid = :db)))
-        UNION SELECT member FROM pg_auth_members JOIN users ON roleid = id
-      ), needed(id) AS (TABLE users UNION SELECT roleid FROM pg_auth_members JOIN needed ON member = id)
-      SELECT jsonb_build_object('formatVersion', 1, 'mode', :'mode', 'user', :'user', 'locks', :locks,
-        'size', :'size'::jsonb, 'standby', :'taken'::jsonb, 'excluded', :'excluded'::jsonb,
-        -- A role that cannot read the setting still sees the settings that the libraries have added.
-        'preload', coalesce((SELECT setting FROM pg_settings WHERE name = 'shared_preload_libraries'),
-          (SELECT string_agg(extname, ',') FROM pg_extension WHERE EXISTS (
-            SELECT FROM pg_settings, split_part(name, '.', 1) prefix WHERE context IN ('postmaster', 'sighup') AND extname IN (prefix, 'pg_' || prefix)))),
-        'public', to_regnamespace('public') IS NOT NULL,
-        'extensions', array(SELECT jsonb_build_object('name', extname, 'version', extversion, 'owner', pg_get_userbyid(extowner), 'schema', nspname)
-          FROM pg_extension e JOIN pg_namespace n ON n.oid = extnamespace ORDER BY e.oid),
-        'roles', array(SELECT jsonb_build_object('name', rolname, 'superuser', rolsuper, 'inherit', rolinherit,
-            'createrole', rolcreaterole, 'createdb', rolcreatedb, 'login', rolcanlogin, 'replication', rolreplication,
-            'bypassrls', rolbypassrls, 'limit', rolconnlimit, 'until', rolvaliduntil,
-            -- Custom settings, which have a dot in their name, can hold secrets.
-            'settings', array(SELECT s FROM unnest(rolconfig) s WHERE s ~ '^\w+='))
-          FROM pg_roles JOIN needed ON oid = id WHERE rolname !~ '^pg_'),
-        'members', array(SELECT jsonb_build_object('role', pg_get_userbyid(roleid), 'member', pg_get_userbyid(member),
-            'admin', bool_or(admin_option), 'inherit', bool_or((to_jsonb(m)->>'inherit_option')::bool),
-            'set', bool_or((to_jsonb(m)->>'set_option')::bool))
-          FROM pg_auth_members m JOIN needed ON member = id GROUP BY roleid, member)) \g roles
-
-      WITH me AS (SELECT * FROM pg_roles WHERE rolname = :'user'),
-      objects(name, owner, schema) AS (
-        SELECT pg_describe_object(class, id, 0), owner, schema FROM (
-          SELECT tableoid, oid, relowner, relnamespace FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
-          UNION ALL SELECT tableoid, oid, proowner, pronamespace FROM pg_proc
-          UNION ALL SELECT tableoid, oid, pubowner, NULL FROM pg_publication
-          UNION ALL SELECT tableoid, oid, evtowner, NULL FROM pg_event_trigger
-          UNION ALL SELECT 'pg_largeobject'::regclass, oid, lomowner, NULL FROM pg_largeobject_metadata
-        ) o(class, id, owner, schema)
-        WHERE id >= 16384 AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = class AND objid = id AND objsubid = 0 AND deptype IN ('e', 'i'))
-      )
-      SELECT format('warning: Role %I cannot restore %s. Put a role that can into the restore Secret.', :'user', name) FROM (
-        SELECT 'anything, because it does not exist' WHERE NOT EXISTS (TABLE me)
-        UNION ALL SELECT format('%s with its owner %s', name, owner::regrole) FROM me, objects
-          WHERE NOT rolsuper AND NOT (pg_has_role(oid, owner, 'USAGE') AND has_schema_privilege(owner, schema, 'CREATE'))
-        UNION ALL SELECT format('schema %I without CREATE on the database', nspname) FROM me, pg_namespace
-          WHERE nspowner = me.oid AND nspname !~ '^(public$|pg_)' AND NOT has_database_privilege(me.oid, :db, 'CREATE')
-        LIMIT 1) p(name)
-      UNION ALL SELECT format('note: A restore as role %I is in place, without a copy for undo. Take a backup first.', :'user')
-        FROM me WHERE NOT rolsuper AND NOT rolcreatedb
-      UNION ALL SELECT 'warning: The server is a standby. Put the primary''s PGHOST and a PGUSER into the restore Secret.' WHERE :'standby'
-      UNION ALL SELECT 'warning: A restore in one transaction may run out of locks. Raise max_locks_per_transaction.'
-        FROM me WHERE NOT (rolsuper AND :'mode' = 'exact')
-          AND (SELECT count(*) * 3 FROM pg_class WHERE oid >= 16384) + (SELECT count(*) FROM pg_largeobject_metadata) > :locks
-      UNION ALL SELECT format('warning: Replication slot %I must be dropped before a restore into this database.', slot_name)
-        FROM pg_replication_slots WHERE datoid = :db AND :'mode' = 'exact'
-      UNION ALL SELECT format('warning: Subscription %I must be dropped before a restore, and is not restored.', subname)
-        FROM pg_subscription WHERE subdbid = :db
-      UNION ALL SELECT format('warning: Extension %s needs its own restore procedure, which this strategy does not run.', extname)
-        FROM pg_extension WHERE extname IN ('timescaledb', 'citus');
-      SQL
-        warn "Roles and privileges could not be checked: $(cause)"
-      [[ -s roles || $excluded = null ]] || exit 1
-      [ -s roles ] || rm -f roles
-      succeed
-    postgres-exclusions.sh: |
+      }
+    postgres-source.sh: |
       
-      prepare_exclusions() {
-        local pattern suffix=''
-        exclusions=() rowless=()
-        [[ $(pg_dump --help) != *-and-children* ]] || suffix=-and-children
-        while read -r pattern; do
-          [ -z "$pattern" ] || exclusions+=("--exclude-table$suffix=$pattern")
-        done < <(tr , '\n' <<<"${EXCLUDE_TABLES:-}")
-        while read -r pattern; do
-          [ -z "$pattern" ] || exclusions+=("--exclude-table-data$suffix=$pattern") rowless+=("--table$suffix=$pattern")
-        done < <(tr , '\n' <<<"${EXCLUDE_ROWS:-}")
-        [ ${#exclusions[@]} = 0 ] || sql "$PGDATABASE" >"$tmp/tables" <<'SQL'
-      SELECT oid FROM pg_class c WHERE oid >= 16384 AND relkind IN ('r', 'p') AND relpersistence <> 't'
-        AND NOT EXISTS (SELECT FROM pg_depend WHERE (classid, objid, deptype) = (c.tableoid, c.oid, 'e'))
-      SQL
+      read_dump() {
+        list_entries dump >"$tmp/all"
+        read_properties dump >"$tmp/properties"
+        dump_encoding=$(archive_sql dump </dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
+        dump_client=$(dumped_version by dump)
+        if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
       }
 
-      report_exclusions() {
-        local item
-        excluded=null
-        if [[ $standby != null && ${#rowless[@]} != 0 ]] && run_pg_dump "$PGDATABASE" -Fc -s -f "$tmp/rowless" "${rowless[@]}"; then
-          list "$tmp/rowless" | awk '$4 == "TABLE" { print $3 }'
-        fi >"$tmp/chosen"
-        forget_errors
-        [ ${#exclusions[@]} != 0 ] || return 0
-        list dump >"$tmp/entries"
-        awk '$2 == 1259 { print $3 }' "$tmp/entries" >"$tmp/defined"
-        awk '$4 == "ROWS" { print $3 }' "$tmp/entries" >"$tmp/filled"
-        sql "$PGDATABASE" -v tmp="$tmp" >>"$tmp/warnings" <<'SQL'
-      \set tables `paste -sd, :'tmp'/tables`
-      \set defined `paste -sd, :'tmp'/defined`
-      \set chosen `paste -sd, :'tmp'/chosen`
-      \set filled `paste -sd, :'tmp'/filled`
-      SELECT coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE NOT defined), '{}') AS gone,
-        coalesce(array_agg(oid::regclass ORDER BY oid::regclass::text) FILTER (WHERE defined AND relkind = 'r' AND oid <> ALL(string_to_array(:'filled', ',')::oid[])), '{}') AS emptied
-      FROM pg_class, LATERAL (SELECT oid = ANY(string_to_array(:'defined', ',')::oid[])) d(defined) WHERE oid = ANY(string_to_array(:'tables', ',')::oid[]) \gset
-      SELECT jsonb_build_object('tables', :'gone'::text[], 'rows', :'emptied'::text[]) \g :tmp/excluded
-      SELECT 'table ' || unnest(:'gone'::text[]) UNION ALL SELECT 'rows of ' || oid::regclass FROM pg_class WHERE oid = ANY(:'emptied'::regclass[])
-        AND (relpersistence = 'p' OR NOT pg_is_in_recovery() OR oid = ANY(string_to_array(:'chosen', ',')::oid[])) \g :tmp/items
-      SELECT format('warning: A restore will fail, because %s needs %s, which is left out. Leave out both or neither.', dependent, needed) FROM (
-        SELECT conrelid::regclass, confrelid::regclass FROM pg_constraint WHERE contype = 'f' AND conrelid <> ALL(:'gone'::regclass[])
-          AND (confrelid = ANY(:'gone'::regclass[]) OR (confrelid = ANY(:'emptied'::regclass[]) AND conrelid = ANY(string_to_array(:'filled', ',')::oid[])))
-        UNION ALL SELECT ev_class, refobjid FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid)
-          WHERE refobjid = ANY(:'gone'::regclass[]) AND ev_class = ANY(string_to_array(:'defined', ',')::oid[])
-        LIMIT 1) d(dependent, needed)
-      UNION ALL SELECT 'note: The Backup leaves out ' || concat_ws(' and ',
-        'the tables ' || nullif(array_to_string(:'gone'::text[], ', '), ''), 'the rows of ' || nullif(array_to_string(:'emptied'::text[], ', '), '')) || '.'
-        WHERE :'gone' <> '{}' OR :'emptied' <> '{}';
-      SQL
-        excluded=$(<"$tmp/excluded")
-        while IFS= read -r item; do record excluded "$item in $database"; done <"$tmp/items"
-      }
-    postgres-extensions.sh: |
-      
-      dependents() { # FILE
-        pg_restore -lv dump | awk '
-          FILENAME == ARGV[1] { absent[$0]; next }
-          /^[0-9]+; / { id = $1 + 0; entry[id] = $0; if ($4 == "EXTENSION" && $6 in absent) needs[id] }
-          /^;\tdepends on:/ { parents[id] = $0; sub(/^[^:]*:/, "", parents[id]) }
-          END {
-            do {
-              grew = 0
-              for (id in parents) {
-                if (id in needs || entry[id] ~ / - SCHEMA public /) continue
-                is_attached = entry[id] ~ /^[0-9]+; [0-9]+ [0-9]+ (ACL|TABLE DATA|SEQUENCE SET) /
-                for (i = split(parents[id], list, " "); i > 0; i--)
-                  if (list[i] in needs || (is_attached && !(list[i] in entry))) { needs[id]; grew = 1 }
-              }
-            } while (grew)
-            for (id in needs) print entry[id]
-          }' "$1" -
-      }
-
-      skip_absent_extensions() {
-        local names
-        sql postgres <<<'SELECT name FROM pg_available_extensions' >"$tmp/available"
-        entries EXTENSION <"$tmp/all" | cut -d' ' -f6 | except "$tmp/available" >"$tmp/absent"
-        [ -s "$tmp/absent" ] || return 0
-        dependents "$tmp/absent" | sed -E 's/^([0-9]+; 0 [0-9]+) TABLE DATA /\1 ROWS /' >"$tmp/dependents"
-        entries 'TABLE|MATERIALIZED VIEW|DEFAULT|INDEX|(CHECK |FK )?CONSTRAINT|TRIGGER' <"$tmp/dependents" |
-          without 'DEFAULT ACL' >"$tmp/data-dependents"
-        [ ! -s "$tmp/data-dependents" ] || return 0
-        except "$tmp/dependents" <"$tmp/all" >"$tmp/list"
-        mv "$tmp/list" "$tmp/all"
-        names=$(enumerate <"$tmp/absent")
-        warn "The test skipped the extensions $names, which its image lacks, and what needs them. No table does."
-      }
-    postgres-kept.sh: |
-      kept_tables=''
-
-      check_exclusions() {
-        local found keep="To keep the tables, $USE_MERGE"
-        grep -q '"excluded": {' "$tmp/record" || return 0
-        sql "$home" -v tmp="$tmp" -v mode="$mode" -v exists="$exists" >"$tmp/losses" <<'SQL'
+      read_record() { # DATABASE PATH, such as standby,current
+        local database=$1 path=$2
+        sql "$database" -v tmp="$tmp" -v path="{$path}" <<'SQL'
       \set record `cat :'tmp'/record`
-      SELECT :'record'::jsonb #> '{excluded,tables}' AS gone, :'record'::jsonb #> '{excluded,rows}' AS emptied \gset
-      SELECT name FROM jsonb_array_elements_text(:'gone') name \g :tmp/gone
-      SELECT name FROM jsonb_array_elements_text(:'emptied') name \g :tmp/emptied
-      SELECT array(SELECT oid FROM pg_class WHERE :exists AND :'gone'::jsonb ? oid::regclass::text) AS present \gset
-      -- A partition is dropped with its parent.
-      SELECT array(SELECT id FROM unnest(:'present'::oid[]) id WHERE :'mode' = 'merge' AND coalesce(pg_partition_root(id), id) = ANY(:'present'::oid[])) AS kept \gset
-      SELECT nullif(:'kept', '{}') \g :tmp/kept
-      SELECT id::regclass::text FROM unnest(:'present'::oid[]) id WHERE id <> ALL(:'kept'::oid[]) ORDER BY 1 \g :tmp/dropped
-      SELECT format('SELECT %L WHERE EXISTS (SELECT FROM %s)', name, to_regclass(name))
-      FROM jsonb_array_elements_text(:'emptied') name WHERE :exists AND to_regclass(name) IS NOT NULL \gexec
-      SQL
-        found=$(enumerate <"$tmp/losses")
-        if [[ ${DISCARD_EXCLUDED:-} != true && -s $tmp/dropped ]]; then
-          [ "$mode" = exact ] || keep='To keep these partitions, detach them first'
-          fail "The Backup leaves out $(enumerate <"$tmp/dropped"), so a restore would drop these tables${found:+, and remove the rows of $found}. $keep. To have them dropped, pass --parameter discardExcluded=true."
-        fi
-        [[ -z $found || ${DISCARD_EXCLUDED:-} = true ]] ||
-          fail "The Backup leaves out $found, so a restore would remove their rows. To accept that, pass --parameter discardExcluded=true."
-        [ ! -s "$tmp/gone" ] || warn "These tables were left out of the Backup, and are not restored: $(enumerate <"$tmp/gone")."
-        [ ! -s "$tmp/emptied" ] || warn "These tables are now empty, because their rows were left out of the Backup: $(enumerate <"$tmp/emptied")."
-        kept_tables=$(<"$tmp/kept")
-        [ -z "$kept_tables" ] || keep_dependencies
-      }
-
-      keep_dependencies() {
-        sql "$home" -v kept="$kept_tables" -v encoding="$encoding" >"$tmp/needed" <<'SQL'
-      \encoding :encoding
-      WITH RECURSIVE needed(class, id) AS (
-        SELECT 'pg_class'::regclass::oid, unnest(:'kept'::oid[])
-        UNION SELECT d.* FROM needed n, LATERAL (
-          SELECT refclassid, refobjid FROM pg_depend WHERE (classid, objid) = (n.class, n.id)
-          UNION ALL SELECT classid, objid FROM pg_depend WHERE (refclassid, refobjid) = (n.class, n.id) AND deptype IN ('a', 'i')) d(class, id)
-        WHERE d.id >= 16384 AND (d.class, d.id) NOT IN (
-          SELECT tableoid, oid FROM pg_constraint WHERE contype = 'f' UNION ALL SELECT tableoid, oid FROM pg_class WHERE relkind IN ('r', 'p')))
-      SELECT concat_ws(' ', type, coalesce(nspname, '-'), name) FROM needed JOIN (
-        SELECT tableoid, oid, 'SEQUENCE', relnamespace, relname::text FROM pg_class WHERE relkind = 'S'
-        UNION ALL SELECT tableoid, oid, CASE typtype WHEN 'd' THEN 'DOMAIN' ELSE 'TYPE' END, typnamespace, typname FROM pg_type
-        UNION ALL SELECT tableoid, oid, 'FUNCTION', pronamespace, format('%s(%s)', proname, oidvectortypes(proargtypes)) FROM pg_proc
-        UNION ALL SELECT tableoid, oid, 'COLLATION', collnamespace, collname FROM pg_collation
-        UNION ALL SELECT tableoid, oid, 'EXTENSION', 0, extname FROM pg_extension
-        UNION ALL SELECT tableoid, oid, 'SCHEMA', 0, nspname FROM pg_namespace
-      ) o(class, id, type, schema, name) USING (class, id) LEFT JOIN pg_namespace s ON s.oid = schema
-      SQL
-        awk -v to="$tmp/spared" 'FILENAME == ARGV[1] { needed[$0]; next }
-          { id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id); sub(/^SEQUENCE SET /, "SEQUENCE ", id); sub(/ [^ ]*$/, "", id)
-            if (id in needed) print id >to; else print }' "$tmp/needed" "$tmp/all" >"$tmp/list"
-        mv "$tmp/list" "$tmp/all"
-        [ ! -s "$tmp/spared" ] ||
-          warn "The tables that were left out need these objects, which were kept as they are: $(sort -u "$tmp/spared" | sed 's/ /./2;s/ -\./ /' | enumerate)."
-      }
-
-      detach_kept() {
-        [ -z "$kept_tables" ] || cat <<SQL
-      SELECT coalesce(string_agg(format('ALTER TABLE %s DROP CONSTRAINT %I;', conrelid::regclass, conname), ''), '') AS detach,
-        coalesce(array_agg(format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))), '{}') AS attach,
-        coalesce(array_agg(conname) FILTER (WHERE convalidated), '{}') AS validated
-      FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 AND conrelid = ANY('$kept_tables') AND confrelid <> ALL('$kept_tables') \gset
-      SELECT :'detach' \gexec
+      SELECT :'record'::jsonb #>> :'path'
       SQL
       }
-      attach_kept() {
-        [ -z "$kept_tables" ] || cat <<SQL
-      SELECT format('DO %L', format('BEGIN %s; EXCEPTION WHEN foreign_key_violation THEN %s NOT VALID; END', command, command)) FROM unnest(:'attach'::text[]) command \gexec
-      SELECT conname FROM pg_constraint WHERE conrelid = ANY('$kept_tables') AND conname = ANY(:'validated') AND NOT convalidated \g :tmp/unvalidated
+    postgres-space.sh: |
+      
+      needed_space_sql() {
+        log_settings_sql
+        log_keepers_sql
+        log_size_sql
+        total_need_sql
+      }
+
+      log_settings_sql() {
+        cat <<'SQL'
+      SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment,
+        pg_size_bytes(current_setting('max_wal_size')) AS cycle,
+        pg_size_bytes(current_setting('wal_keep_size')) AS keep,
+        pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
+        CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
+        (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data,
+        (:'size'::jsonb->>'sort')::numeric AS sort,
+        has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
       SQL
       }
-    postgres-load.sh: |
-      USE_OWNER='Put the owner or a superuser into the restore Secret'
-      USE_MERGE='pass --parameter restoreMode=merge'
-      scratch='' home=''
 
-      digest() { sha256sum | cut -c-8; }
+      log_keepers_sql() {
+        cat <<'SQL'
+      SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots
+      WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
 
-      sibling() {
-        case $PGDATABASE in
-          postgres*://*\?*) echo "$PGDATABASE&dbname=$1" ;;
-          postgres*://*) echo "$PGDATABASE?dbname=$1" ;;
-          *=*) echo "$PGDATABASE dbname=$1" ;;
-          *) echo "$1" ;;
-        esac
+      SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
+          SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck,
+        backlog
+      FROM pg_stat_archiver,
+        LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
+          last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
+        regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
+        coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
+        LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
+      SQL
       }
 
-      connect() {
-        local name
-        exists=true admin='' home=$PGDATABASE
-        target=$(sql "$home" <<<'SELECT current_database()') || { exists=false target=$PGDATABASE; }
-        for name in postgres template1; do
-          if [[ -z $admin && $name != "$target" ]] && sql "$(sibling $name)" </dev/null; then admin=$(sibling $name); fi
+      log_size_sql() {
+        cat <<'SQL'
+      \if :listable
+        SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
+        FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
+      \else
+        SELECT live + spare AS wal, spare
+        FROM pg_control_checkpoint(),
+          least(:lsn - :backlog, redo_lsn - '0/0', checkpoint_lsn - '0/0' - :keep,
+            (SELECT min(restart_lsn) - '0/0' FROM pg_replication_slots)) oldest,
+          LATERAL (SELECT (div(:lsn, :segment) + 1 - greatest(1, div(oldest, :segment))) * :segment) l(live),
+          greatest(0, least(:lsn - live,
+            least(:cycle, greatest(pg_size_bytes(current_setting('min_wal_size')), 2.0 * :data))
+              - (:lsn - (redo_lsn - '0/0')))) spare \gset
+      \endif
+      SQL
+      }
+
+      total_need_sql() {
+        cat <<'SQL'
+      SELECT log, log + :data + :sort AS need,
+        format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
+          pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint),
+          pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
+          pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
+      FROM (SELECT
+          CASE WHEN :'stuck' THEN 'a failing or slow archiver'
+            WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
+          :segment + :logged::int * :data * CASE
+            WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2
+            ELSE 1.05 END,
+          :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)
+        ) w(keeper, written, most),
+        LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int,
+          CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
+      SQL
+      }
+    postgres-standby.sh: |
+      
+      probe_standby() { # POSITION (empty at first) LONGEST_WAIT
+        local position=$1 wait=$2
+        sql "$PGDATABASE" -v target="$position" -v wait="$wait" <<'SQL'
+      SET TimeZone = 'UTC';
+      SET IntervalStyle = postgres;
+      SELECT coalesce(min(pid), 0) AS pid,
+        coalesce(pg_last_xact_replay_timestamp(), '-infinity')::text AS before,
+        coalesce(nullif(:'target', '')::pg_lsn, greatest(pg_last_wal_receive_lsn(), min(latest_end_lsn)), '0/0') AS target
+      FROM pg_stat_wal_receiver \gset
+      SELECT pg_sleep(1) \g /dev/null
+
+      SELECT CASE WHEN receiving THEN :'target' END, patience, problem,
+        to_char(last, 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+        date_trunc('second', greatest(now() - last, '0')),
+        to_char(now(), 'YYYY-MM-DD"T"HH24:MI:SS"Z"'),
+        CASE WHEN problem IS NULL THEN 0 ELSE greatest(0, extract(epoch FROM now() - last))::bigint END
+      FROM (
+        SELECT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE pid = :pid AND coalesce(status, 'streaming') = 'streaming'),
+          coalesce(pg_last_xact_replay_timestamp(), checkpoint_time),
+          :'target'::pg_lsn - pg_last_wal_replay_lsn(),
+          (SELECT setting::int / 1000 FROM pg_settings WHERE name = 'recovery_min_apply_delay')
+        FROM pg_control_checkpoint()
+      ) s(receiving, last, behind, delay)
+      LEFT JOIN LATERAL (SELECT patience, problem FROM (VALUES
+        (1, pg_is_wal_replay_paused(), 0, 'has paused its replay'),
+        (2, NOT receiving, least(:wait, 10), 'is not receiving from its primary'),
+        (3, behind > 0 AND delay > :wait, 0, 'delays its replay by recovery_min_apply_delay'),
+        (4, behind > 0, :wait, format('has %s of log left to replay', pg_size_pretty(behind))),
+        (5, pg_last_xact_replay_timestamp() > :'before' AND last < now() - make_interval(secs => greatest(:wait, 5)),
+          :wait, 'receives its log late')
+      ) p(rank, applies, patience, problem) WHERE applies ORDER BY rank LIMIT 1) p ON true;
+      SQL
+      }
+
+      wait_for_standby() {
+        local wait=${STANDBY_WAIT_SECONDS:-60} row position='' patience problem last age checked lag
+        local advice='Repair it, or back up from the primary.'
+        if [[ ! $wait =~ ^[0-9]+$ ]]; then fail "STANDBY_WAIT_SECONDS is \"$wait\". Set it to a number of seconds."; fi
+        SECONDS=0
+        while true; do
+          row=$(probe_standby "$position" "$wait")
+          IFS='|' read -r position patience problem last age checked lag <<<"$row"
+          if ((SECONDS >= ${patience:-0})); then break; fi
         done
-        if ! $exists; then
-          [[ $mode = exact && $admin =~ ^(postgres|template1)$ ]] || exit 1
-          [ "$(sql "$admin" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'")" = 0 ] || exit 1
-          home=$admin
-          name=$(sql "$admin" <<<'SELECT quote_ident(rolname) FROM pg_roles WHERE rolname = current_user AND NOT (rolsuper OR rolcreatedb)')
-          [ -z "$name" ] ||
-            fail "The database $target does not exist, and role $name may not create it. Run ALTER ROLE $name CREATEDB as a superuser, or create the database with the owner $name."
-          : >"$tmp/errors"
+        record lagSeconds "$lag"
+        if [ -n "$problem" ]; then
+          record stale "The standby $problem, so the backup may lack everything after $last ($age ago). $advice"
+          note "The backup is from a standby that was behind. Its data is from $last, $age before the backup."
+          echo "{\"dataTime\": \"$last\", \"lastTransaction\": \"$last\", \"current\": false}"
+        else
+          note "The backup is from a standby that was up to date at $checked. It had last replayed a change from $last."
+          echo "{\"dataTime\": \"$checked\", \"lastTransaction\": \"$last\", \"current\": true}"
+        fi
+      }
+
+      report_unlogged_tables() { # NAME of the database
+        local name=$1 tables
+        local advice='Back up from the primary, make them logged, or list them in minutehand.dev/parameter.excludeRows.'
+        tables=$(unlogged_without_rows "$tmp/chosen")
+        if [ -n "$tables" ]; then
+          record missing "A standby has no rows of unlogged tables, so a restore of $name empties: $tables. $advice"
+        fi
+      }
+    postgres-step.sh: |
+      
+      start_step() { # STEP
+        shopt -s inherit_errexit
+        export LC_ALL=C PGCONNECT_TIMEOUT=${PGCONNECT_TIMEOUT:-30} PGAPPNAME=minutehand
+        step=$1
+        log=${TERMINATION_LOG:-/dev/termination-log}
+        tmp=$(mktemp -d "$PWD/tmp.XXXXXX")
+        outcome=''
+        touch "$tmp/warnings"
+        exec 3>&2 2>>"$tmp/errors"
+      }
+
+      configured_mode() { echo "${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}"; }
+
+      set_outcome() { outcome=$1; } # SENTENCE
+      UNCHANGED='The database was not changed.'
+
+      warn() { echo "warning: $*" >>"$tmp/warnings"; }
+      note() { echo "note: $*" >>"$tmp/warnings"; }
+      fail() {
+        echo "$*" >"$tmp/failure"
+        exit 1
+      }
+
+      forget_errors() {
+        cat "$tmp/errors" >&3
+        : >"$tmp/errors"
+      }
+
+      enumerate() {
+        awk '
+          !omitted && (NR == 1 || length(text $0) < 150) { text = text (NR > 1 ? ", " : "") $0; next }
+          { omitted++ }
+          END { if (NR) print text (omitted ? " and " omitted " more" : "") }'
+      }
+
+      write_failure() { # ENDING
+        local ending=$1 length=200
+        if ((${#ending} <= 390)); then length=$((590 - ${#ending})); fi
+        echo "$(head -c $length "$tmp/failure")$ending" >"$log"
+      }
+
+      on_exit() { # [COMMAND]
+        local status=$?
+        set +e
+        if [ $status != 0 ]; then
+          if [ ! -s "$tmp/failure" ]; then cause >"$tmp/failure"; fi
+          write_failure "${outcome:+ $outcome}"
         fi
         forget_errors
-        key=$(digest <<<"$target")
-        super=$(sql "$home" <<<'SELECT rolsuper FROM pg_roles WHERE rolname = current_user')
+        "$@" 2>&3
+        if [ $status != 0 ]; then cat "$log" >&3; fi
+        rm -rf "$tmp"
       }
 
-      lock() {
-        coproc LOCK { sql "$home"; }
-        echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
-          BEGIN; SELECT pg_try_advisory_xact_lock($((16#$key)));" >&"${LOCK[1]}"
-        read -r <&"${LOCK[0]}"
-        [ "$REPLY" = t ] || fail 'Another restore of this database is running. Wait until it has ended.'
+      succeed() { cut -c-500 "$tmp/warnings" | awk '(size += length($0) + 1) <= 4096' | tee "$log"; }
+    postgres-swap.sh: |
+      
+      UNKNOWN='The database is either unchanged or completely restored: run the restore again.'
+
+      undo_prefix() {
+        local name=${target//[^a-z0-9]/_}
+        echo "undo_${name:0:20}_$target_key"
       }
 
-      load() {
-        cat <(
-          cat <<'SQL'
-      \set record `cat :'tmp'/record`
-      SET minutehand.record = :'record';
-      \encoding :encoding
-      SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
-      SELECT current_database() AS db \gset
-      SQL
-        ) - | PGAPPNAME="minutehand load $key" sql "$1" -o /dev/null -v mode="$mode" -v encoding="$encoding" -v client="$(dumped by)" -v tmp="$tmp"
-      }
-
-      mine() {
-        awk -v want="$1" 'NR == FNR { ends[substr($0, 2)] = substr($0, 1, 1); next }
-          { mine = / $/; for (i = length; i > 0; i--) if (substr($0, i) in ends) mine = ends[substr($0, i)] } mine + 0 == want' "$tmp/endings" -
-      }
-      find_foreign() {
-        sql "$home" -v exists="$exists" -v encoding="$encoding" >"$tmp/endings" <<'SQL'
-      \encoding :encoding
-      SELECT (pg_has_role(oid, 'USAGE') OR (rolname = 'pg_database_owner' AND NOT :exists))::int || ' ' || rolname FROM pg_roles;
-      -- Dropping an extension or a schema would also drop what another role has granted or installed in it.
-      WITH kept AS (
-        SELECT * FROM pg_extension e WHERE :exists AND (NOT pg_has_role(extowner, 'USAGE') OR EXISTS (
-          SELECT FROM pg_depend JOIN pg_proc p ON (p.tableoid, p.oid) = (classid, objid)
-          WHERE refobjid = e.oid AND deptype = 'e' AND proacl IS NOT NULL AND NOT pg_has_role(proowner, 'USAGE'))))
-      SELECT format(E'0 EXTENSION - %s \n0 COMMENT - EXTENSION %1$I ', extname) FROM kept UNION ALL
-      SELECT format(E'0 SCHEMA - %s %s\n0 - SCHEMA %1$I %2$s', nspname, pg_get_userbyid(nspowner)) FROM pg_namespace
-      WHERE nspname <> 'public' AND oid IN (
-        SELECT extnamespace FROM kept UNION SELECT defaclnamespace FROM pg_default_acl WHERE NOT pg_has_role(defaclrole, 'USAGE'));
-      SQL
-        mine 0 <"$tmp/all" >"$tmp/foreign"
-      }
-      foreign_table() { entries TABLE <"$tmp/foreign" | sed -n 1p | cut -d' ' -f4-; }
-
-      drop_database() {
-        sql "$admin" -v db="$1" <<'SQL'
-      SELECT set_config('statement_timeout', least(setting::bigint * 10, 3600000)::text, false) FROM pg_settings WHERE name = 'lock_timeout' \g /dev/null
-      SELECT format('ALTER DATABASE %I IS_TEMPLATE false', datname) FROM pg_database WHERE datistemplate AND datname = :'db' \gexec
-      DROP DATABASE IF EXISTS :"db" WITH (FORCE);
-      SQL
-      }
-      name_scratch() {
-        scratch=minutehand_new_${key}_$(date +%s)$RANDOM
-        progress
-      }
-      databases() { sql "$admin" <<<"SELECT datname FROM pg_database WHERE datname ~ '$1' ORDER BY 1"; }
-
-      prepare_swap() {
-        name_scratch
-        sed -n "1p;/^ALTER DATABASE $DB OWNER TO /p" "$tmp/properties" | execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-          { foundation "$tmp/all" && echo 'BEGIN;' && set_properties /dev/null && echo 'ROLLBACK;'; } | load "$(sibling "$scratch")"
-      }
-
-      count_jobs() {
-        sql "$home" -v most="${RESTORE_JOBS:-4}" -v bytes="$(wc -c <dump)" <<'SQL'
-      SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
-        current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
-        nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
-      FROM pg_roles WHERE rolname = session_user
-      SQL
-      }
-
-      can_load_directly() { # DATABASE
-        local own server
-        [ ! -e "$tmp/balanced" ] || return
-        own=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-        server=$(sql "$1" <<<'SHOW server_version_num') || return
-        [ "$own" -le $((server / 10000)) ]
-      }
-
-      fill() { # DATABASE
-        local jobs
-        without "$FOUNDATION" <"$tmp/all" >"$tmp/after"
-        if can_load_directly "$1"; then
-          entries ROWS <"$tmp/after" >"$tmp/rows"
-          awk 'NR == FNR { if ($4 == "ROWS") last = FNR; next } FNR < last' "$tmp/after" "$tmp/after" | without 'ROWS|ACL|DEFAULT ACL' >"$tmp/before"
-          {
-            echo 'SET synchronous_commit = off;'
-            render dump "$tmp/before"
-          } | load "$1"
-          jobs=$(count_jobs)
-          [ ! -s "$tmp/rows" ] ||
-            PGAPPNAME="minutehand load $key" PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
-              pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$1" dump
-          without "$FOUNDATION|ROWS" <"$tmp/all" | except "$tmp/before" >"$tmp/after"
-        fi
-        {
-          echo 'SET synchronous_commit = off;'
-          render dump "$tmp/after"
-          set_properties /dev/null
-        } | load "$1"
-      }
-
-      swap() {
-        local prefix attempt undo oids renaming name status=0
-        fill "$(sibling "$scratch")"
-        stop_watching
-        sql "$(sibling "$scratch")" <<<'ANALYZE' 2>/dev/null || true
-
+      name_undo_copy() {
+        local attempt time
         attempt=$({ echo "${HOSTNAME%?????}" && head -c 65536 dump; } | digest)
-        prefix=${target//[^a-z0-9]/_}
-        prefix=undo_${prefix:0:20}_$key
-        undo=${prefix}_$(sql "$admin" <<<"SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')")_$attempt
-        oids=$(sql "$admin" -v db="$target" <<<"SELECT array_agg(oid) FROM pg_database WHERE datname = '$scratch' OR ($exists AND datname = :'db')")
+        time=$(sql "$admin_db" <<<"SELECT to_char(now() AT TIME ZONE 'UTC', 'YYYYMMDD_HH24MISSMS')")
+        echo "$(undo_prefix)_${time}_$attempt"
+      }
 
-        outcome=$UNKNOWN
-        sql "$admin" -v db="$target" -v undo="$undo" -v new="$scratch" -v exists="$exists" <<'SQL' &
+      swap_databases() { # UNDO
+        local undo=$1 oids renaming disconnecting status=0
+        oids=$(sql "$admin_db" -v db="$target" <<<"
+          SELECT array_agg(oid) FROM pg_database WHERE datname = '$scratch' OR ($target_exists AND datname = :'db')")
+        set_outcome "$UNKNOWN"
+        rename_databases "$undo" &
+        renaming=$!
+        disconnect_clients_sql "$renaming" "$oids" 2>/dev/null | sql "$admin_db" >/dev/null 2>&3 &
+        disconnecting=$!
+        wait "$renaming" || status=$?
+        wait "$disconnecting" || true
+        if [ $status = 3 ]; then set_outcome "$UNCHANGED"; fi
+        if [ $status != 0 ]; then exit 1; fi
+        set_scratch ''
+        if ! $target_exists; then warn "Database $target did not exist and was created."; fi
+      }
+
+      rename_databases() { # UNDO
+        local undo=$1
+        sql "$admin_db" -v db="$target" -v undo="$undo" -v new="$scratch" -v exists="$target_exists" <<'SQL'
       BEGIN;
       \if :exists
         ALTER DATABASE :"db" RENAME TO :"undo";
@@ -1729,618 +2893,193 @@ spec:
       ALTER DATABASE :"new" RENAME TO :"db";
       COMMIT;
       SQL
-        renaming=$!
-        while kill -0 "$renaming"; do
+      }
+
+      disconnect_clients_sql() { # PROCESS OIDS of the databases
+        local process=$1 oids=$2
+        while kill -0 "$process"; do
           printf '%s\n' '\set ON_ERROR_STOP off'
-          echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity WHERE datid = ANY('$oids') AND datid IN (
-            SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
+          echo "SELECT format('SELECT pg_terminate_backend(%s)', pid) FROM pg_stat_activity
+            WHERE datid = ANY('$oids') AND datid IN (
+              SELECT objid FROM pg_locks WHERE classid = 'pg_database'::regclass AND mode = 'AccessExclusiveLock') \gexec"
           sleep 0.05
-        done 2>/dev/null | sql "$admin" >/dev/null 2>&3 &
-        wait "$renaming" || status=$?
-        wait $! || true
-        [ "$status" != 3 ] || outcome=$UNCHANGED
-        [ "$status" = 0 ]
-        scratch=''
+        done
+      }
 
-        if ! $exists; then
-          warn "Database $target did not exist and was created."
-          return
-        fi
-        local first='' kept=()
-        for name in $(databases "^${prefix}_[0-9_]{19}[0-9a-f]{8}$"); do
-          if [[ $name = "$undo" || ( -z $first && $name = *_$attempt ) ]]; then
-            first=$name
+      prune_undo_copies() { # UNDO
+        local undo=$1 attempt=${1##*_} names name has_first=false
+        if ! $target_exists; then return 0; fi
+        names=$(list_databases "^$(undo_prefix)_[0-9_]{19}[0-9a-f]{8}$") || true
+        for name in $names; do
+          if [[ $name = "$undo" || ($has_first = false && $name = *_$attempt) ]]; then
+            has_first=true
             warn "The previous database is kept as $name until the next restore. Drop it to free its space."
-            kept+=("$name")
+            echo "$name"
           else
-            drop_database "$name" || warn "The older copy $name could not be dropped."
+            drop_database "$name" >&3 || warn "The older copy $name could not be dropped."
           fi
         done
-        outcome='The database was restored.'
-        for name in "${kept[@]}"; do leave_replicas "$name"; done
       }
+    postgres-target.sh: |
+      
+      USE_OWNER='Put the owner or a superuser into the restore Secret'
+      USE_MERGE='pass --parameter restoreMode=merge'
 
-      dump_target() {
-        local skip
-        sql "$home" -v encoding="$encoding" -0 >"$tmp/skip" <<'SQL' || return
-      \encoding :encoding
-      SELECT '--exclude-table-data=' || oid::regclass FROM pg_class WHERE relkind = 'r' AND oid >= 16384 AND pg_has_role(relowner, 'USAGE')
-      SQL
-        mapfile -d '' skip <"$tmp/skip"
-        run_pg_dump "$home" -Fc -B -E "$encoding" -f "$tmp/target" --lock-wait-timeout="${lock_timeout}s" "${skip[@]}"
-      }
+      digest() { sha256sum | cut -c-8; }
 
-      contents() {
-        entries "${3:-NONE}" <"$2" | cut -d' ' -f4- | sort
-        definitions "$1" <(without "${3:-NONE}" <"$2") | sed '1,/^SET row_security/d;/^--/d' | tr -s ' '
-        script "$1" <(entries 'ROWS|BLOBS' <"$2") | sed '1,/^SET row_security/d;/^\\unrestrict /d'
-      }
-      same_contents() { [ "$(contents dump "$tmp/foreign" "$1" | sha256sum)" = "$(contents "$tmp/target" "$tmp/target.foreign" "$1" | sha256sum)" ]; }
-
-      foreign_is_equal() {
-        list "$tmp/target" | mine 0 | awk -v mode="$mode" '{ id = $0; sub(/^[0-9]+; [0-9]+ [0-9]+ /, "", id) }
-          FILENAME == ARGV[1] { dumped[id]; next } mode == "exact" || id in dumped' "$tmp/foreign" - >"$tmp/target.foreign"
-        same_contents '' && return
-        [ "$(dumped from)" != "$(dumped from "$tmp/target")" ] &&
-          same_contents '(MATERIALIZED )?VIEW|FUNCTION|PROCEDURE|RULE|POLICY|COMMENT - EXTENSION' || return
-        warn 'The views, functions and policies of other roles were kept, and compared only by name, because the backup is from another major version.'
-      }
-      name_foreign() {
-        cut -d' ' -f4- "$tmp"/*foreign | sort | uniq -c | sort -sn | sed -E 's/^ *[0-9]+ //;s/ $//;4,$d' | paste -sd';'
-      }
-
-      adopt() {
-        local owners
-        owners=$(sql "$home" -v owners="$(sort -u "$tmp/owners")" <<'SQL'
-      SELECT string_agg(rolname, ', ') FROM pg_roles r, pg_database
-      WHERE datname = current_database() AND pg_get_userbyid(datdba) <> current_user AND NOT rolsuper AND rolname !~ '^pg_'
-        AND r.oid IN (SELECT to_regrole(unnest(string_to_array(:'owners', E'\n')))) AND NOT pg_has_role(r.oid, current_user, 'USAGE')
-      SQL
-        )
-        [ -z "$owners" ] || fail "PGUSER cannot restore the objects of $owners with their owners. $USE_OWNER."
-        warn "PGUSER now owns the restored objects, because it cannot assign the owners of: $(name_foreign)."
-        options+=(--no-owner)
-        except <(entries '(COMMENT - )?EXTENSION' <"$tmp/foreign") <"$tmp/all" >"$tmp/mine"
-      }
-
-      ATTACHED="SELECT pg_describe_object(class, id, 0) FROM (
-        SELECT tableoid, oid, relowner FROM pg_class WHERE relispartition
-        UNION ALL SELECT tableoid, oid, stxowner FROM pg_statistic_ext
-        UNION ALL SELECT classid, objid, pubowner FROM pg_depend JOIN pg_publication p ON (p.tableoid, p.oid) = (refclassid, refobjid)
-      ) o(class, id, owner) WHERE NOT pg_has_role(owner, 'USAGE')"
-
-      in_place() {
-        mine 1 <"$tmp/all" >"$tmp/mine"
-        if [ "$mode" = exact ]; then
-          dump_target
-          properties "$tmp/target" >"$tmp/target.properties"
-          cmp -s <(sed 's/UTF-8/utf8/g;q' "$tmp/properties") <(sed 's/UTF-8/utf8/g;q' "$tmp/target.properties") ||
-            fail "The backup needs a database with $(sed 's/.*template0 //;s/;$//;q' "$tmp/properties" | unmask). Create one, or $USE_MERGE."
-          foreign_is_equal ||
-            fail "Objects that PGUSER does not own differ from the backup: $(name_foreign). $USE_OWNER, or $USE_MERGE."
-          list "$tmp/target" | mine 1 >"$tmp/target.mine"
-        elif [ -s "$tmp/foreign" ] && ! { dump_target && foreign_is_equal; }; then
-          adopt
-        fi
-        forget_errors
-        UNCOMMITTED+=" A crash leaves unused files in the database's directory, until a swap replaces it."
-        {
-          echo "BEGIN; SELECT array($ATTACHED) AS attached \gset"
-          if [ "$mode" = exact ]; then
-            drops "$tmp/target" "$tmp/target.mine"
-            echo 'SELECT count(lo_unlink(oid)) FROM pg_largeobject_metadata;'
-            cmp -s <(sed 1d "$tmp/properties") <(sed 1d "$tmp/target.properties") || set_properties "$tmp/target.properties"
-          else
-            detach_kept
-            drops dump "$tmp/mine"
-          fi
-          echo "SELECT format('DO %L', format('BEGIN RAISE USING MESSAGE = %L; END', 'must be owner of ' || name))
-            FROM (SELECT unnest(:'attached'::text[]) EXCEPT $ATTACHED) lost(name) \gexec"
-          reset_default_privileges
-          foundation "$tmp/mine"
-          render dump <(without "$FOUNDATION" <"$tmp/mine") in-transaction
-          attach_kept
-          [ "$mode" = exact ] || printf '%s\n' "SELECT :'redo' \gexec"
-          printf '%s\n' 'SELECT \g :tmp/committing' 'COMMIT;'
-        } | load "$home"
-        stop_watching
-        [ -e "$tmp/committing" ] || fail 'The dump ends inside a statement. Use another Backup.'
-        [ ! -s "$tmp/unvalidated" ] ||
-          warn "Kept rows refer to rows that the Backup lacks, so these foreign keys are now NOT VALID: $(enumerate <"$tmp/unvalidated")."
-        sql "$home" <<<'ANALYZE' 2>/dev/null || true
-      }
-
-      readers() {
-        sql "$PGDATABASE" <<'SQL'
-      SELECT rolname FROM pg_roles r WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT')
-        AND (EXISTS (SELECT FROM pg_class c WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
-          OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database()) AND NOT EXISTS (TABLE pg_stat_user_tables)))
-      SQL
-      }
-
-      read_dump() {
-        list dump >"$tmp/all"
-        properties dump >"$tmp/properties"
-        encoding=$(script dump /dev/null | sed -nE "s/^SET client_encoding = '(.*)';$/\1/p")
-        if [ -s roles ]; then cat roles; else echo '{}'; fi >"$tmp/record"
-      }
-
-      recorded() {
-        sql "$home" -v tmp="$tmp" -v path="{$1}" <<'SQL'
-      \set record `cat :'tmp'/record`
-      SELECT :'record'::jsonb #>> :'path'
-      SQL
-      }
-
-      restore() {
-        local name found reason='' owns=t
-        [[ $mode =~ ^(exact|merge)$ ]] || fail "The restore mode \"$mode\" is unknown. Use exact or merge."
-        connect
-        if is_standby; then
-          fail "The server is a standby. Pass --parameter service, or put the primary's PGHOST into the restore Secret."
-        fi
-        lock
-        if $exists; then
-          found=$(sql "$home" <<<"SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database()")
-          [ -z "$found" ] || fail "A restore would break the subscriptions $found. Drop them first."
-          found=$(sql "$home" <<<"SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
-          [[ -z $found || $mode = merge ]] || fail "A restore would break the replication slots $found. Stop their consumers and drop them first."
-          [ -z "$found" ] || warn "Resynchronize the consumers of the replication slots $found."
-          owns=$(sql "$home" <<<"SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
-          readers
-        fi >"$tmp/readers"
-        [ -z "$(entries SUBSCRIPTION <"$tmp/all")" ] || warn 'The subscriptions of the backup were not restored. Create them again.'
-        check_exclusions
-        found=$(unlogged /dev/null)
-        [[ -z $found || -s $tmp/emptied ]] || warn "These unlogged tables are now empty, because the backup was taken from a standby: $found."
-        [ "$(recorded standby,current)" != false ] ||
-          warn "The backup was taken from a standby that was behind. Its data is from $(recorded standby,dataTime)."
-        if [ -n "$admin" ]; then
-          for name in $(databases "^minutehand_new_${key}_[0-9]+$"); do drop_database "$name" || true; done
-          forget_errors
-        fi
-        check_space
-        forget_errors
-        create_roles
-        find_foreign
-
-        if [ "$mode" = merge ]; then
-          in_place
-        elif [ -z "$admin" ]; then
-          reason='PGUSER cannot connect to postgres or template1'
-        elif $exists && [[ $owns = f || -s $tmp/foreign ]]; then
-          [[ $owns = t || -z $(foreign_table) ]] || fail "PGUSER owns neither the database nor $(foreign_table). $USE_OWNER."
-          reason='PGUSER does not own everything'
-        elif prepare_swap; then
-          swap
-        else
-          $exists && grep -aqE 'permission denied|must (be|have) |pg_hba|can only create extension' "$tmp/errors" || exit 1
-          reason=$(cause)
-          drop_database "$scratch" 2>/dev/null || true
-          forget_errors
-          scratch=''
-        fi
-        if [ -n "$reason" ]; then
-          in_place
-          warn "The database was restored in place, without a copy for undo: ${reason%%. *}."
-        fi
-        if readers >"$tmp/readers.now" && found=$(except "$tmp/readers.now" <"$tmp/readers" | enumerate) && [ -n "$found" ]; then
-          warn "These roles can no longer read any table, because the backup grants them none: $found."
-        fi
-      }
-    postgres-replicas.sh: |
-      replicas() {
-        sql "$admin" <<'SQL' | enumerate
-      SELECT r.application_name || coalesce(' at ' || host(r.client_addr), ' (user ' || r.usename || ')')
-      FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)
-      WHERE datid IS NULL AND r.application_name !~ '^(pg_basebackup|pg_receivewal|barman_)'
-      UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active AND restart_lsn IS NOT NULL
-      SQL
-      }
-
-      renew() {
-        local size original=minutehand_new_${key}_0
-        size=$(sql "$admin" -v db="$1" <<<"SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_build_object(spcname, pg_database_size(datname) * 1.2))
-          FROM pg_database JOIN pg_tablespace t ON t.oid = dattablespace WHERE datname = :'db'") &&
-          room "$size" false && [ "$fits" = t ] &&
-          run_pg_dump "$(sibling "$1")" -Fc -s -N '*' -E "$encoding" -f "$tmp/undo" &&
-          properties "$tmp/undo" >"$tmp/undo.properties" || return
-        name_scratch
-        sed "s/ TEMPLATE = template0/ TEMPLATE = $1$([ "$(dumped from "$tmp/undo")" -lt 15 ] || echo ' STRATEGY = FILE_COPY')/;q" "$tmp/undo.properties" |
-          execute | sql "$admin" -v db="$scratch" -c "\\encoding $encoding" &&
-          { definitions "$tmp/undo" /dev/null && sed 1d "$tmp/undo.properties"; } | execute | load "$(sibling "$scratch")" &&
-          sql "$admin" <<<"BEGIN; ALTER DATABASE $1 RENAME TO $original; ALTER DATABASE $scratch RENAME TO $1; COMMIT" &&
-          scratch=$original && drop_database "$scratch" && scratch=''
-      }
-
-      leave_replicas() {
-        local found
-        found=$(replicas)
-        if [ -z "$found" ]; then
-          [ "$(sql "$admin" <<<'SHOW archive_mode')" = off ] || warn "If a replica replays the archive, restart its clients: they still read $1."
-        elif ! renew "$1"; then
-          warn "Open sessions on replicas still read the previous data. Restart their clients, or end them with DROP DATABASE $1. The replicas: $found."
-          [ -z "$scratch" ] || drop_database "$scratch" || true
-          scratch=''
-        fi
-      }
-    postgres-restore.sh: |
-      #!/usr/bin/env bash
-      . "${0%/*}/postgres-common.sh"
-      . "${0%/*}/postgres-archive.sh"
-      . "${0%/*}/postgres-roles.sh"
-      . "${0%/*}/postgres-kept.sh"
-      . "${0%/*}/capacity.sh"
-      . "${0%/*}/postgres-space.sh"
-      . "${0%/*}/postgres-room.sh"
-      . "${0%/*}/postgres-replicas.sh"
-      . "${0%/*}/postgres-load.sh"
-
-      leftovers() {
-        local commands=${scratch:+DROP DATABASE IF EXISTS $scratch;}
-        if [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; then
-          commands+=" DROP ROLE IF EXISTS $(sed 's/, /\n/g' "$tmp/created" | enumerate);"
-        fi
-        [ -z "$commands" ] || echo " To remove what may be left, run: ${commands# }"
-      }
-      progress() { echo "The restore was interrupted. $UNKNOWN$(outcome='' leftovers)" >"$log"; }
-
-      clean_up() {
-        stop_watching
-        [ -n "$(leftovers)" ] || return 0
-        for _ in {1..10}; do
-          if pg_isready -q -t 3 -d "$home"; then break; fi
-          sleep 1
-        done
-        [ -z "$scratch" ] || { drop_database "$scratch" && scratch=''; }
-        if [[ $(leftovers) = *'DROP ROLE'* ]]; then sql "$home" <<<"DROP ROLE IF EXISTS $(<"$tmp/created")" && rm "$tmp/created"; fi
-      }
-
-      progress
-      outcome=$UNCHANGED
-      trap 'on_exit clean_up' EXIT
-      read_dump
-      restore
-      outcome='The database was restored.'
-      succeed
-    postgres-roles.sh: |
-      create_roles() {
-        definitions dump "$tmp/all" | sed -nE 's/^-- Name: .*; Type: .*; Owner: //p' |
-          sed -E 's/; Tablespace: .*//;/^-?$/d;s/"/""/g;s/.*/"&"/' | unmask >"$tmp/owners"
-        entries 'ACL|DEFAULT ACL|POLICY|USER MAPPING' <"$tmp/all" >"$tmp/list"
-        definitions dump "$tmp/list" >"$tmp/grants"
-        if [ "$mode" = exact ]; then
-          cat "$tmp/properties" >>"$tmp/grants"
-          sed -nE "s/^ALTER DATABASE $DB OWNER TO (.*);$/\1/p" "$tmp/properties" | unmask >>"$tmp/owners"
-        fi
-        sed -nE "s/^(GRANT|REVOKE|ALTER DEFAULT) .* (TO|FROM) ($NAME)( WITH GRANT OPTION)?;$/\3/p
-          s/^(ALTER ROLE|CREATE USER MAPPING FOR) ($NAME) .*/\2/p
-          /^CREATE POLICY /{s/ (USING|WITH CHECK) \(.*/;/;s/.* TO ($NAME(, $NAME)*);$/\1/p;}" "$tmp/grants" |
-          { grep -oE "$NAME" || true; } | unmask >"$tmp/grantees"
-
-        sql "$home" -v mode="$mode" -v super="$super" -v encoding="$encoding" -v tmp="$tmp" >"$tmp/created" <<'SQL'
-      \set owners `sort -u :'tmp'/owners`
-      \set grantees `sort -u :'tmp'/grantees`
-      \set record `cat :'tmp'/record`
-      BEGIN;
-      \encoding :encoding
-      SELECT set_config('minutehand.owners', :'owners', true), set_config('minutehand.grantees', :'grantees', true) \g /dev/null
-      \encoding UTF8
-      WITH named AS (
-        SELECT (parse_ident(n))[1] AS name, bool_or(kind = 'owners') AS owns
-        FROM unnest(ARRAY['owners', 'grantees']) kind, unnest(string_to_array(current_setting('minutehand.' || kind), E'\n')) n
-        WHERE kind = 'grantees' OR :'super' OR :'mode' = 'exact' GROUP BY 1
-      ), recorded AS (SELECT r->>'name' AS name, r FROM jsonb_array_elements(:'record'::jsonb->'roles') r),
-      me AS (SELECT rolsuper OR rolcreaterole AS can FROM pg_roles WHERE rolname = current_user)
-      SELECT coalesce(jsonb_object_agg(name, coalesce(r, '{}') || jsonb_build_object('owns', owns)), '{}') AS missing,
-        coalesce(string_agg(quote_ident(name), ', ' ORDER BY name), '') AS names, bool_or(NOT can) IS TRUE AS stuck
-      FROM named FULL JOIN recorded USING (name), me
-      WHERE name <> 'public' AND name NOT IN (SELECT rolname FROM pg_roles) AND (owns IS NOT NULL
-        OR :'super' OR (can AND :'mode' = 'exact' AND r @> '{"superuser":false,"replication":false,"bypassrls":false}')) \gset
-      \if :stuck
-        SELECT format('The server lacks the roles %s. Create them, or restore as a role with CREATEROLE.', :'names') \g :tmp/failure
-        \quit
-      \endif
-      SELECT concat_ws(' ', format('CREATE ROLE %I', name), 'CONNECTION LIMIT ' || (r->>'limit')::int, 'VALID UNTIL ' || quote_literal(r->>'until'),
-        (SELECT string_agg(CASE r->>a WHEN 'true' THEN a WHEN 'false' THEN 'no' || a END, ' ')
-          FROM unnest('{superuser,inherit,createrole,createdb,login,replication,bypassrls}'::text[]) a))
-      FROM jsonb_each(:'missing') m(name, r) \gexec
-      SELECT format('GRANT %I TO %I', role, member) || CASE
-        WHEN :SERVER_VERSION_NUM >= 160000 AND inherit IS NOT NULL
-          THEN format(' WITH ADMIN %s, INHERIT %s, SET %s', (admin AND member <> current_user)::text, inherit::text, set::text)
-        WHEN admin THEN ' WITH ADMIN OPTION' ELSE '' END
-      FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text, admin bool, inherit bool, set bool)
-      WHERE :'missing'::jsonb ?| ARRAY[role, member] AND ARRAY[role, member] <@ array(SELECT rolname::text FROM pg_roles) \gexec
-      SELECT format('GRANT %I TO CURRENT_USER', name) || CASE WHEN :SERVER_VERSION_NUM >= 160000 THEN ' WITH INHERIT true, SET true' ELSE '' END
-      FROM jsonb_each(:'missing') m(name, r) WHERE r->>'owns' = 'true' AND NOT pg_has_role(name, 'USAGE') \gexec
-      SELECT format('ALTER ROLE %I SET %I TO %s', name, s[1],
-        CASE WHEN s[1] ~ '^search_path$|_libraries$|_tablespaces$' THEN (SELECT coalesce(string_agg(quote_literal(btrim(item[1], '"')), ', '), quote_literal(''))
-          FROM regexp_matches(s[2], '"[^"]*"|[^, ]+', 'g') item) ELSE quote_literal(s[2]) END)
-      FROM jsonb_each(:'missing') m(name, r), jsonb_array_elements_text(r->'settings') t, regexp_match(t, '^(\w+)=(.*)') s \gexec
-      SELECT string_agg(format('%I in %I', member, role), ', ') FROM jsonb_to_recordset(:'record'::jsonb->'members') m(role text, member text)
-      WHERE NOT pg_has_role(to_regrole(quote_ident(member)), to_regrole(quote_ident(role)), 'MEMBER') \g :tmp/memberships
-      \echo -n :names
-      COMMIT;
-      SQL
-        [ ! -s "$tmp/failure" ]
-        [ ! -s "$tmp/created" ] || echo "Created the roles $(<"$tmp/created")."
-        [ -z "$(<"$tmp/memberships")" ] ||
-          warn "Existing roles lack memberships that they had at the backup. Grant those that are needed: $(<"$tmp/memberships")."
-        [ ! -s "$tmp/created" ] ||
-          warn "Roles were created without passwords. Run ALTER ROLE ... LOGIN PASSWORD for those that log in: $(<"$tmp/created")."
-      }
-    postgres-room.sh: |
-      needs='' watcher=''
-
-      room() {
-        local answer
-        answer=$({
-          needs
-          cat <<'SQL'
-      BEGIN;
-      SET LOCAL minutehand.volumes = '[]';
-      SELECT set_config('minutehand.paths', string_agg(' pg_tblspc/' || oid, ''), true) FROM pg_tablespace WHERE oid >= 16384 \g /dev/null
-      DO $do$ BEGIN
-        CREATE TEMPORARY TABLE volume(path text, device text, blocks numeric, block numeric);
-        EXECUTE format('COPY pg_temp.volume FROM PROGRAM %L (DELIMITER '' '')', 'for p in base pg_wal' || current_setting('minutehand.paths')
-          || '; do echo $p $(stat -c %d $p/) $(stat -fc "%a %S" $p/); done');
-        PERFORM set_config('minutehand.volumes', jsonb_agg(v)::text, true) FROM pg_temp.volume v;
-      EXCEPTION WHEN OTHERS THEN NULL; END $do$;
-      WITH wanted(path, bytes) AS (
-        SELECT coalesce('pg_tblspc/' || oid, 'base'), value::numeric
-        FROM jsonb_each_text(:'size'::jsonb->'tablespaces') LEFT JOIN pg_tablespace ON spcname = key AND oid >= 16384
-        UNION ALL VALUES ('base', :sort), ('pg_wal', :log)
-      ), measured AS (SELECT * FROM jsonb_to_recordset(current_setting('minutehand.volumes')::jsonb) v(path text, device text, blocks numeric, block numeric)),
-      -- Every role can measure the tablespace of its database, which includes the databases that it cannot connect to.
-      used(base, total) AS MATERIALIZED (
-        SELECT base, :wal + greatest(base, (SELECT sum(pg_database_size(oid)) FROM pg_database
-          WHERE has_database_privilege(oid, 'CONNECT') AND current_setting('minutehand.paths') <> ''))
-        FROM pg_database, coalesce(CASE dattablespace WHEN 1663 THEN pg_tablespace_size(dattablespace) END,
-          (SELECT sum(pg_database_size(oid)) FROM pg_database WHERE has_database_privilege(oid, 'CONNECT') AND dattablespace = 1663)) base
-        WHERE datname = current_database()),
-      places(rank, place, need, free) AS (
-        SELECT 1, 'of the stated capacity', :need, :stated - total FROM used
-        UNION ALL SELECT 2, 'on the volume of ' || string_agg(DISTINCT replace(path, 'base', 'the data'), ' and '), sum(bytes), min(blocks * block)
-        FROM wanted JOIN measured USING (path) GROUP BY device
-        -- A file system keeps up to 7% of a volume for itself.
-        UNION ALL SELECT 3, format('on the application''s %s of %s', name, pg_size_pretty(size)), sum(bytes), size * 0.93 - sum(taken)
-        FROM used, LATERAL (VALUES ('base', base, 'volume', :declared::numeric),
-          ('pg_wal', :wal, CASE WHEN :declared_log IS NULL THEN 'volume' ELSE 'WAL volume' END, coalesce(:declared_log, :declared::numeric))) d(path, taken, name, size)
-        JOIN (SELECT path, sum(bytes) AS bytes FROM wanted GROUP BY path) w USING (path) GROUP BY name, size)
-      SELECT need <= free, round(least(5, greatest(0.2, (free - need) / 2e9)), 1),
-        format('Only %s are free %s, so %s are missing. Free some space%s, or enlarge the volume. If the server can hold %sMi in total, --parameter capacity with its true size overrides this check.',
-        pg_size_pretty(greatest(0, floor(free))), place, pg_size_pretty(ceil(need - free)),
-        (SELECT ', for example by dropping ' || min(datname::text) FROM pg_database WHERE datname ~ '^undo_.*_[0-9a-f]{8}$'), ceil((total + :need) / 1048576)), :'needs'
-      FROM used LEFT JOIN places ON free IS NOT NULL ORDER BY rank, free - need LIMIT 1;
-      ROLLBACK;
-      SQL
-        } | sql "${admin:-$home}" -v size="$1" -v logged="$2" -v reuse=true -v stated="${stated_capacity:-NULL}" \
-          -v declared="${declared_capacity:-NULL}" -v declared_log="${declared_log_capacity:-NULL}") || return
-        IFS='|' read -r fits pause shortage needs <<<"$answer"
-      }
-
-      guess_size() {
-        local rows bytes most tables indexes
-        script dump <(entries 'ROWS|BLOBS' <"$tmp/all") | wc -lc >"$tmp/counts"
-        read -r rows bytes <"$tmp/counts"
-        most=$((rows * 2000 + 3 * $(wc -c <dump)))
-        tables=$(entries ROWS <"$tmp/all" | wc -l) indexes=$(entries 'INDEX|CONSTRAINT' <"$tmp/all" | wc -l)
-        bytes=$((8000000 + (bytes < most ? bytes : most) + rows * 30 + rows * 25 * indexes / (tables ? tables : 1)))
-        echo "{\"tablespaces\": {\"pg_default\": $bytes}, \"sort\": $((indexes ? rows * 20 : 0))}"
-      }
-
-      watch_space() {
-        local reserve
-        reserve=$(sql "$home" -v size="$1" <<'SQL'
-      SELECT jsonb_build_object('sort', 0, 'tablespaces', jsonb_object_agg(key, least(value::numeric / 20, 5e8))) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')
-      SQL
-        )
-        while sleep "$pause"; do
-          if ! room "$reserve" true || [ "$fits" != f ]; then continue; fi
-          echo "The restore was stopped, because the server was about to run out of space. ${shortage%%, so *}. Free some space, or enlarge the volume." >"$tmp/stopped"
-          sql "$home" <<<"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'minutehand load $key'" || true
-        done
-      }
-      stop_watching() {
-        [ -z "$watcher" ] || kill "$watcher" || true
-        watcher=''
-      }
-
-      check_space() {
-        local size
-        read_capacity
-        size=$(recorded size)
-        [ -n "$size" ] || size=$(guess_size)
-        if ! room "$size" true; then
-          warn "The free space was not checked: $(cause)"
-          return
-        fi
-        [ "$fits" != f ] || fail "The restore needs $needs. $shortage"
-        echo "The restore needs $needs."
-        if [ "$fits" = t ]; then
-          watch_space "$size" >/dev/null 2>&1 3>&- &
-          watcher=$!
-        else
-          echo "$UNKNOWN_CAPACITY"
-        fi
-      }
-    postgres-session.sh: |
-      . "${0%/*}/one-server.sh"
-      export SERVER_FILE=${SERVER_FILE:-$tmp/server}
-
-      IDENTITY="to_char(pg_postmaster_start_time() AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISSUS')"
-
-      run_psql() { PGCLIENTENCODING=UTF8 psql -XAtqw -v ON_ERROR_STOP=1 -d "$@"; }
-      is_standby() { [[ $(<"$SERVER_FILE") = *'|t' ]]; }
-      is_primary_at() { # HOST PORT
-        [ "$(PGHOST=$1 PGPORT=$2 PGCONNECT_TIMEOUT=5 run_psql postgres -c 'SELECT pg_is_in_recovery()')" = f ]
-      }
-
-      choose_server() { # DATABASE
-        local answer
-        for _ in {1..30}; do
-          answer=$(run_psql "$1" -c "SET search_path = pg_catalog; SELECT $IDENTITY, pg_is_in_recovery()") || return
-          [[ $answer = *'|t' ]] || break
-        done
-        echo "$answer" >"$SERVER_FILE"
-      }
-
-      psql_missed() { # STATUS ERRORS
-        case $1:$2 in
-          1:*minutehand_other_server*) touch "$tmp/balanced" ;;
-          '2:psql: error: '*'database "minutehand_new_'*'does not exist'*) touch "$tmp/balanced" ;;
-          *) return 1 ;;
+      sibling() { # NAME
+        local name=$1
+        case $PGDATABASE in
+          postgres*://*\?*) echo "$PGDATABASE&dbname=$name" ;;
+          postgres*://*) echo "$PGDATABASE?dbname=$name" ;;
+          *=*) echo "$PGDATABASE dbname=$name" ;;
+          *) echo "$name" ;;
         esac
       }
 
-      sql() { # DATABASE [OPTION...]
-        local recorded
-        [ -s "$SERVER_FILE" ] || choose_server "$1" || return
-        IFS='|' read -r recorded _ <"$SERVER_FILE"
-        until_reached psql_missed run_psql "$@" -c "
-          SET statement_timeout = 0; SET lock_timeout = '${lock_timeout}s'; SET search_path = pg_catalog;
-          SELECT 1 WHERE (CASE $IDENTITY WHEN '$recorded' THEN 'false' ELSE 'minutehand_other_server' END)::boolean;
-          SET default_transaction_read_only = off; SET idle_in_transaction_session_timeout = 0;
-          SET standard_conforming_strings = on; SET client_min_messages = warning;
-          SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
+      open_target() { # MODE
+        local wanted=$1
+        if [[ ! $wanted =~ ^(exact|merge)$ ]]; then fail "The restore mode \"$wanted\" is unknown. Use exact or merge."; fi
+        connect "$wanted"
+        if is_standby; then
+          fail "The server is a standby. Pass --parameter service, or put the primary's PGHOST into the restore Secret."
+        fi
+        lock_target
       }
 
-      pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
+      connect() { # MODE
+        mode=$1
+        target_exists=true
+        if ! target=$(sql "$PGDATABASE" <<<'SELECT current_database()'); then
+          target_exists=false
+          target=$PGDATABASE
+        fi
+        target_key=$(digest <<<"$target")
+        admin_db=$(find_admin_database)
+        if $target_exists; then
+          home_db=$PGDATABASE
+          forget_errors
+          owns_target=$(sql "$home_db" <<<"
+            SELECT pg_has_role(datdba, 'USAGE') FROM pg_database WHERE datname = current_database()")
+        else
+          require_creatable
+          home_db=$admin_db
+          owns_target=t
+          : >"$tmp/errors"
+        fi
+      }
 
-      dump_snapshot() ( # DATABASE OPTION...
-        local snapshot
-        rm -f "$tmp/snapshot"
-        mkfifo "$tmp/snapshot"
-        exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
-          sql "$1" >"$tmp/snapshot")
-        read -r snapshot <"$tmp/snapshot" || exit
-        until_reached pg_dump_missed pg_dump -w --snapshot="$snapshot" -d "$@"
-      )
-
-      run_pg_dump() { # DATABASE OPTION...
-        local status=0
-        is_confirmed=true
-        dump_snapshot "$@" 2>"$tmp/dump-errors" || status=$?
-        if [ $status = "$NOT_REACHED" ] || grep -q 'too many connections' "$tmp/dump-errors"; then
-          sql "$1" </dev/null || return
-          if [ ! -e "$tmp/balanced" ]; then
-            is_confirmed=false
-            pg_dump -w -d "$@"
+      find_admin_database() {
+        local name database
+        for name in postgres template1; do
+          database=$(sibling $name)
+          if [ $name != "$target" ] && sql "$database" </dev/null; then
+            echo "$database"
             return
           fi
-        fi
-        cat "$tmp/dump-errors" >&2
-        return $status
+        done
       }
-    postgres-space.sh: |
-      
-      needs() {
+
+      require_creatable() {
+        local count role
+        if [[ $mode != exact || ! $admin_db =~ ^(postgres|template1)$ ]]; then exit 1; fi
+        count=$(sql "$admin_db" -v db="$target" <<<"SELECT count(*) FROM pg_database WHERE datname = :'db'") || exit 1
+        if [ "$count" != 0 ]; then exit 1; fi
+        role=$(sql "$admin_db" <<<'
+          SELECT quote_ident(rolname) FROM pg_roles WHERE rolname = current_user AND NOT (rolsuper OR rolcreatedb)')
+        if [ -n "$role" ]; then
+          fail "The database $target does not exist, and role $role may not create it." \
+            "Run ALTER ROLE $role CREATEDB as a superuser, or create the database with the owner $role."
+        fi
+      }
+
+      lock_target() {
+        local is_locked
+        coproc LOCK { sql "$home_db"; }
+        echo "SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'transaction_timeout' \g /dev/null
+          BEGIN; SELECT pg_try_advisory_xact_lock($((16#$target_key)));" >&"${LOCK[1]}"
+        read -r is_locked <&"${LOCK[0]}"
+        if [ "$is_locked" != t ]; then fail 'Another restore of this database is running. Wait until it has ended.'; fi
+      }
+
+      load() { # DATABASE
+        local database=$1
+        { load_settings_sql && cat; } | PGAPPNAME="minutehand load $target_key" sql "$database" -o /dev/null \
+          -v mode="$mode" -v encoding="$dump_encoding" -v client="$dump_client" -v tmp="$tmp"
+      }
+
+      load_settings_sql() {
         cat <<'SQL'
-      SELECT pg_size_bytes(current_setting('wal_segment_size')) AS segment, pg_size_bytes(current_setting('max_wal_size')) AS cycle,
-        pg_size_bytes(current_setting('wal_keep_size')) AS keep, pg_size_bytes(current_setting('max_slot_wal_keep_size')) AS slot_keep,
-        CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_lsn() END - '0/0' AS lsn,
-        (SELECT sum(value::numeric) FROM jsonb_each_text(:'size'::jsonb->'tablespaces')) AS data, (:'size'::jsonb->>'sort')::numeric AS sort,
-        has_function_privilege('pg_ls_waldir()', 'EXECUTE') AND NOT pg_is_in_recovery() AS listable \gset
-
-      -- A logical slot keeps the log of a whole transaction, even if its consumer is connected.
-      SELECT coalesce(min(slot_name::text), '') AS slot FROM pg_replication_slots WHERE restart_lsn IS NOT NULL AND (NOT active OR slot_type = 'logical') \gset
-      SELECT archiving AND (failing OR backlog > 8 * :segment::numeric OR NOT EXISTS (
-          SELECT FROM pg_settings WHERE name IN ('archive_command', 'archive_library') AND setting <> '')) AS stuck, backlog
-      FROM pg_stat_archiver, LATERAL (SELECT current_setting('archive_mode') <> 'off' AND NOT pg_is_in_recovery(),
-          last_failed_time > coalesce(last_archived_time, '-infinity') IS TRUE) a(archiving, failing),
-        regexp_match(CASE WHEN failing THEN last_failed_wal ELSE last_archived_wal END, '^\w{8}(\w{8})(\w{8})$') file,
-        coalesce(:lsn - ('x' || file[1])::bit(32)::bigint * 4294967296 - ('x' || file[2])::bit(32)::bigint * :segment, 0) b,
-        LATERAL (SELECT CASE WHEN archiving THEN b ELSE 0 END) c(backlog) \gset
-
-      -- The size of the log, and its recycled files, which take new records without growing.
-      \if :listable
-        SELECT sum(size) AS wal, coalesce(sum(size) FILTER (WHERE name > pg_walfile_name(pg_current_wal_lsn())), 0) AS spare
-        FROM pg_ls_waldir() WHERE name ~ '^\w{24}$' \gset
-      \else
-        -- Only a checkpoint removes files. It recycles as many as a recent burst has needed, such as a rewrite of the data.
-        SELECT live + spare AS wal, spare FROM pg_control_checkpoint(),
-          least(:lsn - :backlog, redo_lsn - '0/0', checkpoint_lsn - '0/0' - :keep, (SELECT min(restart_lsn) - '0/0' FROM pg_replication_slots)) oldest,
-          LATERAL (SELECT (div(:lsn, :segment) + 1 - greatest(1, div(oldest, :segment))) * :segment) l(live),
-          greatest(0, least(:lsn - live, least(:cycle, greatest(pg_size_bytes(current_setting('min_wal_size')), 2.0 * :data)) - (:lsn - (redo_lsn - '0/0')))) spare \gset
-      \endif
-
-      SELECT log, log + :data + :sort AS need, format('about %s of free space (%s of data, %s%s of write-ahead log%s)',
-        pg_size_pretty(ceil(log + :data + :sort)), pg_size_pretty(:data::bigint), pg_size_pretty(nullif(:sort::bigint, 0)) || ' of temporary files, ',
-        pg_size_pretty(ceil(log)), ', which ' || keeper || ' keeps') AS needs
-      FROM (SELECT CASE WHEN :'stuck' THEN 'a failing or slow archiver' WHEN :'slot' <> '' AND :slot_keep < 0 THEN 'replication slot ' || :'slot' END,
-        -- After a checkpoint, checksums make the first read of a new page write it to the log again.
-        :segment + :logged::int * :data * CASE WHEN :data > :cycle / 2 AND 'on' IN (current_setting('data_checksums'), current_setting('wal_log_hints')) THEN 2 ELSE 1.05 END,
-        -- max_wal_size is a soft limit.
-        :cycle * 1.25 + 2 * :segment::numeric + greatest(:keep, CASE WHEN :'slot' <> '' THEN :slot_keep END)) w(keeper, written, most),
-        LATERAL (SELECT greatest(0, least(written - :spare * :reuse::int, CASE WHEN keeper IS NULL THEN greatest(most - :wal * :reuse::int, :segment) END))) l(log) \gset
+      \set record `cat :'tmp'/record`
+      SET minutehand.record = :'record';
+      \encoding :encoding
+      SELECT set_config(name, '1s', false) FROM pg_settings WHERE name = 'client_connection_check_interval';
+      SELECT current_database() AS db \gset
       SQL
       }
-    postgres-tls.sh: |
+
+      analyze() { sql "$1" <<<'ANALYZE' 2>/dev/null || true; } # DATABASE
+    postgres-test-server.sh: |
       
-      use_ca() {
-        local ca=${DB_CA_FILE-$(ca_file)}
-        [[ -n $ca && -z ${PGSSLROOTCERT:-} ]] || return 0
-        export PGSSLMODE=${PGSSLMODE:-verify-ca}
-        if [[ $PGSSLMODE = verify-* ]]; then export PGSSLROOTCERT=$ca; fi
+      use_test_server() {
+        unset "${!PG@}"
+        export SERVER_FILE=$tmp/server PGHOST=$tmp PGDATA=$tmp/data PGUSER=minutehand_verify
+        if ((${#tmp} >= 80)); then PGHOST=$(mktemp -d); fi
       }
-    postgres-verify.sh: |
-      #!/usr/bin/env bash
-      . "${0%/*}/postgres-common.sh"
-      . "${0%/*}/postgres-archive.sh"
-      . "${0%/*}/postgres-roles.sh"
-      . "${0%/*}/postgres-kept.sh"
-      . "${0%/*}/postgres-load.sh"
-      . "${0%/*}/postgres-extensions.sh"
 
-      progress() { :; }
-      check_space() { :; }
-      stop_watching() { :; }
-      leave_replicas() { :; }
-
-      unset "${!PG@}"
-      SERVER_FILE=$tmp/server
-      PGHOST=$tmp
-      [ ${#tmp} -lt 80 ] || PGHOST=$(mktemp -d)
-      export PGHOST PGDATA=$tmp/data PGUSER=minutehand_verify
-      stop() {
+      stop_test_server() {
         pg_ctl -s -m immediate stop
-        [ "$PGHOST" = "$tmp" ] || rm -rf "$PGHOST"
+        if [ "$PGHOST" != "$tmp" ]; then rm -rf "$PGHOST"; fi
       }
-      trap 'on_exit stop' EXIT
 
-      options+=(--no-tablespaces)
-      read_dump
-      sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
-      server=$(dumped from) client=$(dumped by) image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-      [ "$server" = "$client" ] ||
-        fail "The backup is from PostgreSQL $server but pg_dump was $client, so a test would not prove it. Set the BackupClass parameter image to postgres:$server, or use the chart's class postgres-$server, and take a new backup."
-      [ "$server" -le "$image" ] || fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(use_image "$server")."
+      find_nss_wrapper() {
+        local file
+        for file in {/usr,}/lib{/*,}/libnss_wrapper.so; do
+          if [ -s "$file" ]; then
+            echo "$file"
+            return
+          fi
+        done
+        fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper." \
+          'Apply the current strategy, and run the pod as user 999.'
+      }
 
-      as_named=()
-      if ! id -un >/dev/null 2>&1; then
-        for wrapper in {/usr,}/lib{/*,}/libnss_wrapper.so ''; do [ ! -s "$wrapper" ] || break; done
-        [ -n "$wrapper" ] || fail "User $UID is not in /etc/passwd, and the image has no nss_wrapper. Apply the current strategy, and run the pod as user 999."
-        echo "postgres:x:$UID:$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
-        as_named=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
-      fi
-      env "${as_named[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
+      create_test_server() {
+        local wrapper variables=()
+        if ! id -un >/dev/null 2>&1; then
+          wrapper=$(find_nss_wrapper)
+          echo "postgres:x:$UID:$(id -g)::$tmp:/bin/false" >"$tmp/passwd"
+          variables=("LD_PRELOAD=$wrapper" "NSS_WRAPPER_PASSWD=$tmp/passwd" NSS_WRAPPER_GROUP=/etc/group)
+        fi
+        env "${variables[@]}" initdb --no-sync --auth=trust --username="$PGUSER" --encoding=UTF8 --locale=C >/dev/null
+      }
 
-      mapfile -t locales < <(definitions dump "$tmp/all" --create | grep -aE '^CREATE (DATABASE|COLLATION) ' | grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u)
-      for locale in "${locales[@]}"; do
-        ! command -v localedef >/dev/null || [ -z "$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ] || export LOCPATH=$tmp
-      done
-      for locale in ${LOCPATH:+"${locales[@]}" en_US.utf8}; do
-        charset=${locale#*.}
-        localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
-      done
+      compile_locales() {
+        local locales locale charset
+        if ! command -v localedef >/dev/null; then return 0; fi
+        locales=$(definitions dump --create <"$tmp/all" | grep -aE '^CREATE (DATABASE|COLLATION) ' |
+          grep -oE '[a-z]{2,3}_[A-Z]{2}\.[-A-Za-z0-9]+' | sort -u) || true
+        for locale in $locales; do
+          if [ -n "$(env LC_ALL="$locale" locale 2>&1 >/dev/null)" ]; then export LOCPATH=$tmp; fi
+        done
+        if [ -z "${LOCPATH:-}" ]; then return 0; fi
+        for locale in $locales en_US.utf8; do
+          charset=${locale#*.}
+          localedef -i "${locale%.*}" -f "${charset/utf8/UTF-8}" "$tmp/$locale" 2>&3 || true
+        done
+      }
 
-      locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
-      cat >>"$PGDATA/postgresql.conf" <<CONF
+      configure_test_server() {
+        local locks
+        locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
+        locks=${locks:-6400}
+        if ((locks < 1000)); then locks=1000; fi
+        cat >>"$PGDATA/postgresql.conf" <<CONF
       listen_addresses = ''
       unix_socket_directories = '$PGHOST'
       max_connections = 100
-      max_locks_per_transaction = $((${locks:-6400} < 1000 ? 10 : ${locks:-6400} / 100))
-      dynamic_shared_memory_type = mmap # /dev/shm has 64 MB in a pod.
+      max_locks_per_transaction = $((locks / 100))
+      dynamic_shared_memory_type = mmap
       huge_pages = off
       fsync = off
       full_page_writes = off
@@ -2349,63 +3088,268 @@ spec:
       cron.database_name = restored
       cron.launch_active_jobs = off
       CONF
-      start() {
-        echo "shared_preload_libraries = '${1#,}'" >"$PGDATA/postgresql.auto.conf"
+      }
+
+      list_libraries() {
+        local libraries=${PRELOAD_LIBRARIES:-}
+        if [ -z "$libraries" ]; then libraries=$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record"); fi
+        {
+          echo "$libraries"
+          sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron) $/\1/p' "$tmp/all"
+        } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,
+      }
+
+      start_with_libraries() { # LIBRARIES
+        local libraries=${1#,}
+        echo "shared_preload_libraries = '$libraries'" >"$PGDATA/postgresql.auto.conf"
         rm -f "$tmp/server.log"
         pg_ctl -s -w -l "$tmp/server.log" start 2>/dev/null 3>&-
       }
-      libraries=$({
-        echo "${PRELOAD_LIBRARIES:-$(sed -nE 's/.*"preload": "((\\.|[^"\\])*)".*/\1/p' "$tmp/record")}"
-        sed -nE 's/.* EXTENSION - (pg_stat_statements|pgaudit|pg_cron) $/\1/p' "$tmp/all"
-      } | tr -cs 'A-Za-z0-9_$/.-' '\n' | awk 'NF && !seen[$0]++' | paste -sd,)
-      loaded='' skipped=''
-      if ! start "$libraries"; then
-        [ -z "${PRELOAD_LIBRARIES:-}" ] ||
-          fail "The test server did not start: $(grep -am1 -o 'FATAL.*' "$tmp/server.log"). Check the parameters preloadLibraries and image."
+
+      start_test_server() {
+        local libraries library loaded='' skipped=''
+        libraries=$(list_libraries)
+        if start_with_libraries "$libraries"; then return 0; fi
+        if [ -n "${PRELOAD_LIBRARIES:-}" ]; then
+          fail "The test server did not start: $(grep -am1 -o 'FATAL.*' "$tmp/server.log")." \
+            'Check the parameters preloadLibraries and image.'
+        fi
         for library in ${libraries//,/ }; do
-          if start "$loaded,$library"; then
+          if start_with_libraries "$loaded,$library"; then
             loaded+=,$library
             pg_ctl -s -m fast stop
           else
             skipped+=", $library"
           fi
         done
-        start "$loaded" || fail "The test server did not start: $(grep -am1 FATAL "$tmp/server.log")"
-        skipped="The server preloads ${skipped#, }, which this image cannot load. Set the parameter image to the server's image."
-        echo "$skipped"
-      fi
-      outcome=$skipped
+        start_with_libraries "$loaded" || fail "The test server did not start: $(grep -am1 FATAL "$tmp/server.log")"
+        skipped="The server preloads ${skipped#, }, which this image cannot load."
+        set_outcome "$skipped Set the parameter image to the server's image."
+        echo "$outcome"
+      }
+    postgres-trial.sh: |
+      
+      read_dump_without_tablespaces() {
+        add_restore_option --no-tablespaces
+        read_dump
+        sed -Ei "1s/ TABLESPACE = $NAME//" "$tmp/properties"
+      }
 
+      require_matching_versions() {
+        local server image
+        server=$(dumped_version from dump)
+        image=$(postgres -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+        if [ "$server" != "$dump_client" ]; then
+          fail "The backup is from PostgreSQL $server but pg_dump was $dump_client, so a test would not prove it." \
+            "Set the BackupClass parameter image to postgres:$server, or use the chart's class postgres-$server," \
+            'and take a new backup.'
+        fi
+        if ! [ "$server" -le "$image" ]; then
+          fail "The backup is from PostgreSQL $server, and a test on $image would not prove it. $(image_advice "$server")."
+        fi
+      }
+
+      restore_once() ( # MODE
+        local wanted=$1 undo
+        open_target "$wanted"
+        check_restore
+        create_roles
+        find_foreign_entries
+        choose_method
+        if [ "$method" = swap ]; then
+          name_scratch
+          try_scratch
+        fi
+        if [ "$method" = swap ]; then
+          fill_scratch
+          analyze "$scratch"
+          undo=$(name_undo_copy)
+          swap_databases "$undo"
+        else
+          plan_in_place
+          load_in_place
+          confirm_in_place
+        fi
+      )
+
+      rebuild_database() {
+        export PGDATABASE=restored
+        if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
+          sed 1q "$tmp/properties" | create_database postgres "$PGDATABASE"
+        fi
+        restore_once exact
+      }
+
+      is_superuser() { [ "$(sql "$PGDATABASE" <<<'SHOW is_superuser')" = on ]; }
+
+      restore_as_real_user() { # MODE
+        local wanted=$1 earlier_outcome=$outcome table
+        set_outcome "The dump loads, but role $PGUSER cannot restore it in mode $wanted."
+        connect "$wanted"
+        find_foreign_entries
+        table=$(first_foreign_table)
+        if [ -n "$table" ]; then fail "PGUSER does not own $table. $USE_OWNER, and take a new backup."; fi
+        restore_once "$wanted"
+        set_outcome "$earlier_outcome"
+      }
+
+      run_check() { # QUERY
+        local query=$1 result
+        forget_errors
+        result=$(PGCLIENTENCODING=UTF8 psql -XAtqw -P null=NULL -c "$query") || fail "The check failed: $(cause)"
+        if [ "$result" = f ]; then fail 'The check returned false. Inspect the data of this Backup.'; fi
+        if [ "$result" != t ]; then fail 'The check did not return true. It must return one row with one boolean.'; fi
+      }
+    postgres-unpack.sh: |
+      
+      DAMAGED='The dump is damaged. Use another Backup.'
+
+      is_tar_file() {
+        [ "$(head -c 262 dump | tail -c 5 | tr -d '\0')" = ustar ] && [ "$(head -c 5 dump | tr -d '\0')" != PGDMP ]
+      }
+
+      choose_only_database() {
+        local name
+        if [[ -n ${DATABASE:-} || ($step = restore && -z ${INTO:-}${PGDATABASE:-}) ]]; then
+          name=$(pg_restore -l dump | sed -n 's/^; *dbname: //p')
+          if [ "${DATABASE:-$name}" != "$name" ]; then fail "The Backup has no database $DATABASE. It has only $name."; fi
+          if [ -z "${PGDATABASE:-}" ]; then
+            require_plain "$name"
+            export PGDATABASE=$name
+          fi
+        fi
+        if [ -n "${INTO:-}" ]; then
+          refuse_connection_string 'PGDATABASE is a connection string, so the parameter into cannot replace it.'
+          export PGDATABASE=$INTO
+        fi
+      }
+
+      read_index() {
+        local directory name
+        selected_directories=()
+        selected_names=()
+        tar -tf dump | sed -nE 's|^([0-9]+-[A-Za-z0-9_-]*)/name$|\1|p' >"$tmp/index" || fail "$DAMAGED"
+        while read -r directory; do
+          name=$(tar -xOf dump "$directory/name")
+          require_plain "$name"
+          echo "$name" >>"$tmp/stored"
+          if [ "${DATABASE:-$name}" = "$name" ]; then
+            selected_directories+=("$directory")
+            selected_names+=("$name")
+          fi
+        done <"$tmp/index"
+        if [ ! -s "$tmp/stored" ]; then fail "$DAMAGED"; fi
+        if [ ${#selected_names[@]} = 0 ]; then
+          fail "The Backup has no database $DATABASE. It has $(enumerate <"$tmp/stored")."
+        fi
+      }
+
+      restore_all() { # SCRIPT
+        local script=$1 index name directory restored=() failed=() first_failure=''
+        refuse_connection_string 'PGDATABASE is a connection string.' \
+          'For a Backup of several databases, use PGHOST and PGUSER instead.'
+        if [[ -n ${INTO:-} && ${#selected_names[@]} != 1 ]]; then
+          fail 'The parameter into needs one database. Pass --parameter database=NAME too.'
+        fi
+        for index in "${!selected_names[@]}"; do
+          name=${selected_names[index]}
+          directory=${selected_directories[index]}
+          echo "The restore was interrupted at the database $name, which is either unchanged or completely restored." \
+            'Run it again.' >"$log"
+          tar -xf dump "$directory"
+          set_outcome ''
+          if run_child "$script" "$directory" "$name" PGDATABASE="${INTO:-$name}"; then
+            restored+=("$name")
+          else
+            failed+=("$name")
+            first_failure=${first_failure:-"Database $name: $(<"$tmp/message")"}
+          fi
+          rm -r "$directory"
+        done
+        if [ ${#failed[@]} = 0 ]; then
+          pass_on_success
+        elif [ ${#selected_names[@]} = 1 ]; then
+          pass_on_failure "$first_failure"
+        else
+          pass_on_failure "$first_failure Failed: $(printf '%s\n' "${failed[@]}" | enumerate)." \
+            "Restored: $(printf '%s\n' "${restored[@]:-none}" | enumerate)."
+        fi
+      }
+
+      read_checks() {
+        local line name=''
+        declare -gA named_checks=()
+        common_check=''
+        while IFS= read -r line; do
+          if [[ $line =~ ^([^\ :]+):\ (.+) ]]; then
+            name=${BASH_REMATCH[1]}
+            named_checks[$name]=${BASH_REMATCH[2]}
+            if ! grep -qxF -- "$name" "$tmp/stored"; then
+              fail "The check names the database $name, but the Backup has $(enumerate <"$tmp/stored")."
+            fi
+          elif [ -n "$name" ]; then
+            named_checks[$name]+=$'\n'$line
+          else
+            common_check=${CHECK:-}
+            break
+          fi
+        done <<<"${CHECK:-}"
+      }
+
+      verify_all() { # SCRIPT
+        local script=$1 index name directory seconds total=0
+        read_checks
+        for index in "${!selected_names[@]}"; do
+          name=${selected_names[index]}
+          directory=${selected_directories[index]}
+          tar -xf dump "$directory"
+          if ! run_child "$script" "$directory" "$name" CHECK="${named_checks[$name]:-$common_check}"; then
+            pass_on_failure "Database $name: $(<"$tmp/message")"
+          fi
+          seconds=$(head -n1 "$tmp/message" | tr -dc 0-9)
+          total=$((total + seconds))
+          rm -r "$directory"
+        done
+        echo 'The restore test has passed.'
+        echo "{\"restoreSeconds\":$total}" >"$log"
+        if [ -f "$tmp/each.warning" ]; then head -n 7 "$tmp/each.warning" | cut -c-500 >>"$log"; fi
+      }
+    postgres-verify.sh: |
+      #!/usr/bin/env bash
+      set -euo pipefail
+      . "${0%/*}/postgres-step.sh"
+      . "${0%/*}/postgres-restore-parts.sh"
+      . "${0%/*}/postgres-test-server.sh"
+      . "${0%/*}/postgres-extensions.sh"
+      . "${0%/*}/postgres-trial.sh"
+
+      start_step verify
+      use_test_server
+      trap 'on_exit stop_test_server' EXIT
+
+      read_dump_without_tablespaces
+      require_matching_versions
+
+      create_test_server
+      compile_locales
+      configure_test_server
+      start_test_server
       skip_absent_extensions
       cp "$tmp/warnings" "$tmp/test-warnings"
-      home=postgres
-      user=$(recorded user) real_mode=$(recorded mode)
-      user=${user:-$PGUSER} real_mode=${real_mode:-$mode}
-      export PGDATABASE=restored
 
-      mode=exact SECONDS=0
-      if grep -q ' EXTENSION - pg_cron $' "$tmp/all"; then
-        sed 1q "$tmp/properties" | execute | sql postgres -v db="$PGDATABASE" -c "\\encoding $encoding"
+      real_user=$(read_record postgres user)
+      real_mode=$(read_record postgres mode)
+      real_mode=${real_mode:-$(configured_mode)}
+      SECONDS=0
+      rebuild_database
+      export PGUSER=${real_user:-$PGUSER}
+      if [ "$real_mode" != exact ] || ! is_superuser; then
+        SECONDS=0
+        restore_as_real_user "$real_mode"
       fi
-      (restore)
-      PGUSER=$user mode=$real_mode
-      if [[ $mode != exact || $(sql "$PGDATABASE" <<<'SHOW is_superuser') != on ]]; then
-        outcome="The dump loads, but role $user cannot restore it in mode $mode." SECONDS=0
-        (
-          connect
-          find_foreign
-          [ -z "$(foreign_table)" ] || fail "PGUSER does not own $(foreign_table). $USE_OWNER, and take a new backup."
-          restore
-        )
-      fi
-      seconds=$SECONDS outcome=$skipped
+      seconds=$SECONDS
 
-      if [ -n "${CHECK:-}" ]; then
-        forget_errors
-        result=$(PGCLIENTENCODING=UTF8 psql -XAtqw -P null=NULL -c "$CHECK") || fail "The check failed: $(cause)"
-        [ "$result" != f ] || fail 'The check returned false. Inspect the data of this Backup.'
-        [ "$result" = t ] || fail 'The check did not return true. It must return one row with one boolean.'
-      fi
+      if [ -n "${CHECK:-}" ]; then run_check "$CHECK"; fi
       echo "{\"restoreSeconds\":$seconds}" | cat - "$tmp/test-warnings" >"$log"
     storage.sh: |
       #!/bin/sh

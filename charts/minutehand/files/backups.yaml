@@ -344,20 +344,42 @@ strategies:
       - inspect.sh
       - one-server.sh
       - postgres-archive.sh
-      - postgres-common.sh
+      - postgres-cause.sh
+      - postgres-checks.sh
+      - postgres-child.sh
+      - postgres-clean-up.sh
       - postgres-databases.sh
       - postgres-dump.sh
       - postgres-exclusions.sh
       - postgres-extensions.sh
+      - postgres-foreign.sh
+      - postgres-foundation.sh
+      - postgres-in-place.sh
       - postgres-kept.sh
-      - postgres-load.sh
+      - postgres-login.sh
+      - postgres-method.sh
+      - postgres-pack.sh
+      - postgres-properties.sh
+      - postgres-record.sh
+      - postgres-render.sh
       - postgres-replicas.sh
+      - postgres-restore-parts.sh
       - postgres-restore.sh
       - postgres-roles.sh
       - postgres-room.sh
+      - postgres-scratch.sh
+      - postgres-selection.sh
       - postgres-session.sh
+      - postgres-size.sh
+      - postgres-source.sh
       - postgres-space.sh
-      - postgres-tls.sh
+      - postgres-standby.sh
+      - postgres-step.sh
+      - postgres-swap.sh
+      - postgres-target.sh
+      - postgres-test-server.sh
+      - postgres-trial.sh
+      - postgres-unpack.sh
       - postgres-verify.sh
       - storage.sh
       - upload.sh
@@ -678,20 +700,42 @@ strategies:
       - inspect.sh
       - one-server.sh
       - postgres-archive.sh
-      - postgres-common.sh
+      - postgres-cause.sh
+      - postgres-checks.sh
+      - postgres-child.sh
+      - postgres-clean-up.sh
       - postgres-databases.sh
       - postgres-dump.sh
       - postgres-exclusions.sh
       - postgres-extensions.sh
+      - postgres-foreign.sh
+      - postgres-foundation.sh
+      - postgres-in-place.sh
       - postgres-kept.sh
-      - postgres-load.sh
+      - postgres-login.sh
+      - postgres-method.sh
+      - postgres-pack.sh
+      - postgres-properties.sh
+      - postgres-record.sh
+      - postgres-render.sh
       - postgres-replicas.sh
+      - postgres-restore-parts.sh
       - postgres-restore.sh
       - postgres-roles.sh
       - postgres-room.sh
+      - postgres-scratch.sh
+      - postgres-selection.sh
       - postgres-session.sh
+      - postgres-size.sh
+      - postgres-source.sh
       - postgres-space.sh
-      - postgres-tls.sh
+      - postgres-standby.sh
+      - postgres-step.sh
+      - postgres-swap.sh
+      - postgres-target.sh
+      - postgres-test-server.sh
+      - postgres-trial.sh
+      - postgres-unpack.sh
       - postgres-verify.sh
       - storage.sh
       - upload.sh

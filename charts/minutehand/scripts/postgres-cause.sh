@@ -1,0 +1,73 @@
+# shellcheck shell=bash
+# Explains a failure that no script has explained itself, from the errors of PostgreSQL's programs.
+#
+# Reads step, $tmp/errors, LOGIN_ADVICE and the header of ./dump. Leaves nothing.
+
+image_advice() { # VERSION
+  local version=$1
+  local advice="Set the BackupClass parameter image to postgres:$version"
+  # A Backup keeps its image, so only a backup can rely on the BackupClass.
+  if [ "$step" = dump ]; then
+    echo "$advice, or use the chart's class postgres-$version"
+  else
+    echo "$advice, and pass --parameter image=postgres:$version"
+  fi
+}
+
+# Later errors are usually consequences of the first.
+first_error() {
+  local error level='(ERROR|FATAL|PANIC|error):'
+  error=$(grep -aEm1 "$level" "$tmp/errors" || tail -n1 "$tmp/errors")
+  if grep -aq 'failed: SSL error' "$tmp/errors"; then printf 'The TLS handshake failed: '; fi
+  sed -E "s/^.*$level +//" <<<"$error"
+}
+
+# Prints the first error and its usual fix. The first pattern that matches wins.
+# shellcheck disable=SC2120 # Only a real restore knows its space.
+cause() { # [SPACE that the restore needs]
+  local space=${1:-} error version fix='See the log of the pod'
+  error=$(first_error)
+  case $error in
+    *'No space left'*)
+      fix="A disk is full${space:+, and the restore needs $space on the server}. Free some space or enlarge the volume"
+      ;;
+    *'connection to server was lost'* | *'closed the connection unexpectedly'* | *'EOF detected'* | \
+      *'no connection to the server'*)
+      error='The connection to the server was lost'
+      fix="Check the server's log"
+      if [ -n "$space" ]; then fix="A full disk is a likely cause: the restore needs $space. $fix and volume"; fi
+      ;;
+    *'depend on it'*)
+      error+=$(sed -n '/^DETAIL: .* depends on /{s/^DETAIL: */: /p;q}' "$tmp/errors")
+      fix='Drop that object, or restore as a superuser with --parameter restoreMode=exact'
+      ;;
+    *'lock timeout'* | *'statement timeout'* | *deadlock*)
+      fix='End the transaction that holds the lock, or raise LOCK_TIMEOUT_SECONDS'
+      ;;
+    *'read-only transaction'*) fix='Use a Service that selects only the primary' ;;
+    *'being accessed'*) fix='End its sessions and prepared transactions' ;;
+    'permission denied to create extension '*)
+      fix="Run CREATE EXTENSION ${error##* } CASCADE in this database as a superuser, and restore again"
+      ;;
+    *'permission denied'* | *'must be '* | *'must have '*) fix='Grant that privilege, or use another PGUSER' ;;
+    *'version mismatch'*)
+      error+=$(sed -n 's/.*server version: /: the server is /p' "$tmp/errors")
+      version=$(sed -nE 's/.*server version: ([0-9]+).*/\1/p' "$tmp/errors")
+      fix=$(image_advice "$version")
+      ;;
+    *'unsupported version'*)
+      # pg_restore cannot read this dump, but its header has the versions of the server and of pg_dump as text.
+      version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
+      fix=$(image_advice "$version")
+      ;;
+    *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
+    *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
+    *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
+    'The TLS handshake'* | *'does not support SSL'*)
+      fix='With ca.crt in the Secret, the server needs TLS with a certificate from that CA. Correct one of them'
+      ;;
+    *authentication* | *'no password'* | *'not permitted to log in'*) fix=${LOGIN_ADVICE:-Check the Secret} ;;
+    'database '*' does not exist' | *'connection to server'*) fix='Check the server and the Secret' ;;
+  esac
+  echo "${error:0:330}. ${fix%.}."
+}

@@ -1,0 +1,66 @@
+# shellcheck shell=bash
+# Refuses a restore that would break replication, and warns about what a restore does not bring back.
+#
+# Reads what read_dump and connect leave. Leaves warnings, and $tmp/readers. It changes nothing on the server.
+
+check_restore() {
+  if $target_exists; then check_replication; fi
+  if $target_exists; then list_readers; fi >"$tmp/readers"
+  if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then
+    warn 'The subscriptions of the backup were not restored. Create them again.'
+  fi
+  check_exclusions
+  warn_about_standby_backup
+  forget_errors
+}
+
+check_replication() {
+  local subscriptions slots
+  subscriptions=$(sql "$home_db" <<<"
+    SELECT string_agg(subname, ', ') FROM pg_subscription JOIN pg_database d ON d.oid = subdbid
+    WHERE datname = current_database()")
+  if [ -n "$subscriptions" ]; then fail "A restore would break the subscriptions $subscriptions. Drop them first."; fi
+  slots=$(sql "$home_db" <<<"
+    SELECT string_agg(slot_name, ', ') FROM pg_replication_slots WHERE database = current_database()")
+  if [ -z "$slots" ]; then return 0; fi
+  if [ "$mode" != merge ]; then
+    fail "A restore would break the replication slots $slots. Stop their consumers and drop them first."
+  fi
+  warn "Resynchronize the consumers of the replication slots $slots."
+}
+
+warn_about_standby_backup() {
+  local tables is_current time
+  tables=$(unlogged_without_rows /dev/null)
+  # If the Backup lists emptied tables, check_exclusions has named these among them.
+  if [[ -n $tables && ! -s $tmp/emptied ]]; then
+    warn "These unlogged tables are now empty, because the backup was taken from a standby: $tables."
+  fi
+  is_current=$(read_record "$home_db" standby,current)
+  if [ "$is_current" = false ]; then
+    time=$(read_record "$home_db" standby,dataTime)
+    warn "The backup was taken from a standby that was behind. Its data is from $time."
+  fi
+}
+
+# Lists the roles that can log in and read a table. The owner of an empty database counts as one.
+list_readers() {
+  sql "$PGDATABASE" <<'SQL'
+SELECT rolname FROM pg_roles r
+WHERE rolcanlogin AND NOT rolsuper AND has_database_privilege(r.oid, current_database(), 'CONNECT') AND (
+  EXISTS (SELECT FROM pg_class c
+    WHERE c.oid >= 16384 AND relkind IN ('r', 'p') AND has_table_privilege(r.oid, c.oid, 'SELECT'))
+  OR (r.oid = (SELECT datdba FROM pg_database WHERE datname = current_database())
+    AND NOT EXISTS (TABLE pg_stat_user_tables)))
+SQL
+}
+
+# This runs after the commit, so its own failure must not fail the restore.
+warn_about_lost_readers() {
+  local lost
+  list_readers >"$tmp/readers.now" || return 0
+  lost=$(without_lines "$tmp/readers.now" <"$tmp/readers" | enumerate) || return 0
+  if [ -n "$lost" ]; then
+    warn "These roles can no longer read any table, because the backup grants them none: $lost."
+  fi
+}

@@ -1,0 +1,18 @@
+# shellcheck shell=bash
+# Sources the files that a restore and a restore test share. Reads and leaves nothing itself.
+. "${0%/*}/postgres-cause.sh"
+. "${0%/*}/postgres-session.sh"
+. "${0%/*}/postgres-archive.sh"
+. "${0%/*}/postgres-render.sh"
+. "${0%/*}/postgres-properties.sh"
+. "${0%/*}/postgres-foundation.sh"
+. "${0%/*}/postgres-source.sh"
+. "${0%/*}/postgres-target.sh"
+. "${0%/*}/postgres-checks.sh"
+. "${0%/*}/postgres-kept.sh"
+. "${0%/*}/postgres-roles.sh"
+. "${0%/*}/postgres-foreign.sh"
+. "${0%/*}/postgres-method.sh"
+. "${0%/*}/postgres-scratch.sh"
+. "${0%/*}/postgres-swap.sh"
+. "${0%/*}/postgres-in-place.sh"

@@ -1,0 +1,93 @@
+# shellcheck shell=bash
+# Decides which of the server's databases a backup has, and records the others.
+#
+# Reads DATABASES, EXCLUDE_DATABASES, PGDATABASE and SECRET. Leaves lines in the Backup's contents.
+
+GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
+
+# Writes "KIND NAME" and a zero byte to $tmp/found for each database, and the Plan's unknown names to $tmp/missing.
+# The kind is named or excluded if the Plan says so. Under "*", it is connected, allowed or denied.
+# "*" leaves out templates, half-dropped databases (limit -2), a restore's copies, and those of hosted services.
+find_databases() { # DATABASE to connect to
+  local database=$1
+  sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
+    >"$tmp/found" <<'SQL'
+SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
+  regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
+
+SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name
+WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
+
+SELECT CASE
+  WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
+  WHEN datname = ANY(:'wanted'::text[]) THEN 'named '
+  WHEN '*' <> ALL(:'wanted'::text[]) THEN 'excluded '
+  WHEN datname = current_database() THEN 'connected '
+  WHEN has_database_privilege(oid, 'CONNECT') THEN 'allowed '
+  ELSE 'denied ' END || datname
+FROM pg_database
+WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
+  AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|'
+    'rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+ORDER BY datname;
+SQL
+}
+
+# Every server has the database postgres, so it counts only if it has tables.
+is_in_use() { # NAME
+  local name=$1 tables
+  if [ "$name" != postgres ]; then return 0; fi
+  if ! tables=$(sql postgres <<<'SELECT count(*) FROM pg_stat_user_tables' 2>&3); then
+    record uncertain "The database postgres may have tables, but $GRANT_OR_EXCLUDE"
+  fi
+  [ "${tables:-0}" != 0 ]
+}
+
+record_excluded() { # NAME
+  local name=$1
+  if [ "$name" != postgres ]; then record excluded "database $name"; fi
+}
+
+# Records the databases beside the Secret's. They are left out on purpose only if the Secret was made for backups.
+record_other_databases() {
+  local entry name text others=()
+  find_databases "$PGDATABASE"
+  while IFS= read -rd '' -u4 entry; do
+    name=${entry#* }
+    if [[ $entry = connected* ]]; then continue; fi
+    if has_own_secret || [[ $SECRET = *-backup ]]; then
+      record_excluded "$name"
+    elif is_in_use "$name"; then
+      others+=("$name")
+    fi
+  done 4<"$tmp/found"
+  if [ ${#others[@]} = 0 ]; then return 0; fi
+  text=$(printf '%s\n' "${others[@]}" | enumerate)
+  text="Secret $SECRET names only $PGDATABASE, so these databases were left out: $text. Set $ANNOTATION.databases to"
+  text+=" \"*\", with a Secret whose role can read them, or to \"$PGDATABASE\" if this Plan is only for that."
+  record missing "$text"
+}
+
+# Prints the databases that the Plan selects, each followed by a zero byte.
+select_databases() {
+  local missing entry name
+  # Any database that accepts the login can list the others.
+  if [ -z "${PGDATABASE:-}" ] || ! find_databases "$PGDATABASE"; then
+    find_databases postgres || find_databases template1 || exit 1
+  fi
+  forget_errors
+  missing=$(tr -d '\0' <"$tmp/missing")
+  if [ -n "$missing" ]; then fail "The server has no database $missing. Correct $ANNOTATION.databases."; fi
+  while IFS= read -rd '' -u4 entry; do
+    name=${entry#* }
+    if [[ $entry = excluded* ]]; then
+      record_excluded "$name"
+    elif [[ $entry != named* ]] && ! is_in_use "$name"; then
+      continue
+    elif [[ $entry = denied* ]]; then
+      record missing "The database $name was left out, because $GRANT_OR_EXCLUDE"
+    else
+      printf '%s\0' "$name"
+    fi
+  done 4<"$tmp/found"
+}
