@@ -387,36 +387,222 @@ spec:
             - name: KEY_SECRET
               value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
   scripts:
-    artifact.sh: |
-      #!/bin/sh
-
-      recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-      is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-      first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-      use_passphrase() { # VARIABLE
-        passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-        [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-        RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
-        export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-        unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+    artifact-read.sh: |
+      
+      fetch_dump() {
+        local expected size whole
+        expected=${CHECKSUM:-$(record_field checksum)}
+        if [ -z "$expected" ]; then
+          exists .sha256 || fail "The Backup has no checksum, and $uri.sha256 does not exist. Use another Backup."
+          run_rclone read cat "$object.sha256" >sha256
+          expected=sha256:$(cat sha256)
+        fi
+        run_rclone read copyto "$object" stored/dump
+        if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+        size=$(wc -c <stored/dump)
+        whole=${SIZE:-$(record_size)}
+        if [ "$size" -lt "${whole:-0}" ]; then
+          fail "The artifact $uri is truncated: it has $size of $whole bytes and does not match its checksum." \
+            'Use another Backup.'
+        fi
+        fail "The artifact $uri does not match its checksum: it was damaged or overwritten. Use another Backup."
       }
 
-      find_passphrase() { # FILE
-        for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-          if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+      fetch_roles() {
+        local expected
+        expected=$(record_field rolesChecksum)
+        if ! exists .roles; then
+          [ -z "$expected" ] || fail "$uri.roles does not exist, but the Backup was stored with it. Use another Backup."
+          return 0
+        fi
+        run_rclone read copyto "$object.roles" stored/roles
+        if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+          fail "$uri.roles does not match its checksum. Use another Backup."
+        fi
+      }
+
+      unpack() {
+        local file
+        if ! is_encrypted stored/dump; then
+          mv stored/* .
+          return 0
+        fi
+        env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+          fail "$uri is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+        find_passphrase dump || fail "$(undecryptable "$uri")"
+        for file in stored/*; do
+          run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
         done
-        return 1
       }
-      undecryptable() { # URI
-        echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+    artifact-write.sh: |
+      
+      print_facts() {
+        local bytes=''
+        if [ -f data-bytes ]; then bytes=$(tr -dc 0-9 <data-bytes); fi
+        if [ -n "$bytes" ]; then printf ',"dataBytes":%s' "$bytes"; fi
+        if [ -s contents ]; then
+          printf ',"contents":'
+          LC_ALL=C awk -f "${0%/*}/contents.awk" contents
+        fi
       }
+
+      previous_record() {
+        local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+        plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
+        grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
+      }
+
+      check_previous_passphrase() (
+        local previous secret
+        previous=$(previous_record)
+        [ -n "$previous" ] || return 0
+        rclone cat "$directory$previous" >record || return 0
+        grep -q '"encrypted":true' record || return 0
+        secret=$(record_field passphraseSecret)
+        [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || return 0
+        first_block "$directory${previous%.json}" >stored/head || return 0
+        if is_encrypted stored/head && ! find_passphrase head; then
+          printf '\nwarning: %s' "$(undecryptable "${uri%/*}/${previous%.json}")"
+        fi
+      )
+
+      is_encryption_requested() {
+        env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' ||
+          printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'
+      }
+
+      pack() { # true|false, whether to encrypt them
+        local encrypt="$1" file
+        if $encrypt && ! use_passphrase ENCRYPTION_PASSPHRASE; then
+          fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
+            'Create it in this namespace.'
+        fi
+        for file in dump roles; do
+          [ -f $file ] || continue
+          if $encrypt; then
+            run_rclone encrypt moveto $file :crypt:$file
+          else
+            mv $file stored/
+          fi
+        done
+      }
+
+      print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
+        local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
+        if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+        if $encrypted; then secret=$KEY_SECRET; fi
+        printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
+        printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
+        printf '"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' "$roles_sum" "$secret" "$BACKUP_JOB_UID"
+      }
+
+      put() { # FILE SUFFIX
+        local file="$1" suffix="$2"
+        rclone copyto --no-check-dest "$file" "$object$suffix" 2>rclone.log &
+        wait $! || fail_to write
+        if on_volume; then sync "$object$suffix" "$directory"; fi
+      }
+
+      fail_read_back() { # SUFFIX
+        fail "$uri$1 cannot be read back as it was written. Check the storage and the permission to read it."
+      }
+
+      read_back_dump() { # CHECKSUM
+        [ "$(rclone cat "$object" | checksum)" = "$1" ] || fail_read_back ""
+      }
+
+      put_and_compare() { # FILE SUFFIX
+        local file="$1" suffix="$2"
+        put "$file" "$suffix"
+        rclone cat "$object$suffix" | cmp -s - "$file" || fail_read_back "$suffix"
+      }
+
+      discard_unfinished() {
+        rclone lsf --files-only "$directory" >listing || return 0
+        if grep -qxF -- "$name.json" listing; then return 0; fi
+        rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+      }
+
+      discard_partial_files() {
+        if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard_unfinished; fi
+      }
+
+      stop_upload() {
+        trap - EXIT
+        kill $! || true
+        exit 143
+      }
+
+      report_upload() { # SIZE CHECKSUM FACTS WARNING
+        printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$@" >"$log"
+      }
+    artifact.sh: |
+      
+      DIRECTORY_NOT_FOUND=3
+
+      locate() { # URI [ADVICE]
+        local advice="${2:-Correct the Backup or its BackupClass.}"
+        uri=$1
+        backend=${uri%%://*}
+        object=
+        case $uri in
+          */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
+          pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
+          pvc://*) ;;
+          ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
+        esac
+        [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
+        if ! on_volume; then use_backend "$backend" "$uri"; fi
+        case $object in
+          *//*)
+            if ! rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}"; then
+              object=$(printf %s "$object" | tr -s /)
+            fi
+            ;;
+        esac
+        directory=${object%/*}/
+        name=${object##*/}
+      }
+
+      on_volume() { [ "$backend" = pvc ]; }
+
+      list_directory() {
+        local status=0 path="${directory%/}"
+        : >listing
+        if on_volume && [ ! -e "$directory" ]; then return 0; fi
+        rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
+          >listing 2>rclone.log || status=$?
+        if [ $status = 0 ]; then return 0; fi
+        [ $status = $DIRECTORY_NOT_FOUND ] || fail_to list
+        case $path in
+          */*) run_rclone list lsf --dirs-only "${path%/*}/" >/dev/null ;;
+          *) fail_to list ;;
+        esac
+      }
+
+      listed_column() { # COLUMN SUFFIX
+        FILE=$name$2 awk -F / -v column="$1" '$3 == ENVIRON["FILE"] { print $column }' listing
+      }
+
+      listed_time() { listed_column 1 "$1"; } # SUFFIX
+
+      listed_size() { listed_column 2 "$1"; } # SUFFIX
+
+      exists() { [ -n "$(listed_size "$1")" ]; } # SUFFIX
+
+      fetch_record() {
+        : >record
+        if exists .json; then run_rclone read cat "$object.json" >record; fi
+      }
+
+      record_field() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; } # NAME
+
+      record_size() { sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record; }
     backend.sh: |
-      #!/bin/sh
-
-      configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
-
-      export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+      
+      find_configured_backends() {
+        configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
+      }
 
       is_remote_backend() { # TYPE
         case $1 in
@@ -435,23 +621,23 @@ spec:
       write_setting_files() {
         local setting
         for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
-          [ -d settings ] || mkdir -m 700 settings
+          if [ ! -d settings ]; then mkdir -m 700 settings; fi
           eval "printf '%s\n' \"\${${setting}_CONTENT:-}\"" >"settings/$setting"
           export "$setting=$PWD/settings/$setting"
           unset "${setting}_CONTENT"
         done
       }
 
-      use_backend() { # TYPE
-        local prefix
-        if ! has_settings "$1"; then
-          prefix=RCLONE_$(printf %s "$1" | tr '[:lower:]' '[:upper:]')_
-          fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
+      use_backend() { # TYPE URI
+        local type="$1" address="$2" prefix
+        if ! has_settings "$type"; then
+          prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
+          fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$type."
         fi
         write_setting_files
-        if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
-          fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
-      RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
+        if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
+          fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
+            'RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp.'
         fi
       }
     capacity.sh: |
@@ -483,12 +669,11 @@ spec:
       #!/bin/sh
       set -eu
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
       . "${0%/*}/inspect.sh"
 
-      print_state() { echo "$state $URI"; }
-      inspect_all print_state
-      printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
+      set_up_storage
+      inspect_all echo
+      printf '{"artifacts":"%s"}' "$states" >"$log"
     command-report.sh: |
       
       export TERMINATION_LOG="${TERMINATION_LOG:-/dev/termination-log}"
@@ -792,146 +977,178 @@ spec:
       #!/bin/sh
       set -eu
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
       . "${0%/*}/inspect.sh"
+      KEEP_FILES="To remove only the record, delete the Backup with kubectl."
 
-      own=$URI
-      locate "$own"
-      keep="To remove only the record, delete the Backup with kubectl."
-      case $URI in
-        "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
-        *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
-      esac
-      ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
-
-      list
-      if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
-        storage read cat "$object.sha256" >sha256
-        [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
-      fi
-
-      if exists ""; then outcome=" Nothing was deleted."; fi
-      unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
-      require_intact() {
-        case $state in
-          M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
-          C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
-          U) fail "$(undecryptable "$URI")" ;;
+      require_own_name() {
+        case $uri in
+          "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
+          *) fail "$uri belongs to another Backup: the artifact of this one would be named after $STEM. $KEEP_FILES" ;;
         esac
       }
-      inspect_all require_intact
+
+      require_own_content() {
+        if [ "$uri" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
+          run_rclone read cat "$object.sha256" >sha256
+          [ "sha256:$(cat sha256)" = "$CHECKSUM" ] ||
+            fail "$uri belongs to another Backup, which has overwritten it. $KEEP_FILES"
+        fi
+      }
+
+      require_intact() { # STATE URI
+        local letter="$1" replacement="$2"
+        case $letter in
+          M) fail "The artifact $replacement does not exist, so it cannot replace this Backup." ;;
+          C) fail "The artifact $replacement does not match its record, so it cannot replace this Backup." ;;
+          U) fail "$(undecryptable "$replacement")" ;;
+        esac
+      }
+
+      set_up_storage
+      locate "$URI"
+      require_own_name
+      if on_volume && [ ! -d "$directory" ]; then
+        fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
+      fi
+      list_directory
+      require_own_content
+
+      if exists ""; then set_outcome 'Nothing was deleted.'; fi
+      inspect_all require_intact \
+        'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
       [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
 
-      outcome=
-      locate "$own"
-      list
+      set_outcome ''
+      locate "$URI"
+      list_directory
       for suffix in "" .roles .sha256 .json; do
-        if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
+        if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
       done
-      list
+      list_directory
       for suffix in "" .roles .sha256 .json; do
-        if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
+        if exists "$suffix"; then
+          fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+        fi
       done
     download.sh: |
       #!/bin/sh
       set -eu
-      outcome=" The target was not changed."
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
+      . "${0%/*}/artifact-read.sh"
 
+      set_up_storage
+      set_outcome 'The target was not changed.'
       locate "${URI:-$STEM.$EXTENSION}"
-      list
-      exists "" || fail "The artifact $URI does not exist. Use another Backup."
-      : >record
-      if exists .json; then storage read cat "$object.json" >record; fi
-
-      expected=${CHECKSUM:-$(recorded checksum)}
-      if [ -z "$expected" ]; then
-        exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
-        storage read cat "$object.sha256" >sha256
-        expected=sha256:$(cat sha256)
-      fi
-
-      storage read copyto "$object" stored/dump
-      if [ "$(checksum <stored/dump)" != "$expected" ]; then
-        size=$(wc -c <stored/dump)
-        whole=${SIZE:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
-        [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
-        fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
-      fi
-
-      roles=$(recorded rolesChecksum)
-      if exists .roles; then
-        storage read copyto "$object.roles" stored/roles
-        [ -z "$roles" ] || [ "$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
-      elif [ -n "$roles" ]; then
-        fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
-      fi
-
-      if is_encrypted stored/dump; then
-        env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-          fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-        find_passphrase dump || fail "$(undecryptable "$URI")"
-        for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
-      else
-        mv stored/* .
-      fi
+      list_directory
+      exists "" || fail "The artifact $uri does not exist. Use another Backup."
+      fetch_record
+      fetch_dump
+      fetch_roles
+      unpack
       rm -rf settings stored listing record sha256 rclone.log
-    inspect.sh: |
-      #!/bin/sh
+    encryption.sh: |
+      
+      is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; } # FILE
 
-      read_failed() {
-        [ -n "$states" ] || explain read
+      first_block() { rclone cat --count 65584 "$1" 2>rclone.log; } # OBJECT
+
+      use_passphrase() { # VARIABLE
+        local variable="$1" passphrase
+        passphrase=$(eval "printf %s \"\${$variable:-}\"" | tr -d '\r')
+        [ -n "$passphrase" ] || return
+        [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+        RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
+        export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+        unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+      }
+
+      find_passphrase() { # FILE
+        local file="$1" variable
+        for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+          if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$file" >/dev/null 2>&1; then return 0; fi
+        done
         return 1
       }
 
+      undecryptable() { # URI
+        echo "The passphrase does not decrypt $1." \
+          "Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+      }
+    inspect.sh: |
+      
+      THREE_DAYS=259200
+
+      handle_failed_read() { [ -n "$states" ] || fail_to read; }
+
       was_rewritten() { # SUFFIX
-        written=$(listed "$1" 1)
-        [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
+        local written summed now
+        written=$(listed_time "$1")
+        summed=$(listed_time .sha256)
+        [ "${written:-0}" -gt "${summed:-0}" ] || return
+        now=$(date +%s)
+        [ $((written / 1000000000)) -gt $((now - THREE_DAYS)) ]
       }
 
       differs() { # SUFFIX CHECKSUM
-        [ -n "$2" ] || return
+        local suffix="$1" expected="$2" actual
+        [ -n "$expected" ] || return
         rm -f unread
-        actual=$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-        if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+        actual=$({ rclone cat "$object$suffix" 2>rclone.log || : >unread; } | checksum)
+        if [ -e unread ]; then
+          handle_failed_read
+          return 1
+        fi
+        [ "$actual" != "$expected" ]
+      }
+
+      lacks_passphrase() {
+        if grep -q '"encrypted":false[^}]*}$' record; then return 1; fi
+        if ! first_block "$object" >stored/head; then
+          handle_failed_read
+          return 1
+        fi
+        is_encrypted stored/head && ! find_passphrase head
       }
 
       inspect() { # SIZE CHECKSUM DEPTH
+        local size="${1#-}" sum="${2#-}" depth="$3" roles_sum
         state=M
         exists "" || return 0
         : >record
-        if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-        roles=$(recorded rolesChecksum)
-        [ -z "$roles" ] || exists .roles || return 0
+        if exists .json; then rclone cat "$object.json" >record 2>rclone.log || handle_failed_read; fi
+        roles_sum=$(record_field rolesChecksum)
+        if [ -n "$roles_sum" ] && ! exists .roles; then return 0; fi
+
         state=C
-        whole=${1#-} sum=${2#-}
-        whole=${whole:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$(recorded checksum)}
-        [ -z "$whole" ] || [ "$(listed "" 2)" = "$whole" ] || return 0
-        if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-          if differs "" "$sum" || differs .roles "$roles"; then return; fi
+        size=${size:-$(record_size)}
+        sum=${sum:-$(record_field checksum)}
+        if [ -n "$size" ] && [ "$(listed_size "")" != "$size" ]; then return 0; fi
+        if [ "$depth" = content ] || was_rewritten "" || was_rewritten .roles; then
+          if differs "" "$sum" || differs .roles "$roles_sum"; then return 0; fi
         fi
-        state=P
+
         mkdir -p stored
-        if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-          if ! find_passphrase head; then
-            state=U
-            if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-          fi
+        if ! lacks_passphrase; then
+          state=P
+        elif [ "$depth" = listing ] && differs "" "$sum"; then
+          state=C
+        else
+          state=U
         fi
       }
 
-      inspect_all() { # COMMAND
-        states='' inspected=''
+      inspect_all() { # FUNCTION [ADVICE]
+        local callback="$1" advice="${2:-}" listed='' size sum depth address
+        states=
         printf '%s\n' "$ARTIFACTS" >artifacts
-        while read -r size expected depth uri <&3; do
-          [ -n "$uri" ] || continue
-          locate "$uri"
-          [ "$directory" = "$inspected" ] || list
-          inspected=$directory
-          inspect "$size" "$expected" "$depth"
+        while read -r size sum depth address <&3; do
+          [ -n "$address" ] || continue
+          locate "$address" "$advice"
+          if [ "$directory" != "$listed" ]; then list_directory; fi
+          listed=$directory
+          inspect "$size" "$sum" "$depth"
           states=$states$state
-          "$1"
+          "$callback" "$state" "$address"
         done 3<artifacts
       }
     mysql-account.sh: |
@@ -2710,36 +2927,25 @@ spec:
         fail 'The check did not return 1. Write it as a condition, such as SELECT count(*) > 0 FROM TABLE.'
       fi
     storage.sh: |
-      #!/bin/sh
       . "${0%/*}/backend.sh"
-      export RCLONE_CONFIG=/dev/null
-      export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-      DIRECTORY_NOT_FOUND=3
+      . "${0%/*}/artifact.sh"
+      . "${0%/*}/encryption.sh"
+      log=${TERMINATION_LOG:-/dev/termination-log}
+      outcome=
 
-      fail() {
-        printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+      set_up_storage() {
+        find_configured_backends
+        export RCLONE_CONFIG=/dev/null
+        export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+        export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+      }
+
+      set_outcome() { outcome=${1:+ $1}; } # SENTENCE
+
+      fail() { # TEXT...
+        printf '%.550s%s\n' "$*" "$outcome" | tee "$log" >&2
         exit 1
       }
-
-      locate() { # URI
-        URI=$1
-        backend=${URI%%://*}
-        object=
-        case $URI in
-          */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-          pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-          pvc://*) ;;
-          ?*://?*/?*) ! is_remote_backend "$backend" || object=:$backend:${URI#*://} ;;
-        esac
-        [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-        on_volume || use_backend "$backend"
-        case $object in
-          *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
-        esac
-        directory=${object%/*}/
-        name=${object##*/}
-      }
-      on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
       rclone_error() {
         if grep -q '^ERROR CODE: ' rclone.log; then
@@ -2752,131 +2958,87 @@ spec:
           tail -c 250
       }
 
-      explain() { # ACTION
-        local cause secret="Secret backup-$backend"
+      fail_to() { # ACTION
+        local action="$1 $uri" secret="Secret backup-$backend" cause
         cat rclone.log >&2
         cause=$(rclone_error)
         case $cause in
-          *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+          *"no space left"*) fail "Cannot $action: the disk is full. Free space on the volume or the node." ;;
         esac
-        ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $(id -u) can use the volume."
+        if on_volume; then fail "Cannot $action: $cause. Check that user $(id -u) can use the volume."; fi
         case $cause in
           *NoSuchBucket* | *ContainerNotFound* | *"directory not found"*)
-            [ "$backend" != s3 ] || fail "The bucket of $URI does not exist. Check its name, and the endpoint in $secret."
-            fail "Cannot $1 $URI: its container or directory does not exist. Create it, or check the server in $secret."
+            if [ "$backend" = s3 ]; then
+              fail "The bucket of $uri does not exist. Check its name, and the endpoint in $secret."
+            fi
+            fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
             ;;
           *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
-            fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in $secret and their permissions." ;;
+            fail "Access to $action was denied (${cause%%:*}). Check the credentials in $secret and their permissions."
+            ;;
           *"unable to authenticate"* | *"permission denied"*)
-            fail "Access to $1 $URI was denied (${cause##*: }). Check the credentials in $secret and their permissions." ;;
+            fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."
+            ;;
           *knownhosts:*)
-            fail "The host key of $URI is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
+            fail "The host key of $uri is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
             ;;
           *"is it obscured"*) fail "A password in $secret is not obscured. Store the output of rclone obscure instead." ;;
           *"didn't find backend"*) fail "rclone has no back end $backend. Correct the bucket of the BackupClass." ;;
-          *SSH_FX_FAILURE*) fail "Cannot $1 $URI: $cause. Check the free space on the server." ;;
-          *) fail "Cannot $1 $URI: $cause. Check the settings in $secret." ;;
+          *SSH_FX_FAILURE*) fail "Cannot $action: $cause. Check the free space on the server." ;;
+          *) fail "Cannot $action: $cause. Check the settings in $secret." ;;
         esac
       }
 
-      storage() { # ACTION RCLONE_ARGUMENT...
-        action=$1
+      run_rclone() { # ACTION RCLONE_ARGUMENT...
+        local action="$1"
         shift
-        rclone "$@" 2>rclone.log || explain "$action"
+        rclone "$@" 2>rclone.log || fail_to "$action"
       }
 
-      list() {
-        local status=0 parent="${directory%/}"
-        : >listing
-        if on_volume && [ ! -e "$directory" ]; then return; fi
-        rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
-          >listing 2>rclone.log || status=$?
-        [ "$status" != 0 ] || return 0
-        [ "$status" = "$DIRECTORY_NOT_FOUND" ] || explain list
-        case $parent in
-          */*) storage list lsf --dirs-only "${parent%/*}/" >/dev/null ;;
-          *) explain list ;;
-        esac
+      checksum() {
+        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
       }
-      listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-      exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
       set -eu
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
+      . "${0%/*}/artifact-write.sh"
 
-      warning=
-      data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
-      facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
-      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      read_back() { # SUFFIX [FILE]
-        rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
-          fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
-      }
-      put() { # FILE SUFFIX
-        rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
-        wait $! || explain write
-        ! on_volume || sync "$object$2" "$directory"
-        read_back "$2" "$1"
-      }
-
-      check_passphrase() (
-        stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
-        previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
-        [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
-        secret=$(recorded passphraseSecret)
-        [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
-        first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
-        find_passphrase head || printf '\nwarning: %s' "$(undecryptable "${URI%/*}/${previous%.json}")"
-      )
-
+      set_up_storage
+      facts=$(print_facts)
       locate "$URI"
       [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
       taken=$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
-      ! on_volume || storage write mkdir "$directory"
-      list
+      if on_volume; then run_rclone write mkdir "$directory"; fi
+      list_directory
       mkdir -p stored
-      warning=$(check_passphrase)
+      warning=$(check_previous_passphrase)
+
       if exists .json; then
-        storage read cat "$object.json" >record
-        [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-        sum=$(recorded checksum)
-        size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-        read_back ""
-        report
+        fetch_record
+        [ "$(record_field backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$uri belongs to another Backup. Start a new backup."
+        sum=$(record_field checksum)
+        size=$(record_size)
+        read_back_dump "$sum"
+        report_upload "$size" "$sum" "$facts" "$warning"
         exit
       fi
 
-      encrypted=false secret=
-      if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
-        use_passphrase ENCRYPTION_PASSPHRASE ||
-          fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
-        encrypted=true secret=$KEY_SECRET
-      fi
-      for file in dump roles; do
-        [ -f $file ] || continue
-        if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
-      done
+      encrypted=false
+      if is_encryption_requested; then encrypted=true; fi
+      pack $encrypted
       sum=$(checksum <stored/dump)
       size=$(wc -c <stored/dump)
       echo "${sum#sha256:}" >stored/sha256
-      roles=
-      [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
-      printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-        "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+      print_record "$size" "$sum" "$facts" "$taken" $encrypted >record
 
-      discard() {
-        rclone lsf --files-only "$directory" >listing || return 0
-        grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
-      }
-      if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
-      trap discard EXIT
-      trap 'trap - EXIT; kill $! || true; exit 143' TERM
+      discard_partial_files
+      trap discard_unfinished EXIT
+      trap stop_upload TERM
       put stored/dump ""
-      [ -z "$roles" ] || put stored/roles .roles
-      put stored/sha256 .sha256
-      put record .json
+      read_back_dump "$sum"
+      if [ -f stored/roles ]; then put_and_compare stored/roles .roles; fi
+      put_and_compare stored/sha256 .sha256
+      put_and_compare record .json
       trap - EXIT
-      report
+      report_upload "$size" "$sum" "$facts" "$warning"

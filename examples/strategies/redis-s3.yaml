@@ -258,36 +258,222 @@ spec:
             - name: KEY_SECRET
               value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
   scripts:
-    artifact.sh: |
-      #!/bin/sh
-
-      recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-      is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-      first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
-
-      use_passphrase() { # VARIABLE
-        passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-        [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-        RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
-        export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-        unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+    artifact-read.sh: |
+      
+      fetch_dump() {
+        local expected size whole
+        expected=${CHECKSUM:-$(record_field checksum)}
+        if [ -z "$expected" ]; then
+          exists .sha256 || fail "The Backup has no checksum, and $uri.sha256 does not exist. Use another Backup."
+          run_rclone read cat "$object.sha256" >sha256
+          expected=sha256:$(cat sha256)
+        fi
+        run_rclone read copyto "$object" stored/dump
+        if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+        size=$(wc -c <stored/dump)
+        whole=${SIZE:-$(record_size)}
+        if [ "$size" -lt "${whole:-0}" ]; then
+          fail "The artifact $uri is truncated: it has $size of $whole bytes and does not match its checksum." \
+            'Use another Backup.'
+        fi
+        fail "The artifact $uri does not match its checksum: it was damaged or overwritten. Use another Backup."
       }
 
-      find_passphrase() { # FILE
-        for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-          if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
+      fetch_roles() {
+        local expected
+        expected=$(record_field rolesChecksum)
+        if ! exists .roles; then
+          [ -z "$expected" ] || fail "$uri.roles does not exist, but the Backup was stored with it. Use another Backup."
+          return 0
+        fi
+        run_rclone read copyto "$object.roles" stored/roles
+        if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+          fail "$uri.roles does not match its checksum. Use another Backup."
+        fi
+      }
+
+      unpack() {
+        local file
+        if ! is_encrypted stored/dump; then
+          mv stored/* .
+          return 0
+        fi
+        env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
+          fail "$uri is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
+        find_passphrase dump || fail "$(undecryptable "$uri")"
+        for file in stored/*; do
+          run_rclone decrypt moveto ":crypt:${file#*/}" "${file#*/}"
         done
-        return 1
       }
-      undecryptable() { # URI
-        echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+    artifact-write.sh: |
+      
+      print_facts() {
+        local bytes=''
+        if [ -f data-bytes ]; then bytes=$(tr -dc 0-9 <data-bytes); fi
+        if [ -n "$bytes" ]; then printf ',"dataBytes":%s' "$bytes"; fi
+        if [ -s contents ]; then
+          printf ',"contents":'
+          LC_ALL=C awk -f "${0%/*}/contents.awk" contents
+        fi
       }
+
+      previous_record() {
+        local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+        plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
+        grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
+      }
+
+      check_previous_passphrase() (
+        local previous secret
+        previous=$(previous_record)
+        [ -n "$previous" ] || return 0
+        rclone cat "$directory$previous" >record || return 0
+        grep -q '"encrypted":true' record || return 0
+        secret=$(record_field passphraseSecret)
+        [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || return 0
+        first_block "$directory${previous%.json}" >stored/head || return 0
+        if is_encrypted stored/head && ! find_passphrase head; then
+          printf '\nwarning: %s' "$(undecryptable "${uri%/*}/${previous%.json}")"
+        fi
+      )
+
+      is_encryption_requested() {
+        env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' ||
+          printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'
+      }
+
+      pack() { # true|false, whether to encrypt them
+        local encrypt="$1" file
+        if $encrypt && ! use_passphrase ENCRYPTION_PASSPHRASE; then
+          fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line." \
+            'Create it in this namespace.'
+        fi
+        for file in dump roles; do
+          [ -f $file ] || continue
+          if $encrypt; then
+            run_rclone encrypt moveto $file :crypt:$file
+          else
+            mv $file stored/
+          fi
+        done
+      }
+
+      print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
+        local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
+        if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+        if $encrypted; then secret=$KEY_SECRET; fi
+        printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
+        printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
+        printf '"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' "$roles_sum" "$secret" "$BACKUP_JOB_UID"
+      }
+
+      put() { # FILE SUFFIX
+        local file="$1" suffix="$2"
+        rclone copyto --no-check-dest "$file" "$object$suffix" 2>rclone.log &
+        wait $! || fail_to write
+        if on_volume; then sync "$object$suffix" "$directory"; fi
+      }
+
+      fail_read_back() { # SUFFIX
+        fail "$uri$1 cannot be read back as it was written. Check the storage and the permission to read it."
+      }
+
+      read_back_dump() { # CHECKSUM
+        [ "$(rclone cat "$object" | checksum)" = "$1" ] || fail_read_back ""
+      }
+
+      put_and_compare() { # FILE SUFFIX
+        local file="$1" suffix="$2"
+        put "$file" "$suffix"
+        rclone cat "$object$suffix" | cmp -s - "$file" || fail_read_back "$suffix"
+      }
+
+      discard_unfinished() {
+        rclone lsf --files-only "$directory" >listing || return 0
+        if grep -qxF -- "$name.json" listing; then return 0; fi
+        rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
+      }
+
+      discard_partial_files() {
+        if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard_unfinished; fi
+      }
+
+      stop_upload() {
+        trap - EXIT
+        kill $! || true
+        exit 143
+      }
+
+      report_upload() { # SIZE CHECKSUM FACTS WARNING
+        printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$@" >"$log"
+      }
+    artifact.sh: |
+      
+      DIRECTORY_NOT_FOUND=3
+
+      locate() { # URI [ADVICE]
+        local advice="${2:-Correct the Backup or its BackupClass.}"
+        uri=$1
+        backend=${uri%%://*}
+        object=
+        case $uri in
+          */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
+          pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
+          pvc://*) ;;
+          ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
+        esac
+        [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
+        if ! on_volume; then use_backend "$backend" "$uri"; fi
+        case $object in
+          *//*)
+            if ! rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}"; then
+              object=$(printf %s "$object" | tr -s /)
+            fi
+            ;;
+        esac
+        directory=${object%/*}/
+        name=${object##*/}
+      }
+
+      on_volume() { [ "$backend" = pvc ]; }
+
+      list_directory() {
+        local status=0 path="${directory%/}"
+        : >listing
+        if on_volume && [ ! -e "$directory" ]; then return 0; fi
+        rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
+          >listing 2>rclone.log || status=$?
+        if [ $status = 0 ]; then return 0; fi
+        [ $status = $DIRECTORY_NOT_FOUND ] || fail_to list
+        case $path in
+          */*) run_rclone list lsf --dirs-only "${path%/*}/" >/dev/null ;;
+          *) fail_to list ;;
+        esac
+      }
+
+      listed_column() { # COLUMN SUFFIX
+        FILE=$name$2 awk -F / -v column="$1" '$3 == ENVIRON["FILE"] { print $column }' listing
+      }
+
+      listed_time() { listed_column 1 "$1"; } # SUFFIX
+
+      listed_size() { listed_column 2 "$1"; } # SUFFIX
+
+      exists() { [ -n "$(listed_size "$1")" ]; } # SUFFIX
+
+      fetch_record() {
+        : >record
+        if exists .json; then run_rclone read cat "$object.json" >record; fi
+      }
+
+      record_field() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; } # NAME
+
+      record_size() { sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record; }
     backend.sh: |
-      #!/bin/sh
-
-      configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
-
-      export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+      
+      find_configured_backends() {
+        configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
+      }
 
       is_remote_backend() { # TYPE
         case $1 in
@@ -306,23 +492,23 @@ spec:
       write_setting_files() {
         local setting
         for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
-          [ -d settings ] || mkdir -m 700 settings
+          if [ ! -d settings ]; then mkdir -m 700 settings; fi
           eval "printf '%s\n' \"\${${setting}_CONTENT:-}\"" >"settings/$setting"
           export "$setting=$PWD/settings/$setting"
           unset "${setting}_CONTENT"
         done
       }
 
-      use_backend() { # TYPE
-        local prefix
-        if ! has_settings "$1"; then
-          prefix=RCLONE_$(printf %s "$1" | tr '[:lower:]' '[:upper:]')_
-          fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
+      use_backend() { # TYPE URI
+        local type="$1" address="$2" prefix
+        if ! has_settings "$type"; then
+          prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
+          fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$type."
         fi
         write_setting_files
-        if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
-          fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
-      RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
+        if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
+          fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
+            'RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp.'
         fi
       }
     capacity.sh: |
@@ -354,12 +540,11 @@ spec:
       #!/bin/sh
       set -eu
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
       . "${0%/*}/inspect.sh"
 
-      print_state() { echo "$state $URI"; }
-      inspect_all print_state
-      printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
+      set_up_storage
+      inspect_all echo
+      printf '{"artifacts":"%s"}' "$states" >"$log"
     connection.sh: |
       
       ANNOTATION=minutehand.dev/parameter
@@ -534,146 +719,178 @@ spec:
       #!/bin/sh
       set -eu
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
       . "${0%/*}/inspect.sh"
+      KEEP_FILES="To remove only the record, delete the Backup with kubectl."
 
-      own=$URI
-      locate "$own"
-      keep="To remove only the record, delete the Backup with kubectl."
-      case $URI in
-        "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
-        *) fail "$URI belongs to another Backup: the artifact of this one would be named after $STEM. $keep" ;;
-      esac
-      ! on_volume || [ -d "$directory" ] || fail "The directory of $URI does not exist, so the claim may be bound to another volume. $keep"
-
-      list
-      if [ "$URI" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
-        storage read cat "$object.sha256" >sha256
-        [ "sha256:$(cat sha256)" = "$CHECKSUM" ] || fail "$URI belongs to another Backup, which has overwritten it. $keep"
-      fi
-
-      if exists ""; then outcome=" Nothing was deleted."; fi
-      unreachable="It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself."
-      require_intact() {
-        case $state in
-          M) fail "The artifact $URI does not exist, so it cannot replace this Backup." ;;
-          C) fail "The artifact $URI does not match its record, so it cannot replace this Backup." ;;
-          U) fail "$(undecryptable "$URI")" ;;
+      require_own_name() {
+        case $uri in
+          "$STEM.$EXTENSION" | "$STEM".[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]."$EXTENSION") ;;
+          *) fail "$uri belongs to another Backup: the artifact of this one would be named after $STEM. $KEEP_FILES" ;;
         esac
       }
-      inspect_all require_intact
+
+      require_own_content() {
+        if [ "$uri" = "$STEM.$EXTENSION" ] && [ -n "${CHECKSUM:-}" ] && exists "" && exists .sha256; then
+          run_rclone read cat "$object.sha256" >sha256
+          [ "sha256:$(cat sha256)" = "$CHECKSUM" ] ||
+            fail "$uri belongs to another Backup, which has overwritten it. $KEEP_FILES"
+        fi
+      }
+
+      require_intact() { # STATE URI
+        local letter="$1" replacement="$2"
+        case $letter in
+          M) fail "The artifact $replacement does not exist, so it cannot replace this Backup." ;;
+          C) fail "The artifact $replacement does not match its record, so it cannot replace this Backup." ;;
+          U) fail "$(undecryptable "$replacement")" ;;
+        esac
+      }
+
+      set_up_storage
+      locate "$URI"
+      require_own_name
+      if on_volume && [ ! -d "$directory" ]; then
+        fail "The directory of $uri does not exist, so the claim may be bound to another volume. $KEEP_FILES"
+      fi
+      list_directory
+      require_own_content
+
+      if exists ""; then set_outcome 'Nothing was deleted.'; fi
+      inspect_all require_intact \
+        'It holds the Backup that replaces this one. Pin this Backup, or delete it and its files yourself.'
       [ -n "$states" ] || fail "No artifact is known to replace this Backup. Upgrade Minutehand, or take a new backup."
 
-      outcome=
-      locate "$own"
-      list
+      set_outcome ''
+      locate "$URI"
+      list_directory
       for suffix in "" .roles .sha256 .json; do
-        if exists "$suffix"; then storage delete deletefile "$object$suffix"; fi
+        if exists "$suffix"; then run_rclone delete deletefile "$object$suffix"; fi
       done
-      list
+      list_directory
       for suffix in "" .roles .sha256 .json; do
-        if exists "$suffix"; then fail "$URI$suffix still exists after its deletion. Check the storage's locks and the rclone settings."; fi
+        if exists "$suffix"; then
+          fail "$uri$suffix still exists after its deletion. Check the storage's locks and the rclone settings."
+        fi
       done
     download.sh: |
       #!/bin/sh
       set -eu
-      outcome=" The target was not changed."
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
+      . "${0%/*}/artifact-read.sh"
 
+      set_up_storage
+      set_outcome 'The target was not changed.'
       locate "${URI:-$STEM.$EXTENSION}"
-      list
-      exists "" || fail "The artifact $URI does not exist. Use another Backup."
-      : >record
-      if exists .json; then storage read cat "$object.json" >record; fi
-
-      expected=${CHECKSUM:-$(recorded checksum)}
-      if [ -z "$expected" ]; then
-        exists .sha256 || fail "The Backup has no checksum, and $URI.sha256 does not exist. Use another Backup."
-        storage read cat "$object.sha256" >sha256
-        expected=sha256:$(cat sha256)
-      fi
-
-      storage read copyto "$object" stored/dump
-      if [ "$(checksum <stored/dump)" != "$expected" ]; then
-        size=$(wc -c <stored/dump)
-        whole=${SIZE:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)}
-        [ "$size" -ge "${whole:-0}" ] || fail "The artifact $URI is truncated: it has $size of $whole bytes and does not match its checksum. Use another Backup."
-        fail "The artifact $URI does not match its checksum: it was damaged or overwritten. Use another Backup."
-      fi
-
-      roles=$(recorded rolesChecksum)
-      if exists .roles; then
-        storage read copyto "$object.roles" stored/roles
-        [ -z "$roles" ] || [ "$(checksum <stored/roles)" = "$roles" ] || fail "$URI.roles does not match its checksum. Use another Backup."
-      elif [ -n "$roles" ]; then
-        fail "$URI.roles does not exist, but the Backup was stored with it. Use another Backup."
-      fi
-
-      if is_encrypted stored/dump; then
-        env | grep -qE '^(DEFAULT_)?ENCRYPTION_PASSPHRASE' ||
-          fail "$URI is encrypted, but Secret $KEY_SECRET is missing or has no key PASSPHRASE. Create it in this namespace."
-        find_passphrase dump || fail "$(undecryptable "$URI")"
-        for file in stored/*; do storage decrypt moveto ":crypt:${file#*/}" "${file#*/}"; done
-      else
-        mv stored/* .
-      fi
+      list_directory
+      exists "" || fail "The artifact $uri does not exist. Use another Backup."
+      fetch_record
+      fetch_dump
+      fetch_roles
+      unpack
       rm -rf settings stored listing record sha256 rclone.log
-    inspect.sh: |
-      #!/bin/sh
+    encryption.sh: |
+      
+      is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; } # FILE
 
-      read_failed() {
-        [ -n "$states" ] || explain read
+      first_block() { rclone cat --count 65584 "$1" 2>rclone.log; } # OBJECT
+
+      use_passphrase() { # VARIABLE
+        local variable="$1" passphrase
+        passphrase=$(eval "printf %s \"\${$variable:-}\"" | tr -d '\r')
+        [ -n "$passphrase" ] || return
+        [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
+        RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
+        export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
+        unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+      }
+
+      find_passphrase() { # FILE
+        local file="$1" variable
+        for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
+          if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$file" >/dev/null 2>&1; then return 0; fi
+        done
         return 1
       }
 
+      undecryptable() { # URI
+        echo "The passphrase does not decrypt $1." \
+          "Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+      }
+    inspect.sh: |
+      
+      THREE_DAYS=259200
+
+      handle_failed_read() { [ -n "$states" ] || fail_to read; }
+
       was_rewritten() { # SUFFIX
-        written=$(listed "$1" 1)
-        [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
+        local written summed now
+        written=$(listed_time "$1")
+        summed=$(listed_time .sha256)
+        [ "${written:-0}" -gt "${summed:-0}" ] || return
+        now=$(date +%s)
+        [ $((written / 1000000000)) -gt $((now - THREE_DAYS)) ]
       }
 
       differs() { # SUFFIX CHECKSUM
-        [ -n "$2" ] || return
+        local suffix="$1" expected="$2" actual
+        [ -n "$expected" ] || return
         rm -f unread
-        actual=$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-        if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+        actual=$({ rclone cat "$object$suffix" 2>rclone.log || : >unread; } | checksum)
+        if [ -e unread ]; then
+          handle_failed_read
+          return 1
+        fi
+        [ "$actual" != "$expected" ]
+      }
+
+      lacks_passphrase() {
+        if grep -q '"encrypted":false[^}]*}$' record; then return 1; fi
+        if ! first_block "$object" >stored/head; then
+          handle_failed_read
+          return 1
+        fi
+        is_encrypted stored/head && ! find_passphrase head
       }
 
       inspect() { # SIZE CHECKSUM DEPTH
+        local size="${1#-}" sum="${2#-}" depth="$3" roles_sum
         state=M
         exists "" || return 0
         : >record
-        if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-        roles=$(recorded rolesChecksum)
-        [ -z "$roles" ] || exists .roles || return 0
+        if exists .json; then rclone cat "$object.json" >record 2>rclone.log || handle_failed_read; fi
+        roles_sum=$(record_field rolesChecksum)
+        if [ -n "$roles_sum" ] && ! exists .roles; then return 0; fi
+
         state=C
-        whole=${1#-} sum=${2#-}
-        whole=${whole:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$(recorded checksum)}
-        [ -z "$whole" ] || [ "$(listed "" 2)" = "$whole" ] || return 0
-        if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-          if differs "" "$sum" || differs .roles "$roles"; then return; fi
+        size=${size:-$(record_size)}
+        sum=${sum:-$(record_field checksum)}
+        if [ -n "$size" ] && [ "$(listed_size "")" != "$size" ]; then return 0; fi
+        if [ "$depth" = content ] || was_rewritten "" || was_rewritten .roles; then
+          if differs "" "$sum" || differs .roles "$roles_sum"; then return 0; fi
         fi
-        state=P
+
         mkdir -p stored
-        if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-          if ! find_passphrase head; then
-            state=U
-            if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-          fi
+        if ! lacks_passphrase; then
+          state=P
+        elif [ "$depth" = listing ] && differs "" "$sum"; then
+          state=C
+        else
+          state=U
         fi
       }
 
-      inspect_all() { # COMMAND
-        states='' inspected=''
+      inspect_all() { # FUNCTION [ADVICE]
+        local callback="$1" advice="${2:-}" listed='' size sum depth address
+        states=
         printf '%s\n' "$ARTIFACTS" >artifacts
-        while read -r size expected depth uri <&3; do
-          [ -n "$uri" ] || continue
-          locate "$uri"
-          [ "$directory" = "$inspected" ] || list
-          inspected=$directory
-          inspect "$size" "$expected" "$depth"
+        while read -r size sum depth address <&3; do
+          [ -n "$address" ] || continue
+          locate "$address" "$advice"
+          if [ "$directory" != "$listed" ]; then list_directory; fi
+          listed=$directory
+          inspect "$size" "$sum" "$depth"
           states=$states$state
-          "$1"
+          "$callback" "$state" "$address"
         done 3<artifacts
       }
     one-server.sh: |
@@ -697,703 +914,766 @@ spec:
         return $NOT_REACHED
       }
     redis-common.sh: |
-      #!/bin/sh
-      set -eu
-      . "${0%/*}/connection.sh"
+      . "${0%/*}/redis-report.sh"
+      . "${0%/*}/redis-info.sh"
+      . "${0%/*}/redis-pod.sh"
+      . "${0%/*}/redis-modules.sh"
+      . "${0%/*}/redis-connect.sh"
       . "${0%/*}/redis-session.sh"
-      . "${0%/*}/redis-tls.sh"
-      export LC_ALL=C
-      [ -z "${VALKEYCLI_AUTH:-}" ] || export REDISCLI_AUTH="$VALKEYCLI_AUTH"
-      unset VALKEYCLI_AUTH
-      [ -n "${REDISCLI_AUTH:-}" ] || unset REDISCLI_AUTH
-      log=${TERMINATION_LOG:-/dev/termination-log}
-      outcome='' undo=:
-      probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
-      SCRATCH=minutehand-restore-scratch
-      USE_PRIMARY="Set REDIS_HOST to the primary in the application's restore Secret, or pass --parameter service."
+      . "${0%/*}/redis-snapshot.sh"
+      . "${0%/*}/redis-obstacles.sh"
 
-      one_line() { printf %s "$1" | tr '\n' ' '; }
-      fail() { # MESSAGE [EXIT_CODE]
-        local action="$undo"
-        undo=:
-        $action || true
-        printf '%.500s%s\n' "$(one_line "$1")" "$outcome" | tee "$log" >&2
-        exit "${2:-1}"
+      set_up() { # STEP
+        step=$1
+        export LC_ALL=C
+        probe=minutehand-probe-$(od -An -N8 -tx1 /dev/urandom | tr -d ' ')
+        read_password
+        find_programs
+        trap stop_all EXIT
+        trap 'exit 143' TERM
+        find_bundled_modules
       }
-      warn() { printf 'warning: %s\n' "$(one_line "$1")" | tee -a "$log" >&2; }
-      cause() { tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200; }
+    redis-compare.sh: |
+      FUNCTIONS_REJECTED="The target did not take the functions. If another library uses their names, \
+      restore with restoreMode exact."
 
-      if command -v valkey-server >/dev/null; then program=valkey product=Valkey; else program=redis product=Redis; fi
-      server=$(command -v $program-server) ||
-        fail "The image has neither redis-server nor valkey-server. Set the BackupClass parameter image to the server's image."
-      version=$("$server" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+      choose_reader() {
+        local reason
+        reader=remote
+        if runs_digest >/dev/null 2>errors; then return 0; fi
+        reader=temporary
+        reason=$(cause)
+        if ! snapshot snapshot >&2 || ! $program-check-rdb snapshot >&2; then
+          fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
+        fi
+        rm snapshot
+      }
+
+      open_target() {
+        stop temporary
+        if [ "$reader" = remote ]; then return 0; fi
+        snapshot snapshot || return
+        try_start temporary snapshot
+      }
+
+      read_digests() { # [DATABASES]
+        each_key "$reader" "$AS_DIGEST" "$@" >arrived || return
+        remote time >clocks || return
+        "$reader" time >>clocks
+      } 2>errors
+
+      latest_clock() {
+        awk '
+          NR % 2 == 1 { seconds = $1 }
+          NR % 2 == 0 { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1
+      }
+
+      drop_expired() { # DIGEST_FILE NOW
+        local file="$1" now="$2"
+        awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return
+        sort -u -T . live >"$file"
+      }
+
+      has_keys() { # DIGEST_FILE [DATABASES]
+        local wanted="$1" selected="${2:-}" now missing extra
+        if ! open_target || ! read_digests "$selected"; then
+          difference="The result cannot be read: $(cause). Restore again."
+          return 1
+        fi
+        stop temporary
+        if ! is_alone; then
+          difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
+          return 1
+        fi
+        now=$(latest_clock)
+        if ! drop_expired "$wanted" "$now" || ! drop_expired arrived "$now" || ! sort -u -T . "$wanted" arrived >both; then
+          difference="The result cannot be compared. Check the pod's disk."
+          return 1
+        fi
+        missing=$(($(wc -l <both) - $(wc -l <arrived)))
+        extra=$(($(wc -l <both) - $(wc -l <"$wanted")))
+        if [ $missing != 0 ]; then
+          difference="$missing of $(wc -l <"$wanted") keys are missing or different. \
+      Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
+          return 1
+        fi
+        if [ $extra != 0 ]; then
+          difference="The target has $extra keys that are not in the Backup. Stop all writers and restore again."
+          return 1
+        fi
+      }
+
+      confirm_keys() { has_keys "$@" || fail "$difference"; } # DIGEST_FILE [DATABASES]
+
+      has_functions() {
+        [ -s functions ] || return 0
+        libraries remote >libraries.arrived || return
+        [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
+      }
+
+      confirm_functions() { has_functions || fail "$FUNCTIONS_REJECTED"; }
+    redis-connect.sh: |
+      . "${0%/*}/connection.sh"
+      . "${0%/*}/redis-tls.sh"
+      remote_socket=
+
+      remote() { # [OPTION...] [COMMAND...]
+        if [ -n "$remote_socket" ]; then
+          in_pod "$remote_socket" "$@"
+        else
+          $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"
+        fi
+      }
+
+      use_server_in_pod() { # NAME
+        remote_socket=$1.sock
+        unset REDISCLI_AUTH
+      }
+
+      read_password() {
+        if [ -n "${VALKEYCLI_AUTH:-}" ]; then export REDISCLI_AUTH="$VALKEYCLI_AUTH"; fi
+        unset VALKEYCLI_AUTH
+        if [ -z "${REDISCLI_AUTH:-}" ]; then unset REDISCLI_AUTH; fi
+      }
+
+      reports_primary() {
+        choose_tls || return
+        remote info replication | grep -q '^role:master'
+      }
+
+      is_primary_at() (REDIS_HOST=$1 REDIS_PORT=$2 log=/dev/null reports_primary) # HOST PORT
 
       find_server() {
         if has_own_secret; then
-          [ -z "${REDIS_HOST:-}" ] || choose_tls
+          if [ -n "${REDIS_HOST:-}" ]; then choose_tls; fi
           return 0
         fi
         find_login
-        REDIS_HOST=${REDIS_HOST:-$DB_HOST} REDIS_PORT=${REDIS_PORT:-$DB_PORT} REDIS_USER=${REDIS_USER:-$DB_USER}
-        [ -z "$DB_PASSWORD" ] || export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"
+        REDIS_HOST=${REDIS_HOST:-$DB_HOST}
+        REDIS_PORT=${REDIS_PORT:-$DB_PORT}
+        REDIS_USER=${REDIS_USER:-$DB_USER}
+        if [ -n "$DB_PASSWORD" ]; then export REDISCLI_AUTH="${REDISCLI_AUTH:-$DB_PASSWORD}"; fi
         if [ "$REDIS_HOST" = "$DB_HOST" ] && find_primary_pod is_primary_at; then
-          REDIS_HOST=$DB_HOST REDIS_PORT=$DB_PORT
+          REDIS_HOST=$DB_HOST
+          REDIS_PORT=$DB_PORT
         fi
         choose_tls
         if [ -n "${REDISCLI_AUTH:-}" ] && remote ping 2>&1 | grep -q 'without any password configured'; then
           unset REDISCLI_AUTH
         fi
       }
-      reports_master() { choose_tls && remote info replication | grep -q '^role:master'; }
-      is_primary_at() (REDIS_HOST=$1 REDIS_PORT=$2 log=/dev/null reports_master) # HOST PORT
-      remote() { $program-cli -e $tls -h "${REDIS_HOST:-}" -p "${REDIS_PORT:-6379}" ${REDIS_USER:+--user "$REDIS_USER"} "$@"; }
-      in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
-      temporary() { in_pod temporary.sock "$@"; }
-      field() { sed -n "s/^$1://p" "${2:-info}" | tr -d '\r'; } # NAME [FILE]
-      number() { field "$@" | grep . || echo 0; }
-      databases() { "$1" info keyspace >in-use && sed -n 's/^db\([0-9]*\):.*/\1/p' in-use; }
-      scratch_databases() { # SERVER
-        local each
-        for each in $(databases "$1"); do [ "$("$1" -n "$each" exists $SCRATCH 2>&1)" != 1 ] || echo "$each"; done
-      }
-      encodings() { sed -nE '/^((hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth'"$1"')$/{s/^/--/; N; /\n[-a-z0-9]+$/p;}'; } # |OTHER_NAME...
-      setting() { remote config get "$1" >value 2>/dev/null && [ -s value ] && sed -n 2p value; }
-      advice() { if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then login_advice; else echo "$1"; fi; } # UNLESS_LOGIN_FAILED
-      libraries() { "$1" --no-raw function list withcode >listed && sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u; }
-      modules_only_in() { # FILE OTHER_FILE
-        for file in "$1" "$2" "$2"; do field module "$file"; done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
-      }
-      bulk() { printf '$%d\r\n%s\r\n' "$(printf %s "$1" | wc -c)" "$1"; }
 
-      launch() { # NAME RDB_FILE [OPTION...]
-        local name="$1" file="$2"
-        shift 2
-        "$server" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" >"$name.log" 2>&1 &
-        echo $! >"$name.pid"
-        until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
-          if ! kill -0 $! 2>/dev/null; then
-            rm "$name.pid"
-            cat "$name.log" >&2
-            sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d; s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
-            return 1
+      access_advice() { # COMMAND
+        if grep -qE 'NOAUTH|WRONGPASS|AUTH failed|ERR AUTH' errors; then
+          login_advice
+        else
+          echo "Check the server's address, and that $1 is allowed."
+        fi
+      }
+    redis-dump.sh: |
+      #!/bin/sh
+      set -eu
+      . "${0%/*}/redis-common.sh"
+      . "${0%/*}/redis-source.sh"
+
+      set_up dump
+      find_server
+      [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
+
+      survey before
+      snapshot dump || fail "Cannot get a snapshot from $REDIS_HOST: $(cause). $(snapshot_advice)"
+      check_snapshot
+      record_databases
+      survey after
+      read_source_info
+
+      if [ -z "$(field role)" ]; then
+        record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, \
+      and a restore into it would fail. Allow INFO."
+        exit 0
+      fi
+      record_cluster_node
+      record_replica_lag
+      warn_of_working_copy
+
+      size=$(($(data_memory info) - $(number mem_replication_backlog)))
+      if [ $size -gt 0 ]; then echo $size >data-bytes; fi
+      start temporary none
+      predict_restore $size
+      check_modules $size
+    redis-erase.sh: |
+      
+      find_indexes() { # UNCOPIED_MODULE_DATA
+        indexed=false
+        if [ -n "$1" ] || remote info modules | grep -q '^search_number_of_indexes:[1-9]'; then indexed=true; fi
+      }
+
+      allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAND INVALID_ARGUMENT...
+
+      print_key_deletions() { # DATABASE
+        local database="$1"
+        remote -n "$database" --no-raw --scan >names || return
+        awk -v mark="\"$SCRATCH\"" '
+          length($0) < 60000 && $0 != mark { print "DEL " $0 }
+          END { print "DEL " mark }' names || return
+        awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
+        if [ -s long-deletions ]; then send_checked -n "$database" <long-deletions; fi
+      }
+
+      print_deletions() { # SYNC|ASYNC DATABASES
+        local mode="$1" selected="$2" database
+        for database in $selected; do
+          echo "SELECT $database" || return
+          if ! $indexed && allows flushdb invalid; then
+            echo "FLUSHDB $mode" || return
+          else
+            print_key_deletions "$database" || return
           fi
-          sleep 0.02
+        done
+      } 2>errors
+
+      erase() { # DATABASES
+        print_deletions ASYNC "$1" >deletions || return
+        send <deletions || return
+        while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
+      }
+
+      discard_working_copy() {
+        local copies
+        remote echo 1 >/dev/null 2>errors || return
+        if ! is_alone; then
+          echo 'another server has answered' >errors
+          return 1
+        fi
+        copies=$(scratch_databases remote 2>errors) || return
+        erase "$copies"
+      }
+
+      discard_earlier_working_copy() {
+        if ! discard_working_copy || ! remote INFO >info 2>errors; then
+          fail "The working copy of an earlier restore cannot be removed: $(cause). Fix that and restore again."
+        fi
+      }
+    redis-info.sh: |
+      MIB=1048576
+      SCRATCH=minutehand-restore-scratch
+      ENCODINGS='(hash|zset)-max-ziplist-[a-z]+|set-max-intset-entries|list-compress-depth'
+
+      field() { # NAME [INFO_FILE]
+        local name="$1" file="${2:-info}"
+        sed -n "s/^$name://p" "$file" | tr -d '\r'
+      }
+
+      number() { field "$@" | grep . || echo 0; } # NAME [INFO_FILE]
+
+      data_memory() { # INFO_FILE
+        echo $(($(number used_memory "$1") - $(number used_memory_startup "$1")))
+      }
+
+      memory_for() { # BYTES
+        local bytes="$1"
+        echo $((bytes * 11 / 10 + $(number used_memory_startup) + MIB))
+      }
+
+      databases_in() { sed -n 's/^db\([0-9]*\):.*/\1/p' "$1"; } # INFO_FILE
+
+      databases() { # SERVER
+        local server="$1"
+        "$server" info keyspace >in-use || return
+        databases_in in-use
+      }
+
+      scratch_databases() { # SERVER
+        local server="$1" used database
+        used=$(databases "$server") || return
+        for database in $used; do
+          if [ "$("$server" -n "$database" exists $SCRATCH 2>&1)" = 1 ]; then echo "$database"; fi
         done
       }
-      stop() {
-        local pid
-        read -r pid <"$1.pid" || return 0
-        rm "$1.pid"
-        kill -9 "$pid" || true
-        wait "$pid" || true
-      } 2>/dev/null
-      stop_all() { for file in *.pid; do stop "${file%.pid}"; done; }
-      trap stop_all EXIT
-      trap 'exit 143' TERM
 
-      bundled=
-      for file in "${server%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
-        if [ -f "$file" ] && launch trial none --loadmodule "$file"; then bundled="$bundled --loadmodule $file"; fi
-        stop trial
-      done
-      try_start() { launch "$@" $bundled; }
-      start() {
-        try_start "$@" ||
-          fail "$product $version cannot load the dump: $(cause). Check the pod's memory, or use another Backup. If the dump needs another version or a module: $(use_image "an image that has it")"
-      }
-      use_image() { echo "Set the BackupClass parameter image to $1${image_flag:-}."; }
-
-      has_relay() {
-        if [ -n "$tls" ]; then command -v openssl; else command -v bash || command -v nc; fi
-      } >/dev/null
-      connect() {
-        [ -z "$tls" ] || connect_with_tls "$@"
-        ! command -v bash >/dev/null || exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
-        exec nc "$@"
-      }
-      ask() {
-        { printf '*%d\r\n' $# && for word; do bulk "$word"; done; } >&3
-        reply=
-        while [ -z "$reply" ]; do read -r reply || { echo "The server closed the connection" >&2 && exit 1; }; done
-        reply=${reply%?}
-        case $1$reply in REPLCONF*) ;; "$1"-*) printf '%s\n' "${reply#-}" >&2 && exit 1 ;; esac
-      }
-      receive() ( # FILE
-        trap '' PIPE
-        [ -z "${REDISCLI_AUTH:-}" ] || ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH"
-        ask REPLCONF rdb-only 1 capa eof
-        ask REPLCONF version "$version"
-        ask SYNC
-        case $reply in
-          ?EOF:*) cat >"$1" && [ "$(tail -c 40 "$1")" = "${reply#?EOF:}" ] && truncate -s $(($(wc -c <"$1") - 40)) "$1" ;;
-          *) head -c "${reply#?}" >"$1" && [ "$(wc -c <"$1")" = "${reply#?}" ] ;;
-        esac || { echo "The transfer ended early" >&2 && exit 1; }
-      )
-      snapshot() { # FILE
-        local status=0
-        if [ $program = redis ] || ! has_relay; then
-          remote --rdb "$1" || status=$?
-        else
-          mkfifo requests replies
-          connect "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
-          echo $! >relay.pid
-          receive "$1" 3>requests <replies || status=$?
-          stop relay
-          rm requests replies
-        fi 2>transfer
-        cat transfer >&2
-        sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
-        return $status
+      setting() { # NAME
+        remote config get "$1" >value 2>/dev/null || return
+        [ -s value ] || return
+        sed -n 2p value
       }
 
-      records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
-      bytes() { tail -c +$(($2 + 1)) "$1" | head -c "$3" | sha256sum; }           # FILE OFFSET COUNT
-      outside_keys() {
-        local offset name from same to
-        [ -n "$(records report)" ] || return 0
+      as_options() { # NAME_PATTERN
+        sed -nE "/^($1)\$/"'{
+          s/^/--/
+          N
+          /\n[-a-z0-9]+$/p
+        }'
+      }
+
+      libraries() { # SERVER
+        local server="$1"
+        "$server" --no-raw function list withcode >listed || return
+        sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u
+      }
+
+      minor_version() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; } # VERSION
+    redis-keys.sh: |
+      
+      LUA_OUTPUT='local call, out = redis.call, {}
+      local database, cursor, probe, scratch = unpack(ARGV)
+      local function emit(line) out[#out + 1] = line end
+      local function encode(...)
+        local parts = { "*" .. select("#", ...) }
+        for _, word in ipairs({ ... }) do
+          parts[#parts + 1] = "$" .. #word
+          parts[#parts + 1] = word
+        end
+        return table.concat(parts, "\r\n") .. "\r\n"
+      end
+      local function text(reply)
+        if type(reply) == "number" then return string.format("%.0f", reply) end
+        return reply.ok or reply
+      end'
+
+      LUA_EXPIRY='local has_expiretime = type(redis.pcall("PEXPIRETIME", "")) == "number"
+      local has_field_expiry = not redis.pcall("HPEXPIRETIME", probe, "FIELDS", 1, "").err
+      local function now()
+        local time = call("TIME")
+        return time[1] * 1000 + math.floor(time[2] / 1000)
+      end
+      local function expiry(key)
+        if has_expiretime then return math.max(call("PEXPIRETIME", key), 0) end
+        while true do
+          local before, left = now(), call("PTTL", key)
+          if left < 0 then return 0 end
+          if now() == before then return before + left end
+        end
+      end'
+
+      each_key() { # SERVER LUA [DATABASES]
+        local server="$1" action="$2" selected="${3:-}" script database cursor
+        script="$LUA_OUTPUT $LUA_EXPIRY"'
+      local sampled = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
+      call("SELECT", database)
+      local page = call("SCAN", cursor, "COUNT", 1000)
+      emit(page[1])
+      for _, key in ipairs(page[2]) do
+        if key ~= scratch then '"$action"' end
+      end
+      return out'
+        if [ -z "$selected" ]; then selected=$(databases "$server") || return; fi
+        for database in $selected; do
+          cursor=0
+          while :; do
+            "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return
+            read -r cursor <page || return
+            tail -n +2 page || return
+            if [ "$cursor" = 0 ]; then break; fi
+          done
+        done
+      }
+
+      read_value_limit() { value_limit=$(setting proto-max-bulk-len) || value_limit=; }
+
+      print_restore_commands() { # SERVER
+        each_key "$1" "local limit = ${value_limit:-536870912}"'
+      local payload = call("DUMP", key)
+      if payload then
+        if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
+        if #out == 1 then emit(encode("SELECT", database)) end
+        emit(encode("RESTORE", key, text(expiry(key)), payload, "REPLACE", "ABSTTL"))
+      end'
+      }
+
+      AS_SAMPLE='local kind = call("TYPE", key).ok
+      if not sampled[kind] then
+        sampled[kind] = true
+        local payload = call("DUMP", key)
+        if payload then emit(encode("RESTORE", probe, "1", payload, "ABSTTL")) end
+      end'
+
+      AS_RULES='if call("TYPE", key).ok == "TSDB-TYPE" then
+        local info = call("TS.INFO", key)
+        for at = 1, #info, 2 do
+          if text(info[at]) == "rules" then
+            for _, rule in ipairs(info[at + 1] or {}) do
+              local into, duration, aggregator, alignment = text(rule[1]), text(rule[2]), text(rule[3]), text(rule[4] or 0)
+              emit(encode("SELECT", database))
+              emit(encode("TS.CREATERULE", key, into, "AGGREGATION", aggregator, duration, alignment))
+            end
+          end
+        end
+      end'
+
+      AS_DIGEST='local kind, ends = call("TYPE", key).ok, expiry(key)
+      local sum, count = 0, 0
+      local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
+      local function add(...)
+        sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52
+        count = count + 1
+      end
+      local function emit_digest(at, ...) emit(text(at) .. " " .. hash(database, key, kind, ends, ...)) end
+      local function named(list)
+        local map = {}
+        for i = 1, #list, 2 do map[list[i]] = list[i + 1] end
+        return map
+      end
+      if kind == "string" then
+        add(call("GET", key))
+      elseif kind == "list" then
+        for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
+      elseif kind == "zset" then
+        for at = 0, call("ZCARD", key) - 1, 1000 do
+          local scores = named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))
+          for member, score in pairs(scores) do add(member, tonumber(score)) end
+        end
+      elseif kind == "set" then
+        local part = { "0" }
+        repeat
+          part = call("SSCAN", key, part[1], "COUNT", 1000)
+          for _, member in ipairs(part[2]) do add(member) end
+        until part[1] == "0"
+      elseif kind == "hash" then
+        local part = { "0" }
+        repeat
+          part = call("HSCAN", key, part[1], "COUNT", 1000)
+          for name, value in pairs(named(part[2])) do
+            local at = has_field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
+            if at == -1 then
+              add(name, value)
+            elseif at > 0 then
+              emit_digest(ends > 0 and math.min(at, ends) or at, at, name, value)
+            end
+          end
+        until part[1] == "0"
+      elseif kind == "stream" then
+        add(named(call("XINFO", "STREAM", key))["last-generated-id"])
+        for _, list in ipairs(call("XINFO", "GROUPS", key)) do
+          local group = named(list)
+          add(group.name, group.consumers, group.pending, group["last-delivered-id"])
+        end
+        local from = "-"
+        repeat
+          local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
+          add(entries)
+          from = entries[1000] and "(" .. entries[1000][1]
+        until not from
+      elseif kind ~= "none" then
+        add(kind)
+      end
+      if count > 0 then emit_digest(ends, count, sum) end'
+
+      runs_digest() {
+        local commands='TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0'
+        remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
+        local words = {}
+        for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
+        local reply = redis.pcall(unpack(words))
+        if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
+      end' 1 "$probe" "$commands,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _"
+      }
+    redis-load.sh: |
+      . "${0%/*}/redis-keys.sh"
+      . "${0%/*}/redis-compare.sh"
+
+      check_target() {
+        local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" reason
+        case $mode in
+          merge | exact) ;;
+          *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;;
+        esac
+        [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
+        read_target_info
+        load_dump
+        reason=$(obstacle "$(data_memory loaded)")
+        [ -z "$reason" ] || fail "$reason"
+        check_last_database
+        prepare_functions "$mode"
+        choose_reader
+        print_marker $SCRATCH 0 >mark-scratch
+        print_marker "$probe" 60000 >marker
+        find_uncopied_data
+      }
+
+      read_target_info() {
+        remote INFO >info 2>errors || true
+        if [ -z "$(field role)" ]; then
+          cat info >>errors
+          fail "Cannot read INFO from the target: $(cause). $(access_advice INFO)"
+        fi
+      }
+
+      load_dump() {
+        local options copies database
+        options=$(remote config get '*' 2>/dev/null | as_options "$ENCODINGS")
+        start temporary dump $options
+        copies=$(scratch_databases temporary)
+        for database in $copies; do temporary -n "$database" flushdb sync >/dev/null; done
+        temporary info >loaded
+      }
+
+      check_last_database() {
+        local last
+        last=$(databases temporary | tail -n 1)
+        remote select "${last:-0}" >/dev/null 2>errors ||
+          fail "The Backup uses database $last: $(cause). Raise the setting databases."
+      }
+
+      copy_functions() { # SERVER flush|replace
+        local server="$1" policy="$2"
+        "$server" -D '' function dump >payload || return
+        printf '*4\r\n'
+        bulk function
+        bulk restore
+        printf '$%d\r\n' "$(wc -c <payload)"
+        cat payload || return
+        printf '\r\n'
+        bulk "$policy"
+      }
+
+      prepare_functions() { # exact|merge
+        local mode="$1" policy=replace
+        if [ "$mode" = exact ]; then policy=flush; fi
+        : >functions
+        [ -n "$(field number_of_libraries loaded)" ] || return 0
+        libraries temporary >libraries.expected
+        if [ ! -s libraries.expected ]; then
+          if [ "$mode" = merge ] || [ "$(number number_of_libraries)" = 0 ]; then return 0; fi
+        fi
+        accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
+        copy_functions temporary $policy >functions
+      }
+
+      find_uncopied_data() {
+        uncopied=
+        [ -n "$bundled" ] || return 0
+        $program-check-rdb dump >report
+        uncopied=$(data_outside_keys)
+      }
+
+      warn_of_unrestored_data() {
+        local expired
+        if [ -n "$uncopied" ]; then
+          warn "The module data outside keys ($uncopied), such as search indexes, was not restored." \
+            'The target kept its own. Create what is missing.'
+        fi
+        expired=$(number rdb_last_load_keys_expired loaded)
+        if [ "$expired" != 0 ]; then warn "$expired keys have expired since the backup and were not restored."; fi
+      }
+
+      prepare_keys() {
+        read_value_limit
+        if ! print_restore_commands temporary >commands 2>errors || ! each_key temporary "$AS_DIGEST" >expected 2>errors; then
+          fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
+        fi
+        if has_modules loaded; then
+          prepare_module_data 2>errors || fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
+          check_samples
+        fi
+        stop temporary
+      }
+
+      has_modules() { [ -n "$(modules_only_in "$1" /dev/null)" ]; } # INFO_FILE
+
+      prepare_module_data() {
+        each_key temporary "$AS_SAMPLE" >samples || return
+        if [ -s samples ]; then each_key temporary "$AS_RULES" >>commands; fi
+      }
+
+      check_samples() {
+        local missing
+        if [ ! -s samples ] || send <samples; then return 0; fi
+        missing=$(modules_only_in loaded info)
+        if grep -q ^OOM errors && [ -z "$missing" ]; then return 0; fi
+        fail "The target rejects the Backup's module data: $(cause)." \
+          "Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
+      }
+    redis-modules.sh: |
+      
+      modules_only_in() { # INFO_FILE OTHER_INFO_FILE
+        local file
+        for file in "$1" "$2" "$2"; do
+          field module "$file"
+        done | sed '/^name=lua,/d; s/^name=//; s/,.*//' | sort | uniq -u | xargs
+      }
+
+      module_records() { sed -nE 's/^\[offset ([0-9]+)\] MODULE AUX for: /\1 /p' "$1"; } # REPORT
+
+      empty_server_records() {
         start empty empty.rdb
         in_pod empty.sock save >/dev/null
         stop empty
         $program-check-rdb empty.rdb >empty.report
-        records empty.report | awk -v size="$(wc -c <empty.rdb)" '
-          NR > 1 { print last, $1 - 12 } { last = $0 } END { if (NR) print last, size - 9 }' >empty.records
-        records report | while read -r offset name; do
-          while read -r from same to; do
-            [ "$same $(bytes empty.rdb "$from" $((to - from)))" != "$name $(bytes dump "$offset" $((to - from)))" ] || continue 2
-          done <empty.records
-          echo "$name"
+        module_records empty.report | awk -v size="$(wc -c <empty.rdb)" '
+          NR > 1 { print previous, $1 - 12 }
+          { previous = $0 }
+          END { if (NR) print previous, size - 9 }'
+      }
+
+      hash_range() { # FILE OFFSET COUNT
+        local file="$1" offset="$2" count="$3"
+        tail -c +$((offset + 1)) "$file" | head -c "$count" | sha256sum
+      }
+
+      is_empty_record() { # OFFSET NAME
+        local offset="$1" name="$2" from other to
+        while read -r from other to; do
+          [ "$other" = "$name" ] || continue
+          if [ "$(hash_range empty.rdb "$from" $((to - from)))" = "$(hash_range dump "$offset" $((to - from)))" ]; then
+            return 0
+          fi
+        done <empty.records
+        return 1
+      }
+
+      data_outside_keys() {
+        local offset name
+        [ -n "$(module_records report)" ] || return 0
+        empty_server_records >empty.records
+        module_records report | while read -r offset name; do
+          if ! is_empty_record "$offset" "$name"; then echo "$name"; fi
         done | sort -u | xargs
       }
+    redis-obstacles.sh: |
+      USE_PRIMARY="Set REDIS_HOST to the primary in the application's restore Secret, or pass --parameter service."
 
-      create_probe() { # TTL [ABSTTL]
+      print_marker() { # KEY TTL [ABSTTL]
+        local key="$1" ttl="$2" option="${3:-}" payload
         temporary set "$probe" 1 >/dev/null
-        printf 'RESTORE %s %s %s %s\n' "$probe" "$1" "$(temporary --no-raw dump "$probe")" "${2:-}"
+        payload=$(temporary --no-raw dump "$probe")
         temporary del "$probe" >/dev/null
+        printf 'RESTORE %s %s %s %s\n' "$key" "$ttl" "$payload" "$option"
       }
 
-      minor() { echo "$1" | awk -F . '{ print $1 * 1000 + $2 }'; }
-      obstacle() { # BYTES_OF_DATA
-        local limit needed theirs comparable
+      accepts_basic_commands() {
+        remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0
+      } >/dev/null 2>errors
+
+      accepts_restore() { print_marker "$probe" 1 ABSTTL | remote --pipe >/dev/null 2>errors; }
+
+      accepts_functions() {
+        libraries remote >/dev/null 2>errors || return
+        remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
+      }
+
+      reads_format_of_image() {
+        local theirs
+        theirs=$(field ${program}_version)
+        [ "$(minor_version "$version")" -le "$(minor_version "${theirs:-7.2}")" ]
+      }
+
+      explain_rejected_restore() {
+        local theirs
+        if grep -q ^OOM errors && reads_format_of_image; then return 0; fi
+        if [ -n "$(field valkey_version)" ]; then
+          theirs="Valkey $(field valkey_version)"
+        else
+          theirs="Redis $(field redis_version)"
+        fi
+        case $(cause) in
+          OOM* | *"payload version"*)
+            echo "$theirs does not accept data from the image's $product $version. $(image_advice "the server's image")"
+            ;;
+          *) printf '%s\n' "The server rejects RESTORE: $(cause). Allow it for all keys." ;;
+        esac
+      }
+
+      obstacle() { # BYTES
+        local bytes="$1" limit needed
         limit=$(number maxmemory)
-        theirs=$(field valkey_version | sed 's/^/Valkey /' | grep .) || theirs="Redis $(field redis_version)"
-        comparable=$(field ${program}_version | grep .) || comparable=7.2
-        needed=$(($1 * 11 / 10 + $(number used_memory_startup) + 1048576))
-        [ "$(field repl_backlog_active)" != 1 ] || needed=$((needed + $(number repl_backlog_size)))
+        needed=$(memory_for "$bytes")
+        if [ "$(field repl_backlog_active)" = 1 ]; then needed=$((needed + $(number repl_backlog_size))); fi
         if [ "$(field cluster_enabled)" = 1 ]; then
           echo "The server is a node of a Redis Cluster and holds only its own slots. Use a standalone server."
         elif ! is_alone; then
           echo "The address leads to several servers. $USE_PRIMARY"
         elif [ "$(field role)" != master ]; then
           echo "The server is a replica. $USE_PRIMARY"
-        elif [ "$limit" -gt 0 ] && [ $needed -gt "$limit" ]; then
-          echo "The data needs about $((needed / 1048576 + 1)) MiB, but maxmemory is $((limit / 1048576)) MiB, so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
-        elif ! { remote del "$probe" && remote scan 0 && remote time && remote echo 1 && remote select 0; } >/dev/null 2>errors; then
+        elif [ "$limit" -gt 0 ] && [ "$needed" -gt "$limit" ]; then
+          echo "The data needs about $((needed / MIB + 1)) MiB, but maxmemory is $((limit / MIB)) MiB," \
+            "so the policy $(field maxmemory_policy) would lose keys. Raise maxmemory."
+        elif ! accepts_basic_commands; then
           printf '%s\n' "The server rejects a command: $(cause). It must accept DEL, SCAN, TIME, ECHO and SELECT."
-        elif ! create_probe 1 ABSTTL | remote --pipe >/dev/null 2>errors; then
-          if grep -q ^OOM errors && [ "$(minor "$version")" -le "$(minor "$comparable")" ]; then return; fi
-          case $(cause) in
-            OOM* | *"payload version"*) echo "$theirs does not accept data from the image's $product $version. $(use_image "the server's image")" ;;
-            *) printf '%s\n' "The server rejects RESTORE: $(cause). Allow it for all keys." ;;
-          esac
+        elif ! accepts_restore; then
+          explain_rejected_restore
         fi
       }
-
-      accepts_functions() {
-        libraries remote >/dev/null 2>errors || return
-        remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
-      }
-    redis-dump.sh: |
-      #!/bin/sh
-      . "${0%/*}/redis-common.sh"
-      . "${0%/*}/contents.sh"
-
-      find_server
-      [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's backup Secret."
-      survey before
-      if ! snapshot dump; then
-        case $(cause) in
-          *"Error reading"* | *"closed the connection"* | *"ended early"*)
-            advice="See the server's log. Valkey 9 with hash field expiry needs REPLCONF, and its own image in the BackupClass parameter image."
-            ;;
-          *NOMASTERLINK*) advice="The server is a replica that has lost its primary. Repair the replication, or back up the primary." ;;
-          *) advice=$(advice "Check the server's address, and that SYNC is allowed.") ;;
-        esac
-        fail "Cannot get a snapshot from $REDIS_HOST: $(cause). $advice"
-      fi
-      if ! $program-check-rdb dump >report 2>&1; then
-        cat report >&2
-        sed '1,/RDB ERROR/d' report >errors
-        fail "$product $version cannot read the snapshot: $(cause). $(use_image "the server's image")"
-      fi
-
-      sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do record databases "$database"; done
-
-      survey after
-      sources=$(snapshot_sources)
-      if [ -f "after/$sources" ]; then
-        cp "after/$sources" info
-      else
-        remote INFO >info 2>errors || : >info
-        if [ -s info ] && { [ "$(ls before)" != "$(ls after)" ] || ! is_alone; }; then
-          record uncertain "Several servers have answered, so the snapshot may be from a stale replica. Back up the primary."
-        fi
-      fi
-      if [ -z "$(field role)" ]; then
-        record uncertain "The server rejects INFO, so it may be a stale replica or one node of a cluster, and a restore into it would fail. Allow INFO."
-        exit 0
-      fi
-      [ "$(field cluster_enabled)" != 1 ] ||
-        record missing "The server is a node of a Redis Cluster, so the keys of the other nodes are missing. Use a tool for clusters."
-      if [ "$(field role)" != master ]; then
-        period=$(setting repl-ping-replica-period) || period=10
-        lag=$(field master_link_down_since_seconds | grep .) || lag=$(number master_last_io_seconds_ago)
-        [ "$lag" -lt 0 ] || record lagSeconds "$lag"
-        if [ "$(field master_link_status)" != up ] || [ "$lag" -gt $((3 * period)) ]; then
-          record stale "The server is a replica that has not heard from its primary for $lag seconds. Repair the replication, or back up the primary."
-        fi
-      fi
-      left=$(scratch_databases remote | xargs)
-      [ -z "$left" ] || warn "An unfinished restore has left its working copy in the databases $left, which a restore skips. Empty them, or restore again."
-
-      start temporary none
-      size=$(($(number used_memory) - $(number used_memory_startup) - $(number mem_replication_backlog)))
-      [ $size -le 0 ] || echo $size >data-bytes
-      reason=$(obstacle $size)
-      [ -z "$reason" ] || warn "A restore into this server would fail. $reason"
-      {
-        printf 'maxmemory\n%s\nmaxmemory-policy\n%s\n' "$(number maxmemory)" "$(field maxmemory_policy | grep . || echo noeviction)"
-        remote config get '*' 2>/dev/null | encodings '|proto-max-bulk-len' | sed 's/^--//'
-        case $reason in *Cluster* | *"does not accept"* | *"unknown command"*) echo "refuses-$program-$(minor "$version"):$reason" ;; esac
-      } >roles
-      if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
-        warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
-      fi
-
-      memory() {
-        { cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes 2>/dev/null || true; } | grep '^[0-9]' || true
-        awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
-      }
-      temporary info modules >own
-      missing=$(modules_only_in info own)
-      if [ -n "$missing" ] && [ $((size * 3 / 2)) -gt "$(memory | sort -n | head -n 1)" ]; then
-        record uncertain "The image lacks the server's modules $missing, and the pod has too little memory to check whether the Backup needs them. $(use_image "the server's image")"
-      elif [ -n "$missing" ] && ! try_start loaded dump; then
-        warn "A restore would fail. The image lacks the server's modules $missing: $(cause). $(use_image "the server's image")"
-      else
-        stop loaded
-        state=$(outside_keys)
-        [ -z "$state" ] ||
-          record uncertain "A restore would not copy the module data outside keys ($state), such as search indexes. The application must be able to create it again."
-      fi
-    redis-load.sh: |
-      #!/bin/sh
-      . "${0%/*}/redis-common.sh"
-      image_flag=", and run again with --parameter image=IMAGE"
-
-      encode='local function encode(...)
-        local out = { "*" .. select("#", ...) }
-        for _, word in ipairs({ ... }) do out[#out + 1] = "$" .. #word; out[#out + 1] = word end
-        return table.concat(out, "\r\n") .. "\r\n"
-      end'
-
-      each_key() { # SERVER LUA [DATABASES]
-        local all="${3:-}" database cursor
-        [ -n "$all" ] || all=$(databases "$1") || return
-        for database in $all; do
-          cursor=0
-          while :; do
-            "$1" eval "$encode"'
-              local call, database, out = redis.call, ARGV[1], {}
-              local function emit(line) out[#out + 1] = line end
-              local function text(reply) return type(reply) == "number" and string.format("%.0f", reply) or reply.ok or reply end
-              local function now() local time = call("TIME") return time[1] * 1000 + math.floor(time[2] / 1000) end
-              local absolute = type(redis.pcall("PEXPIRETIME", "")) == "number"
-              local field_expiry = not redis.pcall("HPEXPIRETIME", ARGV[3], "FIELDS", 1, "").err
-              -- In milliseconds since 1970, or 0 for none.
-              local function expiry(key)
-                if absolute then return math.max(call("PEXPIRETIME", key), 0) end
-                while true do
-                  local before, left = now(), call("PTTL", key)
-                  if left < 0 then return 0 elseif now() == before then return before + left end
-                end
-              end
-              local seen = { string = true, list = true, set = true, zset = true, hash = true, stream = true }
-              call("SELECT", database)
-              local page = call("SCAN", ARGV[2], "COUNT", 1000)
-              emit(page[1])
-              for _, key in ipairs(page[2]) do if key ~= ARGV[4] then '"$2"' end end
-              return out' 0 "$database" "$cursor" "$probe" $SCRATCH >page || return
-            read -r cursor <page && tail -n +2 page || return
-            [ "$cursor" != 0 ] || break
-          done
-        done
-      }
-
-      as_command='local payload = call("DUMP", key)
-        if payload then
-          if #payload > limit then return redis.error_reply("a value is larger than the proto-max-bulk-len of the target") end
-          if #out == 1 then emit(encode("SELECT", database)) end
-          emit(encode("RESTORE", key, string.format("%.0f", expiry(key)), payload, "REPLACE", "ABSTTL"))
-        end'
-
-      as_sample='local kind = call("TYPE", key).ok
-        if not seen[kind] then
-          seen[kind] = true
-          local payload = call("DUMP", key)
-          if payload then emit(encode("RESTORE", ARGV[3], "1", payload, "ABSTTL")) end
-        end'
-
-      as_rules='if call("TYPE", key).ok == "TSDB-TYPE" then
-          local info = call("TS.INFO", key)
-          for at = 1, #info, 2 do
-            for _, rule in ipairs(text(info[at]) == "rules" and info[at + 1] or {}) do
-              emit(encode("SELECT", database))
-              emit(encode("TS.CREATERULE", key, text(rule[1]), "AGGREGATION", text(rule[3]), text(rule[2]), text(rule[4] or 0)))
-            end
-          end
-        end'
-
-      as_digest='local kind, ends, sum, count = call("TYPE", key).ok, expiry(key), 0, 0
-        local function hash(...) return redis.sha1hex(cmsgpack.pack(...)) end
-        local function add(...) sum = (sum + tonumber(hash(...):sub(1, 13), 16)) % 2 ^ 52; count = count + 1 end
-        local function line(at, ...) emit(string.format("%.0f ", at) .. hash(database, key, kind, ends, ...)) end
-        local function named(list) local map = {} for i = 1, #list, 2 do map[list[i]] = list[i + 1] end return map end
-        if kind == "string" then add(call("GET", key))
-        elseif kind == "list" then
-          for at = 0, call("LLEN", key) - 1, 1000 do add(at, call("LRANGE", key, at, at + 999)) end
-        elseif kind == "zset" then
-          for at = 0, call("ZCARD", key) - 1, 1000 do
-            for member, score in pairs(named(call("ZRANGE", key, at, at + 999, "WITHSCORES"))) do add(member, tonumber(score)) end
-          end
-        elseif kind == "set" then
-          local part = { "0" }
-          repeat
-            part = call("SSCAN", key, part[1], "COUNT", 1000)
-            for _, member in ipairs(part[2]) do add(member) end
-          until part[1] == "0"
-        elseif kind == "hash" then
-          local part = { "0" }
-          repeat
-            part = call("HSCAN", key, part[1], "COUNT", 1000)
-            for name, value in pairs(named(part[2])) do
-              -- A field with its own expiry gets its own line.
-              local at = field_expiry and call("HPEXPIRETIME", key, "FIELDS", 1, name)[1] or -1
-              if at == -1 then add(name, value)
-              elseif at > 0 then line(ends > 0 and math.min(at, ends) or at, at, name, value) end
-            end
-          until part[1] == "0"
-        elseif kind == "stream" then
-          add(named(call("XINFO", "STREAM", key))["last-generated-id"])
-          for _, list in ipairs(call("XINFO", "GROUPS", key)) do
-            local group = named(list)
-            add(group.name, group.consumers, group.pending, group["last-delivered-id"])
-          end
-          local from = "-"
-          repeat
-            local entries = call("XRANGE", key, from, "+", "COUNT", 1000)
-            add(entries)
-            from = entries[1000] and "(" .. entries[1000][1]
-          until not from
-        elseif kind ~= "none" then add(kind) end
-        if count > 0 then line(ends, count, sum) end'
-
-      runs_digest() {
-        remote eval 'for command in string.gmatch(ARGV[1], "[^,]+") do
-            local words = {}
-            for word in string.gmatch(command, "%S+") do words[#words + 1] = word == "_" and KEYS[1] or word end
-            local reply = redis.pcall(unpack(words))
-            if type(reply) == "table" and reply.err and not reply.err:find("no such key") then return reply end
-          end' 1 "$probe" \
-          'TYPE _,DUMP _,PTTL _,GET _,LLEN _,LRANGE _ 0 0,ZCARD _,ZRANGE _ 0 0,SSCAN _ 0,HSCAN _ 0,XRANGE _ - +,XINFO STREAM _,XINFO GROUPS _'
-      }
-
-      stage() {
-        outcome=${1:+ $1}
-        echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
-      }
-      data_memory() { echo $(($(number used_memory "$1") - $(number used_memory_startup "$1"))); } # INFO_FILE
-      copy_functions() { # SERVER POLICY
-        "$1" -D '' function dump >payload || return
-        printf '*4\r\n' && bulk function && bulk restore
-        printf '$%d\r\n' "$(wc -c <payload)" && cat payload && printf '\r\n'
-        bulk "$2"
-      }
-
-      prepare_modules() {
-        local missing
-        [ -n "$(modules_only_in loaded /dev/null)" ] || return 0
-        { each_key temporary "$as_sample" >samples && { [ ! -s samples ] || each_key temporary "$as_rules" >>commands; }; } 2>errors ||
-          fail "The keys cannot be prepared: $(cause). Check the pod's memory and disk."
-        if [ -s samples ] && ! send <samples >/dev/null; then
-          missing=$(modules_only_in loaded info)
-          if grep -q ^OOM errors && [ -z "$missing" ]; then return; fi
-          fail "The target rejects the Backup's module data: $(cause). Load the module, in the image's version or later.${missing:+ The target lacks: $missing.}"
-        fi
-      }
-
-      check_target() {
-        local mode="${REQUESTED_RESTORE_MODE:-${RESTORE_MODE:-${DEFAULT_RESTORE_MODE:-merge}}}" policy options reason last database
-        case $mode in merge) policy=replace ;; exact) policy=flush ;; *) fail "The restore mode '$mode' is unknown. Use exact or merge." ;; esac
-        [ -s dump ] || fail "The dump is missing or empty. Use another Backup."
-        remote INFO >info 2>errors || true
-        if [ -z "$(field role)" ]; then
-          cat info >>errors
-          fail "Cannot read INFO from the target: $(cause). $(advice "Check the server's address, and that INFO is allowed.")"
-        fi
-        options=$(remote config get '*' 2>/dev/null | encodings '')
-        start temporary dump $options
-        for database in $(scratch_databases temporary); do temporary -n "$database" flushdb sync >/dev/null; done
-        temporary info >loaded
-        reason=$(obstacle "$(data_memory loaded)")
-        [ -z "$reason" ] || fail "$reason"
-        last=$(databases temporary | tail -n 1)
-        remote select "${last:-0}" >/dev/null 2>errors || fail "The Backup uses database $last: $(cause). Raise the setting databases."
-
-        : >functions
-        if [ -n "$(field number_of_libraries loaded)" ]; then
-          libraries temporary >libraries.expected
-          if [ -s libraries.expected ] || { [ "$mode" = exact ] && [ "$(number number_of_libraries)" -gt 0 ]; }; then
-            accepts_functions || fail "The functions cannot be restored: $(cause). Allow FUNCTION LIST and FUNCTION RESTORE."
-            copy_functions temporary $policy >functions
-          fi
-        fi
-
-        reader=remote
-        if ! runs_digest >/dev/null 2>errors; then
-          reader=temporary
-          reason=$(cause)
-          { snapshot snapshot && $program-check-rdb snapshot; } >&2 ||
-            fail "The result could not be compared: $reason. Allow EVAL and the read commands, or SYNC."
-          rm snapshot
-        fi
-        create_probe 0 | sed "s/$probe/$SCRATCH/" >mark-scratch
-        create_probe 60000 >marker
-        state=
-        if [ -n "$bundled" ]; then
-          $program-check-rdb dump >report
-          state=$(outside_keys)
-        fi
-      }
-
-      prepare() {
-        local limit
-        limit=$(setting proto-max-bulk-len) || limit=
-        as_command="local limit = ${limit:-536870912} $as_command"
-        { each_key temporary "$as_command" >commands && each_key temporary "$as_digest" >expected; } 2>errors ||
-          fail "The keys cannot be prepared: $(cause). Check that limit, and the pod's memory and disk."
-        prepare_modules
-        stop temporary
-      }
-
-      open_target() { stop temporary && { [ "$reader" = remote ] || { snapshot snapshot && try_start temporary snapshot; }; }; }
-
-      has_keys() { # DIGEST_FILE [DATABASES]
-        local now file missing extra
-        if ! open_target || ! { each_key "$reader" "$as_digest" "${2:-}" >arrived && remote time >clocks && $reader time >>clocks; } 2>errors; then
-          difference="The result cannot be read: $(cause). Restore again."
-          return 1
-        fi
-        stop temporary
-        difference="The result cannot be confirmed, because another server has answered. $USE_PRIMARY"
-        is_alone || return
-        difference="The result cannot be compared. Check the pod's disk."
-        now=$(awk 'NR % 2 { seconds = $1; next } { printf "%.0f\n", seconds * 1000 + $1 / 1000 }' clocks | sort -n | tail -n 1)
-        for file in "$1" arrived; do
-          awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live && sort -u -T . live >"$file" || return
-        done
-        sort -u -T . "$1" arrived >both || return
-        missing=$(($(wc -l <both) - $(wc -l <arrived)))
-        extra=$(($(wc -l <both) - $(wc -l <"$1")))
-        difference="The target has $extra keys that are not in the Backup. Stop all writers and restore again."
-        [ $missing = 0 ] ||
-          difference="$missing of $(wc -l <"$1") keys are missing or different. Stop all writers, check maxmemory (policy $(field maxmemory_policy)) and restore again."
-        [ $((missing + extra)) = 0 ]
-      }
-      has_functions() {
-        [ -s functions ] || return 0
-        difference="The target did not take the functions. If another library uses their names, restore with restoreMode exact."
-        libraries remote >libraries.arrived && [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
-      }
-    redis-replace.sh: |
-      #!/bin/sh
-      . "${0%/*}/redis-load.sh"
-      . "${0%/*}/capacity.sh"
-      UNCHANGED='The target was not changed.'
-      EITHER='The target has either all of its previous keys or all of the Backup. Restore again.'
-      MIB=1048576
-      trap 'fail "The restore was interrupted." 143' TERM
-
-      allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAND INVALID_ARGUMENT...
-      has_transactions() { printf 'MULTI\nEXEC\n' | send >/dev/null; }
-      transaction() { { echo MULTI && cat "$@" && echo EXEC; } | send; } # FILE...
-      key_count() { cat "$@" | awk -F '[=,]' '/^db[0-9]+:/ { sum += $2 } END { printf "%.0f\n", sum }'; } # INFO_FILE...
-
-      fits_memory() { # BYTES
-        local limit needed=$(($1 * 11 / 10 + $(number used_memory_startup) + MIB))
-        short=0
-        for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
-          [ "$limit" = 0 ] || [ $((needed - limit)) -le $short ] || short=$((needed - limit))
-        done
-        [ $short = 0 ]
-      }
-
-      fits_volume() { # swap|in-place
-        local new peak needed=0
-        [ -n "$capacity" ] || return 0
-        new=$(wc -c <dump)
-        if [ "$1" = swap ]; then peak=$((old + new)); else peak=$new; fi
-        [ "$snapshots" = off ] || needed=$(((old > peak ? old : peak) + peak))
-        [ "$(field aof_enabled)" != 1 ] || needed=$((needed + $(number aof_current_size) + new + 100 * $(key_count loaded info) + peak))
-        lacking=$((needed * 11 / 10 - capacity))
-        [ $lacking -le 0 ]
-      }
-      check_volume() {
-        capacity=${stated_capacity:-$declared_capacity}
-        [ -n "$capacity" ] || echo "$UNKNOWN_CAPACITY" >&2
-        old=$(data_memory info)
-        if ! fits_volume swap && snapshot snapshot; then old=$(wc -c <snapshot) && rm snapshot; fi
-        fits_volume in-place ||
-          fail "The server's volume of $((capacity / MIB)) MiB cannot hold its files during the restore: $((lacking / MIB + 1)) MiB are missing. Enlarge the volume. If it is larger, state its size with --parameter capacity=SIZE."
-      }
-
-      erasure() { # SYNC|ASYNC DATABASES
-        local database
-        for database in $2; do
-          echo "SELECT $database"
-          if ! $indexed && allows flushdb invalid; then echo "FLUSHDB $1" && continue; fi
-          remote -n "$database" --no-raw --scan >names || return
-          awk -v last="\"$SCRATCH\"" 'length($0) < 60000 && $0 != last { print "DEL " $0 } END { print "DEL " last }' names || return
-          awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
-          [ ! -s long-deletions ] || write -n "$database" <long-deletions || return
-        done
-      } 2>errors
-      erase() { # DATABASES
-        erasure ASYNC "$1" >deletions && send <deletions || return
-        while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
-      }
-      discard_scratch() {
-        remote echo 1 >/dev/null 2>errors || return
-        is_alone || { echo 'another server has answered' >errors && return 1; }
-        erase "$(scratch_databases remote)"
-      }
-
-      find_spares() {
-        local used database
-        used=$({ echo 0 && databases temporary && sed -n 's/^db\([0-9]*\):.*/\1/p' info; } | sort -un)
-        set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
-        spares=
-        for database in $used; do
-          while [ "${1:-16}" -lt 16 ] && ! remote select "$1" >/dev/null 2>&1; do shift; done
-          [ "$database" -lt 1024 ] && remote select "${1:-none}" >/dev/null 2>&1 || return
-          echo "$database $1"
-          spares="${spares:+$spares }$1"
-          shift
-        done >pairs
-      }
-      may_have_series() { # SERVER INFO_FILE
-        [ -n "$(modules_only_in "$2" /dev/null)" ] || return
-        ! each_key "$1" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || [ -s series ]
-      }
-      can_swap() {
-        if $indexed; then hindrance='has search indexes'
-        elif $flushes_all; then hindrance='rejects CONFIG GET'
-        elif ! { allows swapdb x x && has_transactions && remote exists $SCRATCH >/dev/null 2>&1; }; then hindrance='rejects SWAPDB, MULTI or EXISTS'
-        elif ! find_spares; then hindrance='has too few unused databases'
-        elif may_have_series temporary loaded || may_have_series remote info; then hindrance='cannot swap time series'
-        elif ! fits_volume swap; then hindrance="lacks $((lacking / MIB + 1)) MiB of disk space for both copies"
-        elif ! fits_memory $(($(data_memory info) + $(data_memory loaded))); then hindrance="lacks $((short / MIB + 1)) MiB of memory for both copies"
-        else return 0; fi
-        return 1
-      }
-
-      restore_by_swap() {
-        local database spare leftover="The databases $spares may hold a working copy, which the next restore removes."
-        : >marks
-        while read -r database spare; do
-          temporary swapdb "$database" "$spare" >/dev/null
-          echo "SELECT $spare" | cat - mark-scratch >>marks
-          printf 'SELECT %s\nDEL %s\nSWAPDB %s %s\n' "$spare" $SCRATCH "$database" "$spare"
-        done <pairs >swaps
-        prepare
-        stage "The target's keys were not changed. $leftover"
-        undo=abandon_swap
-        { send <marks && send <commands; } || fail "Copying the keys failed: $(cause). Fix that and restore again."
-        has_keys expected "$spares" || fail "$difference"
-        undo=:
-        stage "$EITHER $leftover"
-        if ! transaction swaps marks functions; then
-          ! grep -q ^EXECABORT errors || undo=abandon_swap
-          fail "Swapping the keys in failed: $(cause)."
-        elif ! has_functions; then
-          ! transaction swaps marks || undo=abandon_swap
-          fail "$difference"
-        fi
-        discard_scratch || remark="warning: The previous keys remain in the databases $spares: $(cause). Empty them."
-      }
-      abandon_swap() { discard_scratch && stage "$UNCHANGED"; }
-
+    redis-overwrite.sh: |
+      
       can_queue() { # COMMAND_FILE...
-        local size before after
-        size=$(($(cat "$@" | wc -c) * 2 + 400 * $(key_count info loaded))) before=$(data_memory info) after=$(data_memory loaded)
-        if [ $size -ge $((1024 * MIB)) ]; then unqueued='the Backup is too large for one transaction'
-        elif ! has_transactions; then unqueued='it rejects a transaction'
-        elif ! fits_memory $(((before > after ? before : after) + size)); then unqueued="it lacks $((short / MIB + 1)) MiB of memory for one transaction"
-        else return 0; fi
-        return 1
+        local bytes keys queue before after missing
+        bytes=$(cat "$@" | wc -c)
+        keys=$(key_count info loaded)
+        queue=$((bytes * 2 + keys * 400))
+        before=$(data_memory info)
+        after=$(data_memory loaded)
+        missing=$(missing_memory $(((before > after ? before : after) + queue)))
+        unqueued=
+        if [ $queue -ge $((1024 * MIB)) ]; then
+          unqueued='the Backup is too large for one transaction'
+        elif ! has_transactions; then
+          unqueued='it rejects a transaction'
+        elif [ "$missing" != 0 ]; then
+          unqueued="it lacks $missing MiB of memory for one transaction"
+        fi
+        [ -z "$unqueued" ]
       }
+
+      check_overwrite() {
+        if [ "${ERASE_FIRST:-}" = true ] || [ "$(key_count info)" = 0 ] || can_queue commands functions; then return 0; fi
+        fail "The server $hindrance, and $unqueued." \
+          'Its keys would have to be erased first, and a killed restore would lose them.' \
+          'Fix either cause, or take a backup and restore with --parameter eraseFirst=true.'
+      }
+
+      copy_previous_data() {
+        print_restore_commands "$reader" >previous || return
+        each_key "$reader" "$AS_RULES" >>previous || return
+        each_key "$reader" "$AS_DIGEST" >previous.digests || return
+        if [ -s functions ]; then copy_functions "$reader" flush; fi >previous.functions
+      } 2>errors
+
+      set_aside() {
+        if ! open_target || ! copy_previous_data; then
+          fail "The server $hindrance, and its keys cannot be saved in the pod: $(cause). Fix that, or empty the server."
+        fi
+        stop temporary
+      }
+
       overwrite() { # COMMAND_FILE...
-        local all
-        all=$(databases remote 2>errors) || return
+        local used
+        used=$(databases remote 2>errors) || return
         if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
         if can_queue "$@"; then
           stage "$EITHER"
-          erasure SYNC "$all" >deletions && transaction deletions flush "$@"
+          print_deletions SYNC "$used" >deletions || return
+          transaction deletions flush "$@"
         else
-          [ -z "$all" ] || remark="note: The restore was not atomic, because the server $hindrance."
+          if [ -n "$used" ]; then set_remark "note: The restore was not atomic, because the server $hindrance."; fi
           echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
-          stage "The target was changed: its previous keys were erased first, because it $hindrance. Restore again to finish, or restore the latest Backup of those keys."
-          erase "$all" && cat flush "$@" | send
-        fi
-      }
-      restore_in_place() {
-        prepare
-        [ "${ERASE_FIRST:-}" = true ] || [ "$(key_count info)" = 0 ] || can_queue commands functions ||
-          fail "The server $hindrance, and $unqueued. Its keys would have to be erased first, and a killed restore would lose them. Fix either cause, or take a backup and restore with --parameter eraseFirst=true."
-        { open_target && {
-          each_key "$reader" "$as_command" && each_key "$reader" "$as_rules" && each_key "$reader" "$as_digest" >previous.digests &&
-            { [ ! -s functions ] || copy_functions "$reader" flush; } >previous.functions
-        } >previous 2>errors; } ||
-          fail "The server $hindrance, and its keys cannot be saved in the pod: $(cause). Fix that, or empty the server."
-        stop temporary
-        undo=put_back
-        ! $flushes_all || sleep 1
-        overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
-        { has_keys expected && has_functions; } || fail "$difference"
-        undo=:
-        if $flushes_all && remote info persistence >after && [ "$(field rdb_last_save_time after)" != "$(field rdb_last_save_time)" ]; then snapshots=on; fi
-      }
-      put_back() {
-        if grep -q ^EXECABORT errors || { has_keys previous.digests && send <previous.functions; }; then
-          stage "$UNCHANGED"
-        elif overwrite previous previous.functions; then
-          if has_keys previous.digests; then stage "Its previous keys were put back. $UNCHANGED"; else stage 'Its previous keys were put back, but some may have changed since.'; fi
-          if [ "$snapshots" = on ] || $flushes_all; then remote bgsave schedule; fi
-        else
-          outcome=" Putting the previous keys back failed.$outcome"
+          stage "The target was changed: its previous keys were erased first, because it $hindrance." \
+            'Restore again to finish, or restore the latest Backup of those keys.'
+          erase "$used" || return
+          cat flush "$@" | send
         fi
       }
 
-      restore() {
+      put_back() {
+        if was_aborted; then
+          stage "$UNCHANGED"
+        elif has_keys previous.digests && send <previous.functions; then
+          stage "$UNCHANGED"
+        elif overwrite previous previous.functions; then
+          if has_keys previous.digests; then
+            stage "Its previous keys were put back. $UNCHANGED"
+          else
+            stage 'Its previous keys were put back, but some may have changed since.'
+          fi
+          if [ "$snapshots" = on ] || $flushes_all; then remote bgsave schedule; fi
+        else
+          stage "Putting the previous keys back failed.$outcome"
+        fi
+      }
+    redis-persistence.sh: |
+      
+      find_snapshot_rules() {
         local rules
-        remark='' indexed=false flushes_all=false
-        read_capacity
-        memory_limit=${SERVER_MEMORY:-0}
-        [ "$REDIS_HOST" = "${OWN_REDIS_HOST:-${DB_HOST:-}}" ] || memory_limit=0 declared_capacity=''
-        check_target
-        [ "$memory_limit" = 0 ] || [ "$(number used_memory loaded)" -lt "$memory_limit" ] ||
-          fail "The data needs more than $(($(number used_memory loaded) / MIB)) MiB, but the server's container is limited to $((memory_limit / MIB)) MiB. Raise its memory limit."
-        if [ -n "$state" ] || remote info modules | grep -q '^search_number_of_indexes:[1-9]'; then indexed=true; fi
-        { discard_scratch && remote INFO >info 2>errors; } || fail "The working copy of an earlier restore cannot be removed: $(cause). Fix that and restore again."
+        flushes_all=false
         if rules=$(setting save); then
           if [ -n "$rules" ]; then snapshots=on; else snapshots=off; fi
         elif [ "$(number rdb_saves)" -gt 0 ]; then
@@ -1402,105 +1682,358 @@ spec:
           snapshots=unknown
           if [ "$(field aof_enabled)" != 1 ] && ! $indexed && allows flushall invalid; then flushes_all=true; fi
         fi
-        check_volume
-        if can_swap; then restore_by_swap; else restore_in_place; fi
       }
-    redis-restore.sh: |
-      #!/bin/sh
-      . "${0%/*}/redis-replace.sh"
 
-      refresh() {
-        remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). Check its memory limit and restore again."
+      wait_before_flush() {
+        if $flushes_all; then sleep 1; fi
+      }
+
+      notice_snapshot_of_flush() {
+        $flushes_all || return 0
+        remote info persistence >after || return 0
+        if [ "$(field rdb_last_save_time after)" != "$(field rdb_last_save_time)" ]; then snapshots=on; fi
+      }
+
+      refresh_info() {
+        local advice='Check its memory limit and restore again.'
+        remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). $advice"
         [ "$(field run_id now)" = "$(field run_id)" ] ||
-          fail "The target restarted before it had saved the keys, or another server has answered. Check its memory limit and restore again."
+          fail "The target restarted before it had saved the keys, or another server has answered. $advice"
       }
+
       wait_while() { # FIELD_PATTERN
-        while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
+        while refresh_info && grep -qE "^($1):1" now; do sleep 0.1; done
       }
-      in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
+
+      save_in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
+        local command="$1" progress="$2" result="$3"
         while :; do
           wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
-          if remote "$1" >reply 2>errors; then break; fi
+          if remote "$command" >reply 2>errors; then break; fi
           grep -qE 'already in progress|child process is active' errors || return
         done
         if grep -q scheduled reply; then
-          while refresh && [ "$(field aof_rewrite_scheduled now)$(field "$3" now)" = 1ok ]; do sleep 0.1; done
+          while refresh_info && [ "$(field aof_rewrite_scheduled now)" = 1 ] && [ "$(field "$result" now)" = ok ]; do
+            sleep 0.1
+          done
         fi
-        wait_while "$2"
-        echo "$1 failed; see the server's log" >errors
-        [ "$(field "$3" now)" = ok ]
+        wait_while "$progress"
+        if [ "$(field "$result" now)" != ok ]; then
+          echo "$command failed; see the server's log" >errors
+          return 1
+        fi
       }
 
       save_snapshot() {
-        [ "$(field rdb_changes_since_last_save now)" = 0 ] || in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
+        if [ "$(field rdb_changes_since_last_save now)" = 0 ]; then return 0; fi
+        save_in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
       }
 
       sync_append_only_file() {
-        { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | write || true
-        [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
+        printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe" | cat marker - | send_checked || true
+        if [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ]; then return 0; fi
+        save_in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
       }
 
       persist() {
-        local unsaved="The keys were restored, but are not on disk"
-        refresh
+        local restored='The keys were restored, but'
+        unsaved=
+        refresh_info
         if [ "$snapshots" = on ] && ! save_snapshot; then
           if [ "$(field aof_enabled now)" = 0 ]; then
-            problem="$unsaved: $(cause). A restart loses them until a snapshot succeeds. Run BGSAVE as an administrator."
+            unsaved="$restored are not on disk: $(cause). A restart loses them until a snapshot succeeds. \
+      Run BGSAVE as an administrator."
           elif [ "$(field rdb_last_bgsave_status now)" != ok ]; then
-            problem="The keys were restored, but the target cannot write its snapshot and may reject writes. See the server's log."
+            unsaved="$restored the target cannot write its snapshot and may reject writes. See the server's log."
           fi
         fi
         if [ "$(field aof_enabled now)" = 1 ]; then
-          sync_append_only_file ||
-            problem="The keys were restored, but may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: $(cause). Run BGREWRITEAOF as an administrator."
+          if ! sync_append_only_file; then
+            unsaved="$restored may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: \
+      $(cause). Run BGREWRITEAOF as an administrator."
+          fi
         elif [ "$snapshots" = off ]; then
-          problem="$unsaved, because the target has persistence turned off. A restart loses them."
+          unsaved="$restored are not on disk, because the target has persistence turned off. A restart loses them."
         elif [ "$snapshots" = unknown ]; then
-          problem="$unsaved. The target rejects CONFIG GET, so the restore cannot tell whether it should have snapshots. If it should, run BGSAVE."
+          unsaved="$restored are not on disk. The target rejects CONFIG GET, so the restore cannot tell whether it should \
+      have snapshots. If it should, run BGSAVE."
         fi
       }
+    redis-pod.sh: |
+      
+      find_programs() {
+        if command -v valkey-server >/dev/null; then
+          program=valkey
+          product=Valkey
+        else
+          program=redis
+          product=Redis
+        fi
+        server_path=$(command -v $program-server) ||
+          fail 'The image has neither redis-server nor valkey-server.' \
+            "Set the BackupClass parameter image to the server's image."
+        version=$("$server_path" --version | sed 's/.* v=\([0-9.]*\).*/\1/')
+      }
+
+      find_bundled_modules() {
+        local module
+        bundled=
+        for module in "${server_path%/bin/*}"/lib/redis/modules/*.so /usr/lib/valkey/*.so; do
+          if [ -f "$module" ] && launch trial none --loadmodule "$module"; then
+            bundled="$bundled --loadmodule $module"
+          fi
+          stop trial
+        done
+      }
+
+      in_pod() { env -u REDISCLI_AUTH $program-cli -e -s "$@"; } # SOCKET COMMAND...
+
+      temporary() { in_pod temporary.sock "$@"; } # COMMAND...
+
+      launch() { # NAME RDB_FILE [OPTION...]
+        local name="$1" file="$2" pid
+        shift 2
+        "$server_path" --port 0 --unixsocket "$name.sock" --dbfilename "$file" --save "" --databases 1024 "$@" \
+          >"$name.log" 2>&1 &
+        pid=$!
+        echo $pid >"$name.pid"
+        until in_pod "$name.sock" dbsize >/dev/null 2>&1; do
+          if ! kill -0 $pid 2>/dev/null; then
+            rm "$name.pid"
+            cat "$name.log" >&2
+            sed -nE '/WARNING|Server initialized|oO0|Redis version|Configuration loaded| # </d
+              s/^[0-9]*:[A-Z] [^#]* # (.* -> )?//p' "$name.log" >errors
+            return 1
+          fi
+          sleep 0.02
+        done
+      }
+
+      try_start() { # NAME RDB_FILE [OPTION...]
+        launch "$@" $bundled
+      }
+
+      start() { # NAME RDB_FILE [OPTION...]
+        try_start "$@" ||
+          fail "$product $version cannot load the dump: $(cause). Check the pod's memory, or use another Backup." \
+            "If the dump needs another version or a module: $(image_advice 'an image that has it')"
+      }
+
+      stop() { # NAME
+        local name="$1" pid
+        read -r pid <"$name.pid" || return 0
+        rm "$name.pid"
+        kill -9 "$pid" || true
+        wait "$pid" || true
+      } 2>/dev/null
+
+      stop_all() {
+        local file
+        for file in *.pid; do stop "${file%.pid}"; done
+      }
+    redis-report.sh: |
+      log=${TERMINATION_LOG:-/dev/termination-log}
+      outcome=
+      undo=:
+      remark=
+
+      stage() { # SENTENCES...
+        outcome=${1:+ $*}
+        echo "The restore was interrupted; check the pod's log and its memory limit.$outcome" >"$log"
+      }
+
+      on_failure() { undo=$1; } # FUNCTION
+
+      set_remark() { remark=$1; } # LINE
+
+      one_line() { printf %s "$*" | tr '\n' ' '; } # TEXT...
+
+      exit_with() { # STATUS MESSAGE
+        local status="$1" message="$2" action="$undo"
+        on_failure :
+        "$action" || true
+        printf '%.500s%s\n' "$(one_line "$message")" "$outcome" | tee "$log" >&2
+        exit "$status"
+      }
+
+      fail() { exit_with 1 "$*"; } # TEXT...
+
+      warn() { printf 'warning: %s\n' "$(one_line "$@")" | tee -a "$log" >&2; } # TEXT...
+
+      report_success() {
+        : >"$log"
+        if [ -n "$remark" ]; then echo "$remark" | tee -a "$log" >&2; fi
+      }
+
+      cause() {
+        tr -d '\r' <errors | sed -n '/./{s/, with args beginning.*//; s/\.$//; p; q;}' | cut -c -200
+      }
+
+      image_advice() { # IMAGE
+        local image="$1" override=', and run again with --parameter image=IMAGE'
+        if [ "$step" = dump ]; then override=; fi
+        echo "Set the BackupClass parameter image to $image$override."
+      }
+    redis-restore.sh: |
+      #!/bin/sh
+      set -eu
+      . "${0%/*}/redis-common.sh"
+      . "${0%/*}/redis-load.sh"
+      . "${0%/*}/redis-room.sh"
+      . "${0%/*}/redis-erase.sh"
+      . "${0%/*}/redis-swap.sh"
+      . "${0%/*}/redis-overwrite.sh"
+      . "${0%/*}/redis-persistence.sh"
+      UNCHANGED='The target was not changed.'
+      EITHER='The target has either all of its previous keys or all of the Backup. Restore again.'
+
+      set_up restore
+      trap 'exit_with 143 "The restore was interrupted."' TERM
 
       stage "$UNCHANGED"
       find_server
       [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
-      restore
+      read_limits
+      check_target
+      check_container_memory
+      find_indexes "$uncopied"
+      discard_earlier_working_copy
+      find_snapshot_rules
+      check_volume
+
+      if can_swap; then
+        plan_swap
+        prepare_keys
+        leftover="The databases $spares may hold a working copy, which the next restore removes."
+
+        stage "The target's keys were not changed. $leftover"
+        on_failure abandon_swap
+        load_into_spares
+        confirm_keys expected "$spares"
+        on_failure :
+
+        stage "$EITHER $leftover"
+        swap_in
+        discard_previous_keys
+      else
+        prepare_keys
+        check_overwrite
+        set_aside
+
+        on_failure put_back
+        wait_before_flush
+        overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
+        confirm_keys expected
+        confirm_functions
+        on_failure :
+        notice_snapshot_of_flush
+      fi
+
       stage "The target was changed, and the restored keys may not be on disk."
-      problem=
       persist
-      : >"$log"
-      [ -z "$remark" ] || echo "$remark" | tee -a "$log" >&2
-      [ -z "$problem" ] || warn "$problem"
-      [ -z "$state" ] ||
-        warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
-      expired=$(number rdb_last_load_keys_expired loaded)
-      [ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
+
+      report_success
+      if [ -n "$unsaved" ]; then warn "$unsaved"; fi
+      warn_of_unrestored_data
+    redis-room.sh: |
+      . "${0%/*}/capacity.sh"
+
+      read_limits() {
+        read_capacity
+        memory_limit=${SERVER_MEMORY:-0}
+        capacity=${stated_capacity:-$declared_capacity}
+        if [ "$REDIS_HOST" != "${OWN_REDIS_HOST:-${DB_HOST:-}}" ]; then
+          memory_limit=0
+          capacity=$stated_capacity
+        fi
+      }
+
+      key_count() { # INFO_FILE...
+        awk -F '[=,]' '
+          /^db[0-9]+:/ { keys += $2 }
+          END { printf "%.0f\n", keys }' "$@"
+      }
+
+      as_shortage() { # BYTES
+        local bytes="$1"
+        if [ "$bytes" -gt 0 ]; then echo $((bytes / MIB + 1)); else echo 0; fi
+      }
+
+      missing_memory() { # BYTES
+        local needed limit short=0
+        needed=$(memory_for "$1")
+        for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
+          if [ "$limit" != 0 ] && [ $((needed - limit)) -gt $short ]; then short=$((needed - limit)); fi
+        done
+        as_shortage $short
+      }
+
+      missing_disk() { # swap|in-place
+        local method="$1" new peak keys needed=0
+        if [ -z "$capacity" ]; then
+          echo 0
+          return 0
+        fi
+        new=$(wc -c <dump)
+        peak=$new
+        if [ "$method" = swap ]; then peak=$((old_bytes + new)); fi
+        if [ "$snapshots" != off ]; then needed=$(((old_bytes > peak ? old_bytes : peak) + peak)); fi
+        if [ "$(field aof_enabled)" = 1 ]; then
+          keys=$(key_count loaded info)
+          needed=$((needed + $(number aof_current_size) + new + 100 * keys + peak))
+        fi
+        as_shortage $((needed * 11 / 10 - capacity))
+      }
+
+      check_container_memory() {
+        local needed
+        needed=$(number used_memory loaded)
+        if [ "$memory_limit" = 0 ] || [ "$needed" -lt "$memory_limit" ]; then return 0; fi
+        fail "The data needs more than $((needed / MIB)) MiB," \
+          "but the server's container is limited to $((memory_limit / MIB)) MiB. Raise its memory limit."
+      }
+
+      check_volume() {
+        local missing
+        if [ -z "$capacity" ]; then echo "$UNKNOWN_CAPACITY" >&2; fi
+        old_bytes=$(data_memory info)
+        missing=$(missing_disk swap)
+        if [ "$missing" != 0 ] && snapshot snapshot; then
+          old_bytes=$(wc -c <snapshot)
+          rm snapshot
+        fi
+        missing=$(missing_disk in-place)
+        [ "$missing" = 0 ] ||
+          fail "The server's volume of $((capacity / MIB)) MiB cannot hold its files during the restore:" \
+            "$missing MiB are missing. Enlarge the volume. If it is larger, state its size with --parameter capacity=SIZE."
+      }
     redis-session.sh: |
-      #!/bin/sh
       . "${0%/*}/one-server.sh"
 
       survey() { # DIRECTORY
-        rm -rf "$1"
-        mkdir "$1"
+        local directory="$1"
+        rm -rf "$directory"
+        mkdir "$directory"
         for _ in $(seq 20); do
           remote INFO 2>/dev/null || break
           echo END
-        done | awk -v prefix="$1/server-" '
-          /^run_id:/ { id = substr($0, 8); sub(/\r/, "", id) }
-          $0 != "END" { text = text $0 "\n"; next }
-          { file = prefix id; printf "%s", text >file; close(file); text = id = "" }'
+        done | awk -v prefix="$directory/server-" '
+          /^run_id:/ {
+            id = substr($0, 8)
+            sub(/\r/, "", id)
+          }
+          $0 != "END" { text = text $0 "\n" }
+          $0 == "END" {
+            file = prefix id
+            printf "%s", text >file
+            close(file)
+            text = id = ""
+          }'
       }
+
       is_alone() {
         survey reached
         [ "$(ls reached)" = "server-$(field run_id)" ]
-      }
-
-      snapshot_sources() {
-        local name
-        for name in after/*; do
-          name=${name#after/}
-          [ -f "before/$name" ] || continue
-          [ "$(number sync_full "after/$name")" = "$(number sync_full "before/$name")" ] || echo "$name"
-        done
       }
 
       print_check() {
@@ -1509,50 +2042,374 @@ spec:
         printf 'EVAL "%s return {err = ARGV[2]}" 0 "%s" OTHERSERVER\n' "$script" "$(field run_id)"
         printf 'WAIT 0 0\nminutehand-checked\n'
       }
+
+      check_has_ended() { grep -q minutehand-checked answer; }
+
       check_has_failed() { sed '/minutehand-checked/q' answer | grep -qE 'OTHERSERVER|WAIT cannot|^(LOADING|BUSY) '; }
 
       print_after_check() {
         print_check
-        until grep -q minutehand-checked answer; do
+        until check_has_ended; do
           printf '%132000s' '' | tr ' ' '\n' || return
           sleep 0.01
         done
-        check_has_failed || cat
+        if ! check_has_failed; then cat; fi
       }
-      write_once() { # OPTION...
+
+      send_once() { # [OPTION...]
         : >answer
         print_after_check 2>/dev/null | remote "$@" >>answer 2>&1 || true
         ! check_has_failed
       }
 
-      write() { # OPTION...
-        until_reached true write_once "$@" 2>reply || return
-        if grep -q minutehand-checked answer; then
-          awk 'checked; /minutehand-checked/ { checked = 1 }' answer >reply
-        else
+      send_checked() { # [OPTION...]
+        until_reached true send_once "$@" 2>reply || return
+        if ! check_has_ended; then
           cp answer reply
           return 1
         fi
+        awk '
+          is_after_check { print }
+          /minutehand-checked/ { is_after_check = 1 }' answer >reply
       }
 
       send() {
         local status=0
-        write --pipe --pipe-timeout 0 || status=$?
+        send_checked --pipe --pipe-timeout 0 || status=$?
         sed -E '/^(All data transferred|Last reply received|errors: )/d' reply >errors
         [ $status = 0 ] && [ ! -s errors ] && grep -q '^Last reply received' reply
       }
-    redis-tls.sh: |
-      #!/bin/sh
-      tls='' ca='' client_key=''
 
-      answers() { # OPTION...
+      transaction() { # FILE...
+        { echo MULTI && cat "$@" && echo EXEC; } | send
+      }
+
+      has_transactions() { printf 'MULTI\nEXEC\n' | send; }
+
+      was_aborted() { grep -q ^EXECABORT errors; }
+    redis-snapshot.sh: |
+      
+      snapshot() { # FILE
+        local file="$1" status=0
+        if [ $program = valkey ] && has_relay; then
+          sync_through_relay "$file" 2>transfer || status=$?
+        else
+          remote --rdb "$file" 2>transfer || status=$?
+        fi
+        cat transfer >&2
+        sed -E '/^(sending )?REPLCONF|^SYNC sent/d' transfer >errors
+        return $status
+      }
+
+      has_relay() {
+        if [ -n "$tls" ]; then
+          command -v openssl
+        else
+          command -v bash || command -v nc
+        fi
+      } >/dev/null
+
+      relay() { # HOST PORT
+        if [ -n "$tls" ]; then
+          relay_with_tls "$@"
+        elif command -v bash >/dev/null; then
+          exec bash -c 'exec 3<>"/dev/tcp/$1/$2" || exit; cat <&0 >&3 & exec cat <&3' connect "$@"
+        else
+          exec nc "$@"
+        fi
+      }
+
+      sync_through_relay() { # FILE
+        local file="$1" status=0
+        mkfifo requests replies
+        relay "$REDIS_HOST" "${REDIS_PORT:-6379}" <requests >replies &
+        echo $! >relay.pid
+        receive_snapshot "$file" 3>requests <replies || status=$?
+        stop relay
+        rm requests replies
+        return $status
+      }
+
+      receive_snapshot() ( # FILE
+        local file="$1" header
+        trap '' PIPE
+        if [ -n "${REDISCLI_AUTH:-}" ]; then
+          ask AUTH ${REDIS_USER:+"$REDIS_USER"} "$REDISCLI_AUTH" >/dev/null
+        fi
+        ask REPLCONF rdb-only 1 capa eof >/dev/null
+        ask REPLCONF version "$version" >/dev/null
+        header=$(ask SYNC) || exit 1
+        read_payload "$file" "${header#?}" || end_transfer 'The transfer ended early'
+      )
+
+      end_transfer() { # MESSAGE
+        printf '%s\n' "$1" >&2
+        exit 1
+      }
+
+      bulk() { printf '$%d\r\n%s\r\n' "$(printf %s "$1" | wc -c)" "$1"; } # WORD
+
+      ask() { # COMMAND [ARGUMENT...]
+        local command="$1" word line=''
+        printf '*%d\r\n' $# >&3
+        for word; do bulk "$word" >&3; done
+        while [ -z "$line" ]; do
+          read -r line || end_transfer 'The server closed the connection'
+        done
+        line=${line%?}
+        if [ "$command" != REPLCONF ]; then
+          case $line in -*) end_transfer "${line#-}" ;; esac
+        fi
+        printf '%s\n' "$line"
+      }
+
+      read_payload() { # FILE SIZE|EOF:MARK
+        local file="$1" announced="$2"
+        case $announced in
+          EOF:*)
+            cat >"$file" || return
+            [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return
+            truncate -s $(($(wc -c <"$file") - 40)) "$file"
+            ;;
+          *)
+            head -c "$announced" >"$file" || return
+            [ "$(wc -c <"$file")" = "$announced" ]
+            ;;
+        esac
+      }
+    redis-source.sh: |
+      . "${0%/*}/contents.sh"
+
+      snapshot_advice() {
+        case $(cause) in
+          *"Error reading"* | *"closed the connection"* | *"ended early"*)
+            echo "See the server's log. Valkey 9 with hash field expiry needs REPLCONF," \
+              'and its own image in the BackupClass parameter image.'
+            ;;
+          *NOMASTERLINK*)
+            echo 'The server is a replica that has lost its primary. Repair the replication, or back up the primary.'
+            ;;
+          *) access_advice SYNC ;;
+        esac
+      }
+
+      check_snapshot() {
+        if $program-check-rdb dump >report 2>&1; then return 0; fi
+        cat report >&2
+        sed '1,/RDB ERROR/d' report >errors
+        fail "$product $version cannot read the snapshot: $(cause). $(image_advice "the server's image")"
+      }
+
+      record_databases() {
+        local database
+        sed -n 's/^\[offset [0-9]*\] Selecting DB ID //p' report | while read -r database; do
+          record databases "$database"
+        done
+      }
+
+      snapshot_senders() {
+        local name
+        for name in after/*; do
+          name=${name#after/}
+          [ -f "before/$name" ] || continue
+          if [ "$(number sync_full "after/$name")" != "$(number sync_full "before/$name")" ]; then echo "$name"; fi
+        done
+      }
+
+      read_source_info() {
+        local senders
+        senders=$(snapshot_senders)
+        if [ -f "after/$senders" ]; then
+          cp "after/$senders" info
+          return 0
+        fi
+        remote INFO >info 2>errors || : >info
+        [ -s info ] || return 0
+        if [ "$(ls before)" != "$(ls after)" ] || ! is_alone; then
+          record uncertain "Several servers have answered, so the snapshot may be from a stale replica. Back up the primary."
+        fi
+      }
+
+      record_cluster_node() {
+        [ "$(field cluster_enabled)" = 1 ] || return 0
+        record missing "The server is a node of a Redis Cluster, so the keys of the other nodes are missing. \
+      Use a tool for clusters."
+      }
+
+      record_replica_lag() {
+        local period lag
+        if [ "$(field role)" = master ]; then return 0; fi
+        period=$(setting repl-ping-replica-period) || period=10
+        lag=$(field master_link_down_since_seconds)
+        if [ -z "$lag" ]; then lag=$(number master_last_io_seconds_ago); fi
+        if [ "$lag" -ge 0 ]; then record lagSeconds "$lag"; fi
+        if [ "$(field master_link_status)" != up ] || [ "$lag" -gt $((3 * period)) ]; then
+          record stale "The server is a replica that has not heard from its primary for $lag seconds. \
+      Repair the replication, or back up the primary."
+        fi
+      }
+
+      warn_of_working_copy() {
+        local left
+        left=$(scratch_databases remote | xargs)
+        [ -n "$left" ] || return 0
+        warn "An unfinished restore has left its working copy in the databases $left, which a restore skips." \
+          'Empty them, or restore again.'
+      }
+
+      print_limits() { # OBSTACLE
+        local reason="$1" policy
+        policy=$(field maxmemory_policy)
+        printf 'maxmemory\n%s\nmaxmemory-policy\n%s\n' "$(number maxmemory)" "${policy:-noeviction}"
+        remote config get '*' 2>/dev/null | as_options "$ENCODINGS|proto-max-bulk-len" | sed 's/^--//'
+        case $reason in
+          *Cluster* | *"does not accept"* | *"unknown command"*)
+            echo "refuses-$program-$(minor_version "$version"):$reason"
+            ;;
+        esac
+      }
+
+      predict_restore() { # BYTES
+        local bytes="$1" reason
+        reason=$(obstacle "$bytes")
+        if [ -n "$reason" ]; then warn "A restore into this server would fail. $reason"; fi
+        print_limits "$reason" >roles
+        if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
+          warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
+        fi
+      }
+
+      pod_memory() {
+        {
+          grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
+          awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
+        } | sort -n | head -n 1
+      }
+
+      check_modules() { # BYTES
+        local bytes="$1" missing advice names
+        temporary info modules >own
+        missing=$(modules_only_in info own)
+        if [ -n "$missing" ]; then
+          advice=$(image_advice "the server's image")
+          if [ $((bytes * 3 / 2)) -gt "$(pod_memory)" ]; then
+            record uncertain "The image lacks the server's modules $missing, \
+      and the pod has too little memory to check whether the Backup needs them. $advice"
+            return 0
+          fi
+          if ! try_start loaded dump; then
+            warn "A restore would fail. The image lacks the server's modules $missing: $(cause). $advice"
+            return 0
+          fi
+          stop loaded
+        fi
+        names=$(data_outside_keys)
+        [ -n "$names" ] || return 0
+        record uncertain "A restore would not copy the module data outside keys ($names), such as search indexes. \
+      The application must be able to create it again."
+      }
+    redis-swap.sh: |
+      
+      has_database() { remote select "$1" >/dev/null 2>&1; } # NUMBER
+
+      find_spares() {
+        local used database
+        databases temporary >used || return
+        databases_in info >>used
+        used=$(echo 0 | sort -un - used)
+        set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
+        spares=
+        for database in $used; do
+          while [ "${1:-16}" -lt 16 ] && ! has_database "$1"; do shift; done
+          [ "$database" -lt 1024 ] || return
+          has_database "${1:-none}" || return
+          echo "$database $1"
+          spares="${spares:+$spares }$1"
+          shift
+        done >pairs
+      }
+
+      may_have_series() { # SERVER INFO_FILE
+        local server="$1" info_file="$2"
+        has_modules "$info_file" || return
+        each_key "$server" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || return 0
+        [ -s series ]
+      }
+
+      can_swap() {
+        local disk memory
+        disk=$(missing_disk swap)
+        memory=$(missing_memory $(($(data_memory info) + $(data_memory loaded))))
+        hindrance=
+        if $indexed; then
+          hindrance='has search indexes'
+        elif $flushes_all; then
+          hindrance='rejects CONFIG GET'
+        elif ! allows swapdb x x || ! has_transactions || ! remote exists $SCRATCH >/dev/null 2>&1; then
+          hindrance='rejects SWAPDB, MULTI or EXISTS'
+        elif ! find_spares; then
+          hindrance='has too few unused databases'
+        elif may_have_series temporary loaded || may_have_series remote info; then
+          hindrance='cannot swap time series'
+        elif [ "$disk" != 0 ]; then
+          hindrance="lacks $disk MiB of disk space for both copies"
+        elif [ "$memory" != 0 ]; then
+          hindrance="lacks $memory MiB of memory for both copies"
+        fi
+        [ -z "$hindrance" ]
+      }
+
+      plan_swap() {
+        local database spare
+        : >marks
+        while read -r database spare; do
+          temporary swapdb "$database" "$spare" >/dev/null
+          echo "SELECT $spare" | cat - mark-scratch >>marks
+          printf 'SELECT %s\nDEL %s\nSWAPDB %s %s\n' "$spare" $SCRATCH "$database" "$spare"
+        done <pairs >swaps
+      }
+
+      load_into_spares() {
+        if ! send <marks || ! send <commands; then
+          fail "Copying the keys failed: $(cause). Fix that and restore again."
+        fi
+      }
+
+      swap_in() {
+        if ! transaction swaps marks functions; then
+          if was_aborted; then on_failure abandon_swap; fi
+          fail "Swapping the keys in failed: $(cause)."
+        fi
+        if ! has_functions; then
+          if transaction swaps marks; then on_failure abandon_swap; fi
+          fail "$FUNCTIONS_REJECTED"
+        fi
+      }
+
+      discard_previous_keys() {
+        discard_working_copy || set_remark "warning: The previous keys remain in the databases $spares: $(cause). Empty them."
+      }
+
+      abandon_swap() {
+        discard_working_copy || return
+        stage "$UNCHANGED"
+      }
+    redis-tls.sh: |
+      tls=
+      ca=
+      client_key=
+
+      answers() { # [OPTION...]
         env -u REDISCLI_AUTH timeout 30 $program-cli -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" "$@" ping >errors 2>&1
       }
 
       set_tls_options() {
         tls='--tls --insecure'
-        [ -z "$ca" ] || tls="--tls --cacert $ca"
-        case $REDIS_HOST in *:*) ;; *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;; esac
+        if [ -n "$ca" ]; then tls="--tls --cacert $ca"; fi
+        case $REDIS_HOST in
+          *:*) ;;
+          *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;;
+        esac
         if [ -n "$ca" ] && [ -s "${ca%/*}/tls.crt" ] && [ -s "${ca%/*}/tls.key" ]; then
           client_key=${ca%/*}/tls.key
           tls="$tls --cert ${ca%/*}/tls.crt --key $client_key"
@@ -1571,72 +2428,77 @@ spec:
         if answers $tls; then return 0; fi
         case $(cause) in
           *'verify failed'*) fail "The certificate of $REDIS_HOST was rejected: $(cause). $required Correct one of them." ;;
-          *) fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address. If the server asks \
-      for a client certificate, add ca.crt, tls.crt and tls.key to the Secret." ;;
         esac
+        fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address." \
+          'If the server asks for a client certificate, add ca.crt, tls.crt and tls.key to the Secret.'
       }
 
-      connect_with_tls() { # HOST PORT
-        exec openssl s_client -quiet -verify_quiet -connect "$1:$2" ${ca:+-CAfile "$ca" -verify_return_error} \
+      relay_with_tls() { # HOST PORT
+        local host="$1" port="$2"
+        exec openssl s_client -quiet -verify_quiet -connect "$host:$port" ${ca:+-CAfile "$ca" -verify_return_error} \
           ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
       }
     redis-verify.sh: |
       #!/bin/sh
+      set -eu
+      . "${0%/*}/redis-common.sh"
       . "${0%/*}/redis-load.sh"
 
-      unset REDISCLI_AUTH
-      remote() { in_pod throwaway.sock "$@"; }
-      stage ''
-      [ -f roles ] || : >roles
-      reason=$(field "refuses-$program-$(minor "$version")" roles)
-      [ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
-      start throwaway none $(encodings '|maxmemory|maxmemory-policy|proto-max-bulk-len' <roles)
-      began=$(date +%s)
-      check_target
-      prepare
-      cat commands functions | send || fail "Copying the keys failed: $(cause). Check the pod's memory."
-      { has_keys expected && has_functions; } || fail "$difference"
-      seconds=$(($(date +%s) - began))
+      start_like_source() {
+        local reason options
+        if [ ! -f roles ]; then : >roles; fi
+        reason=$(field "refuses-$program-$(minor_version "$version")" roles)
+        [ -z "$reason" ] || fail "A restore into the Backup's server would fail. $reason"
+        options=$(as_options "$ENCODINGS|maxmemory|maxmemory-policy|proto-max-bulk-len" <roles)
+        start throwaway none $options
+      }
 
-      if [ -n "${CHECK:-}" ]; then
-        printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1 || echo "(error) redis-cli failed" >>replies
+      run_check() {
+        local bad_reply='[ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect'
+        if ! printf '%s\n' "$CHECK" | $program-cli -s throwaway.sock --no-raw >replies 2>&1; then
+          echo "(error) redis-cli failed" >>replies
+        fi
         [ -s replies ] || fail "The check returned nothing. Set it to a Redis command."
-        if grep -E '^([ 0-9)]*\((error|nil|empty)|\(integer\) 0$|"0?"$|Invalid argument|Error|Could not connect)' replies >errors; then
+        if grep -E "^($bad_reply)" replies >errors; then
           fail "The Backup was restored, but the check returned $(cause). Look at the data, or correct the check."
         fi
-      fi
+      }
+
+      set_up test
+      stage ''
+      use_server_in_pod throwaway
+      start_like_source
+
+      began=$(date +%s)
+      check_target
+      prepare_keys
+      cat commands functions | send || fail "Copying the keys failed: $(cause). Check the pod's memory."
+      confirm_keys expected
+      confirm_functions
+      seconds=$(($(date +%s) - began))
+
+      if [ -n "${CHECK:-}" ]; then run_check; fi
       printf '{"restoreSeconds":%d}' "$seconds" >"$log"
     storage.sh: |
-      #!/bin/sh
       . "${0%/*}/backend.sh"
-      export RCLONE_CONFIG=/dev/null
-      export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
-      DIRECTORY_NOT_FOUND=3
+      . "${0%/*}/artifact.sh"
+      . "${0%/*}/encryption.sh"
+      log=${TERMINATION_LOG:-/dev/termination-log}
+      outcome=
 
-      fail() {
-        printf '%.550s%s\n' "$1" "${outcome:-}" | tee "${TERMINATION_LOG:-/dev/termination-log}" >&2
+      set_up_storage() {
+        find_configured_backends
+        export RCLONE_CONFIG=/dev/null
+        export RCLONE_IGNORE_CHECKSUM=true RCLONE_S3_USE_MULTIPART_ETAG=false
+        export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+      }
+
+      set_outcome() { outcome=${1:+ $1}; } # SENTENCE
+
+      fail() { # TEXT...
+        printf '%.550s%s\n' "$*" "$outcome" | tee "$log" >&2
         exit 1
       }
-
-      locate() { # URI
-        URI=$1
-        backend=${URI%%://*}
-        object=
-        case $URI in
-          */../*) fail "The URI $URI contains '..'. Correct the Backup or its BackupClass." ;;
-          pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${URI#pvc://*/}} ;;
-          pvc://*) ;;
-          ?*://?*/?*) ! is_remote_backend "$backend" || object=:$backend:${URI#*://} ;;
-        esac
-        [ -n "$object" ] || fail "This strategy cannot use the URI '$URI'. ${unreachable:-Correct the Backup or its BackupClass.}"
-        on_volume || use_backend "$backend"
-        case $object in
-          *//*) rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}" || object=$(printf %s "$object" | tr -s /) ;;
-        esac
-        directory=${object%/*}/
-        name=${object##*/}
-      }
-      on_volume() { [ "${URI#pvc:}" != "$URI" ]; }
 
       rclone_error() {
         if grep -q '^ERROR CODE: ' rclone.log; then
@@ -1649,131 +2511,87 @@ spec:
           tail -c 250
       }
 
-      explain() { # ACTION
-        local cause secret="Secret backup-$backend"
+      fail_to() { # ACTION
+        local action="$1 $uri" secret="Secret backup-$backend" cause
         cat rclone.log >&2
         cause=$(rclone_error)
         case $cause in
-          *"no space left"*) fail "Cannot $1 $URI: the disk is full. Free space on the volume or the node." ;;
+          *"no space left"*) fail "Cannot $action: the disk is full. Free space on the volume or the node." ;;
         esac
-        ! on_volume || fail "Cannot $1 $URI: $cause. Check that user $(id -u) can use the volume."
+        if on_volume; then fail "Cannot $action: $cause. Check that user $(id -u) can use the volume."; fi
         case $cause in
           *NoSuchBucket* | *ContainerNotFound* | *"directory not found"*)
-            [ "$backend" != s3 ] || fail "The bucket of $URI does not exist. Check its name, and the endpoint in $secret."
-            fail "Cannot $1 $URI: its container or directory does not exist. Create it, or check the server in $secret."
+            if [ "$backend" = s3 ]; then
+              fail "The bucket of $uri does not exist. Check its name, and the endpoint in $secret."
+            fi
+            fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
             ;;
           *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
-            fail "Access to $1 $URI was denied (${cause%%:*}). Check the credentials in $secret and their permissions." ;;
+            fail "Access to $action was denied (${cause%%:*}). Check the credentials in $secret and their permissions."
+            ;;
           *"unable to authenticate"* | *"permission denied"*)
-            fail "Access to $1 $URI was denied (${cause##*: }). Check the credentials in $secret and their permissions." ;;
+            fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."
+            ;;
           *knownhosts:*)
-            fail "The host key of $URI is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
+            fail "The host key of $uri is not trusted (${cause##*: }). Compare all keys of the server with those in $secret."
             ;;
           *"is it obscured"*) fail "A password in $secret is not obscured. Store the output of rclone obscure instead." ;;
           *"didn't find backend"*) fail "rclone has no back end $backend. Correct the bucket of the BackupClass." ;;
-          *SSH_FX_FAILURE*) fail "Cannot $1 $URI: $cause. Check the free space on the server." ;;
-          *) fail "Cannot $1 $URI: $cause. Check the settings in $secret." ;;
+          *SSH_FX_FAILURE*) fail "Cannot $action: $cause. Check the free space on the server." ;;
+          *) fail "Cannot $action: $cause. Check the settings in $secret." ;;
         esac
       }
 
-      storage() { # ACTION RCLONE_ARGUMENT...
-        action=$1
+      run_rclone() { # ACTION RCLONE_ARGUMENT...
+        local action="$1"
         shift
-        rclone "$@" 2>rclone.log || explain "$action"
+        rclone "$@" 2>rclone.log || fail_to "$action"
       }
 
-      list() {
-        local status=0 parent="${directory%/}"
-        : >listing
-        if on_volume && [ ! -e "$directory" ]; then return; fi
-        rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
-          >listing 2>rclone.log || status=$?
-        [ "$status" != 0 ] || return 0
-        [ "$status" = "$DIRECTORY_NOT_FOUND" ] || explain list
-        case $parent in
-          */*) storage list lsf --dirs-only "${parent%/*}/" >/dev/null ;;
-          *) explain list ;;
-        esac
+      checksum() {
+        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
       }
-      listed() { FILE=$name$1 awk -F / -v field="$2" '$3 == ENVIRON["FILE"] { print $field }' listing; } # SUFFIX FIELD
-      exists() { [ -n "$(listed "$1" 2)" ]; } # SUFFIX
-      checksum() { env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .; }
     upload.sh: |
       #!/bin/sh
       set -eu
       . "${0%/*}/storage.sh"
-      . "${0%/*}/artifact.sh"
+      . "${0%/*}/artifact-write.sh"
 
-      warning=
-      data=$([ ! -f data-bytes ] || tr -dc 0-9 <data-bytes)
-      facts=${data:+,\"dataBytes\":$data}$([ ! -s contents ] || { printf ',"contents":' && LC_ALL=C awk -f "${0%/*}/contents.awk" contents; })
-      report() { printf '{"sizeBytes":%d,"checksum":"%s"%s}%s' "$size" "$sum" "$facts" "$warning" >"${TERMINATION_LOG:-/dev/termination-log}"; }
-      read_back() { # SUFFIX [FILE]
-        rclone cat "$object$1" | if [ -z "$1" ]; then [ "$(checksum)" = "$sum" ]; else cmp -s - "$2"; fi ||
-          fail "$URI$1 cannot be read back as it was written. Check the storage and the permission to read it."
-      }
-      put() { # FILE SUFFIX
-        rclone copyto --no-check-dest "$1" "$object$2" 2>rclone.log &
-        wait $! || explain write
-        ! on_volume || sync "$object$2" "$directory"
-        read_back "$2" "$1"
-      }
-
-      check_passphrase() (
-        stem=$(echo "$name" | sed -E 's/-[0-9]+(-manual)?\.[0-9a-f]{8}\.[a-z]+$//')
-        previous=$(grep -E "/$stem-[0-9]+(-manual)?\.[0-9a-f]{8}\.${name##*.}\.json$" listing | sort -n | sed -n '$s|.*/||p')
-        [ -n "$previous" ] && rclone cat "$directory$previous" >record && grep -q '"encrypted":true' record || exit 0
-        secret=$(recorded passphraseSecret)
-        [ "${secret:-$KEY_SECRET}" = "$KEY_SECRET" ] || exit 0
-        first_block "$directory${previous%.json}" >stored/head && is_encrypted stored/head || exit 0
-        find_passphrase head || printf '\nwarning: %s' "$(undecryptable "${URI%/*}/${previous%.json}")"
-      )
-
+      set_up_storage
+      facts=$(print_facts)
       locate "$URI"
       [ -s dump ] || fail "The dump is missing or empty. Read the log of the dump container."
       taken=$(date -u -r dump +%Y-%m-%dT%H:%M:%SZ)
-      ! on_volume || storage write mkdir "$directory"
-      list
+      if on_volume; then run_rclone write mkdir "$directory"; fi
+      list_directory
       mkdir -p stored
-      warning=$(check_passphrase)
+      warning=$(check_previous_passphrase)
+
       if exists .json; then
-        storage read cat "$object.json" >record
-        [ "$(recorded backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$URI belongs to another Backup. Start a new backup."
-        sum=$(recorded checksum)
-        size=$(sed 's/.*"sizeBytes":\([0-9]*\).*/\1/' record)
-        read_back ""
-        report
+        fetch_record
+        [ "$(record_field backupJobUID)" = "$BACKUP_JOB_UID" ] || fail "$uri belongs to another Backup. Start a new backup."
+        sum=$(record_field checksum)
+        size=$(record_size)
+        read_back_dump "$sum"
+        report_upload "$size" "$sum" "$facts" "$warning"
         exit
       fi
 
-      encrypted=false secret=
-      if env | grep -qE '^(ENCRYPTION_|RCLONE_CRYPT_|PASSPHRASE=)' || printf %s "${PARAMETERS:-}" | grep -qiE '"[^"]*(encr|crypt)[^"]*":'; then
-        use_passphrase ENCRYPTION_PASSPHRASE ||
-          fail "Encryption is requested, but Secret $KEY_SECRET is missing or has no key PASSPHRASE with one line. Create it in this namespace."
-        encrypted=true secret=$KEY_SECRET
-      fi
-      for file in dump roles; do
-        [ -f $file ] || continue
-        if $encrypted; then storage encrypt moveto $file :crypt:$file; else mv $file stored/; fi
-      done
+      encrypted=false
+      if is_encryption_requested; then encrypted=true; fi
+      pack $encrypted
       sum=$(checksum <stored/dump)
       size=$(wc -c <stored/dump)
       echo "${sum#sha256:}" >stored/sha256
-      roles=
-      [ ! -f stored/roles ] || roles=$(checksum <stored/roles)
-      printf '{"formatVersion":1,"backup":%s,"takenAt":"%s","sizeBytes":%d,"checksum":"%s","encrypted":%s,"rolesChecksum":"%s","passphraseSecret":"%s","backupJobUID":"%s"}\n' \
-        "$RECORD$facts" "$taken" "$size" "$sum" "$encrypted" "$roles" "$secret" "$BACKUP_JOB_UID" >record
+      print_record "$size" "$sum" "$facts" "$taken" $encrypted >record
 
-      discard() {
-        rclone lsf --files-only "$directory" >listing || return 0
-        grep -qxF -- "$name.json" listing || rclone delete "$directory" --include "/$name" --include "/$name.{sha256,roles,*.partial}" || true
-      }
-      if grep -F -- "/$name." listing | grep -q '\.partial$'; then discard; fi
-      trap discard EXIT
-      trap 'trap - EXIT; kill $! || true; exit 143' TERM
+      discard_partial_files
+      trap discard_unfinished EXIT
+      trap stop_upload TERM
       put stored/dump ""
-      [ -z "$roles" ] || put stored/roles .roles
-      put stored/sha256 .sha256
-      put record .json
+      read_back_dump "$sum"
+      if [ -f stored/roles ]; then put_and_compare stored/roles .roles; fi
+      put_and_compare stored/sha256 .sha256
+      put_and_compare record .json
       trap - EXIT
-      report
+      report_upload "$size" "$sum" "$facts" "$warning"

@@ -332,6 +332,8 @@ strategies:
               - name: KEY_SECRET
                 value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
     scripts:
+      - artifact-read.sh
+      - artifact-write.sh
       - artifact.sh
       - backend.sh
       - capacity.sh
@@ -341,6 +343,7 @@ strategies:
       - contents.sh
       - delete.sh
       - download.sh
+      - encryption.sh
       - inspect.sh
       - one-server.sh
       - postgres-archive.sh
@@ -688,6 +691,8 @@ strategies:
               - { name: CLAIM, value: "{{ Parameters.claim }}" }
               - { name: VOLUME, value: /backups }
     scripts:
+      - artifact-read.sh
+      - artifact-write.sh
       - artifact.sh
       - backend.sh
       - capacity.sh
@@ -697,6 +702,7 @@ strategies:
       - contents.sh
       - delete.sh
       - download.sh
+      - encryption.sh
       - inspect.sh
       - one-server.sh
       - postgres-archive.sh
@@ -994,6 +1000,8 @@ strategies:
               - name: KEY_SECRET
                 value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
     scripts:
+      - artifact-read.sh
+      - artifact-write.sh
       - artifact.sh
       - backend.sh
       - capacity.sh
@@ -1003,14 +1011,29 @@ strategies:
       - contents.sh
       - delete.sh
       - download.sh
+      - encryption.sh
       - inspect.sh
       - one-server.sh
       - redis-common.sh
+      - redis-compare.sh
+      - redis-connect.sh
       - redis-dump.sh
+      - redis-erase.sh
+      - redis-info.sh
+      - redis-keys.sh
       - redis-load.sh
-      - redis-replace.sh
+      - redis-modules.sh
+      - redis-obstacles.sh
+      - redis-overwrite.sh
+      - redis-persistence.sh
+      - redis-pod.sh
+      - redis-report.sh
       - redis-restore.sh
+      - redis-room.sh
       - redis-session.sh
+      - redis-snapshot.sh
+      - redis-source.sh
+      - redis-swap.sh
       - redis-tls.sh
       - redis-verify.sh
       - storage.sh
@@ -1276,6 +1299,8 @@ strategies:
               - { name: CLAIM, value: "{{ Parameters.claim }}" }
               - { name: VOLUME, value: /backups }
     scripts:
+      - artifact-read.sh
+      - artifact-write.sh
       - artifact.sh
       - backend.sh
       - capacity.sh
@@ -1285,14 +1310,29 @@ strategies:
       - contents.sh
       - delete.sh
       - download.sh
+      - encryption.sh
       - inspect.sh
       - one-server.sh
       - redis-common.sh
+      - redis-compare.sh
+      - redis-connect.sh
       - redis-dump.sh
+      - redis-erase.sh
+      - redis-info.sh
+      - redis-keys.sh
       - redis-load.sh
-      - redis-replace.sh
+      - redis-modules.sh
+      - redis-obstacles.sh
+      - redis-overwrite.sh
+      - redis-persistence.sh
+      - redis-pod.sh
+      - redis-report.sh
       - redis-restore.sh
+      - redis-room.sh
       - redis-session.sh
+      - redis-snapshot.sh
+      - redis-source.sh
+      - redis-swap.sh
       - redis-tls.sh
       - redis-verify.sh
       - storage.sh
@@ -1681,6 +1721,8 @@ strategies:
               - name: KEY_SECRET
                 value: '{{ Replacement.Parameters.encryptionSecret | default: "backup-encryption" }}'
     scripts:
+      - artifact-read.sh
+      - artifact-write.sh
       - artifact.sh
       - backend.sh
       - capacity.sh
@@ -1693,6 +1735,7 @@ strategies:
       - contents.sh
       - delete.sh
       - download.sh
+      - encryption.sh
       - inspect.sh
       - mysql-account.sh
       - mysql-advice.sh
@@ -2121,6 +2164,8 @@ strategies:
               - { name: CLAIM, value: "{{ Parameters.claim }}" }
               - { name: VOLUME, value: /backups }
     scripts:
+      - artifact-read.sh
+      - artifact-write.sh
       - artifact.sh
       - backend.sh
       - capacity.sh
@@ -2133,6 +2178,7 @@ strategies:
       - contents.sh
       - delete.sh
       - download.sh
+      - encryption.sh
       - inspect.sh
       - mysql-account.sh
       - mysql-advice.sh

@@ -1,29 +1,81 @@
-#!/bin/sh
-# The record and the encryption of an artifact.
+# Finds the files of an artifact in the storage. It changes nothing there.
+# The files differ in their SUFFIX: "" for the dump, .roles, .sha256, and .json for the record.
+#
+# Reads: VOLUME, where a claim is mounted, and CLAIM, its name, if URIs can name other claims
+# Leaves the current artifact in these variables, which only "locate" sets:
+#   uri, backend     its URI, and the scheme of that
+#   object           its path for rclone
+#   directory, name  the two parts of that path
+# It also leaves ./listing, with a line "TIME/SIZE/NAME" for each file of the directory, and ./record.
+# shellcheck shell=dash
 
-# Prints a top-level string of the record. These follow the nested Backup.
-recorded() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; }
-is_encrypted() { [ "$(head -c 8 "$1" | tr '\0' 0)" = RCLONE00 ]; }
-# Prints the encryption header and the first block, which is authenticated by itself.
-first_block() { rclone cat --count 65584 "$1" 2>rclone.log; }
+# An exit code of rclone.
+DIRECTORY_NOT_FOUND=3
 
-# Makes ":crypt:" the decrypted view of the directory "stored". Fails if the variable has no usable passphrase.
-use_passphrase() { # VARIABLE
-  passphrase=$(eval "printf %s \"\${$1:-}\"" | tr -d '\r')
-  # rclone would use the first line only.
-  [ -n "$passphrase" ] && [ "$(printf %s "$passphrase" | wc -l)" -eq 0 ] || return
-  RCLONE_CRYPT_PASSWORD=$(printf '%s\n' "$passphrase" | rclone obscure -)
-  export RCLONE_CRYPT_PASSWORD RCLONE_CRYPT_REMOTE=stored RCLONE_CRYPT_FILENAME_ENCRYPTION=off RCLONE_CRYPT_SUFFIX=none
-  unset RCLONE_CRYPT_PASSWORD2 RCLONE_CRYPT_NO_DATA_ENCRYPTION RCLONE_CRYPT_PASS_BAD_BLOCKS
+locate() { # URI [ADVICE]
+  local advice="${2:-Correct the Backup or its BackupClass.}"
+  uri=$1
+  backend=${uri%%://*}
+  object=
+  # shellcheck disable=SC2254 # Without CLAIM, the pattern matches any claim.
+  case $uri in
+    */../*) fail "The URI $uri contains '..'. Correct the Backup or its BackupClass." ;;
+    pvc://${CLAIM:-?*}/?*) object=${VOLUME:+$VOLUME/${uri#pvc://*/}} ;;
+    pvc://*) ;;
+    ?*://?*/?*) if is_remote_backend "$backend"; then object=:$backend:${uri#*://}; fi ;;
+  esac
+  [ -n "$object" ] || fail "This strategy cannot use the URI '$uri'. $advice"
+  if ! on_volume; then use_backend "$backend" "$uri"; fi
+  # A bucket parameter that ends in a slash doubles it. Some servers have stored such a key as it is, and others cannot
+  # list it.
+  case $object in
+    *//*)
+      if ! rclone lsf "${object%/*}/" 2>/dev/null | grep -qxF -- "${object##*/}"; then
+        object=$(printf %s "$object" | tr -s /)
+      fi
+      ;;
+  esac
+  directory=${object%/*}/
+  name=${object##*/}
 }
 
-# Selects the passphrase that decrypts a file of "stored": the current one, or one that was kept as PASSPHRASE_NAME.
-find_passphrase() { # FILE
-  for variable in $(env | sed -nE 's/^((DEFAULT_)?ENCRYPTION_PASSPHRASE(_[A-Za-z0-9_]*)?)=.*/\1/p'); do
-    if use_passphrase "$variable" && rclone cat --count 1 ":crypt:$1" >/dev/null 2>&1; then return; fi
-  done
-  return 1
+on_volume() { [ "$backend" = pvc ]; }
+
+# rclone reads a missing object as an empty directory and succeeds, so only a listing shows what exists.
+list_directory() {
+  local status=0 path="${directory%/}"
+  : >listing
+  if on_volume && [ ! -e "$directory" ]; then return 0; fi
+  rclone lsf --files-only --format tsp --separator / --time-format unixnano --use-server-modtime "$directory" \
+    >listing 2>rclone.log || status=$?
+  if [ $status = 0 ]; then return 0; fi
+  [ $status = $DIRECTORY_NOT_FOUND ] || fail_to list
+  # A file server has no directory for the namespace before its first backup. The one above must exist, so that a
+  # wrong path or an unmounted disk is neither filled with backups nor reported as their loss.
+  case $path in
+    */*) run_rclone list lsf --dirs-only "${path%/*}/" >/dev/null ;;
+    *) fail_to list ;;
+  esac
 }
-undecryptable() { # URI
-  echo "The passphrase does not decrypt $1. Add the one it was taken with to Secret $KEY_SECRET, as the key PASSPHRASE_OLD."
+
+listed_column() { # COLUMN SUFFIX
+  FILE=$name$2 awk -F / -v column="$1" '$3 == ENVIRON["FILE"] { print $column }' listing
 }
+
+# In nanoseconds since 1970.
+listed_time() { listed_column 1 "$1"; } # SUFFIX
+
+listed_size() { listed_column 2 "$1"; } # SUFFIX
+
+exists() { [ -n "$(listed_size "$1")" ]; } # SUFFIX
+
+# Leaves an empty file for an artifact of 0.2.0, which has no record.
+fetch_record() {
+  : >record
+  if exists .json; then run_rclone read cat "$object.json" >record; fi
+}
+
+# Prints a top-level string of the record. These follow the nested Backup, so only the last brace comes after them.
+record_field() { sed -n 's/.*"'"$1"'":"\([^"]*\)"[^}]*}$/\1/p' record; } # NAME
+
+record_size() { sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record; }

@@ -1,13 +1,14 @@
-#!/bin/sh
-# Prepares one of rclone's back ends. It reads the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE.
-# It leaves the files that these variables contain in ./settings. The caller defines fail.
-# shellcheck disable=SC3043
+# Prepares one of rclone's back ends.
+#
+# Reads: the variables RCLONE_TYPE_*, which come from the Secret backup-TYPE
+# Leaves:
+#   configured_backends  the types that have such variables (find_configured_backends)
+#   ./settings           the files that these variables contain, and a variable with the path of each
+# shellcheck shell=dash
 
-# This precedes the defaults below, which would count as settings.
-configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
-
-# The credentials need no access to the bucket or container itself, and no shell on the server.
-export RCLONE_S3_NO_CHECK_BUCKET=true RCLONE_AZUREBLOB_NO_CHECK_CONTAINER=true RCLONE_SFTP_SHELL_TYPE=none
+find_configured_backends() {
+  configured_backends=" $(env | sed -n 's/^RCLONE_\([A-Z0-9]*\)_.*/\1/p' | tr 'A-Z\n' 'a-z ')"
+}
 
 # Whether this names a back end with its own server. The others would read the pod's files or another back end.
 is_remote_backend() { # TYPE
@@ -28,23 +29,24 @@ has_settings() { # TYPE
 write_setting_files() {
   local setting
   for setting in $(env | sed -n 's/^\(RCLONE_[A-Z0-9_]*_FILE\)_CONTENT=.*/\1/p'); do
-    [ -d settings ] || mkdir -m 700 settings
+    if [ ! -d settings ]; then mkdir -m 700 settings; fi
+    # eval sees only the variable's name, which the pattern above limits to letters, digits and underscores.
     eval "printf '%s\n' \"\${${setting}_CONTENT:-}\"" >"settings/$setting"
     export "$setting=$PWD/settings/$setting"
     unset "${setting}_CONTENT"
   done
 }
 
-use_backend() { # TYPE
-  local prefix
-  if ! has_settings "$1"; then
-    prefix=RCLONE_$(printf %s "$1" | tr '[:lower:]' '[:upper:]')_
-    fail "Cannot reach $URI: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$1."
+use_backend() { # TYPE URI
+  local type="$1" address="$2" prefix
+  if ! has_settings "$type"; then
+    prefix=RCLONE_$(printf %s "$type" | tr '[:lower:]' '[:upper:]')_
+    fail "Cannot reach $address: the pod has no variable $prefix*. Put rclone's settings into Secret backup-$type."
   fi
   write_setting_files
   # Without this file, rclone accepts any server.
-  if [ "$1" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
-    fail "The host key of $URI cannot be verified. Put the output of ssh-keyscan into the key \
-RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp."
+  if [ "$type" = sftp ] && ! grep -qs '^[^#]' "${RCLONE_SFTP_KNOWN_HOSTS_FILE:-/dev/null}"; then
+    fail "The host key of $address cannot be verified. Put the output of ssh-keyscan into the key" \
+      'RCLONE_SFTP_KNOWN_HOSTS_FILE_CONTENT of Secret backup-sftp.'
   fi
 }

@@ -1,10 +1,13 @@
 #!/bin/sh
-# Reports the state of each artifact in ARTIFACTS. It changes nothing in the storage.
+# Reports whether the stored artifacts are still there, intact and decryptable.
+#
+# Reads: ARTIFACTS (inspect.sh)
+# Leaves a letter for each artifact in the termination message. It changes nothing in the storage.
+# shellcheck shell=dash
 set -eu
 . "${0%/*}/storage.sh"
-. "${0%/*}/artifact.sh"
 . "${0%/*}/inspect.sh"
 
-print_state() { echo "$state $URI"; }
-inspect_all print_state
-printf '{"artifacts":"%s"}' "$states" >"${TERMINATION_LOG:-/dev/termination-log}"
+set_up_storage
+inspect_all echo
+printf '{"artifacts":"%s"}' "$states" >"$log"

@@ -1,63 +1,93 @@
-#!/bin/sh
-# Compares artifacts with what their Backups record, and downloads as little as possible.
-# shellcheck disable=SC2154
+# Compares artifacts with what their Backups record, and downloads as little as possible. It changes nothing.
+#
+# Reads ARTIFACTS, which has a line "SIZE CHECKSUM DEPTH URI" for each artifact. An unknown size or checksum is "-".
+# With the depth "content", the files are read in full. With "listing", they are read only if they look rewritten.
+# Leaves:
+#   states  a letter for each artifact so far: P (present), M (missing), C (changed) or U (undecryptable)
+#   state   the last of those letters
+#   The last artifact as the current one (artifact.sh)
+# shellcheck shell=dash
 
-# A storage error ends the pod, unless it affects only the content of an older artifact, such as one in an archive tier.
-read_failed() {
-  [ -n "$states" ] || explain read
-  return 1
-}
+THREE_DAYS=259200
 
-# Whether the file was written after the checksum file, and in the last three days. A copied bucket is thus not read daily.
+# A failed read ends the pod at the first artifact. A later one is older and may be in an archive tier, so only its
+# listing counts then.
+handle_failed_read() { [ -n "$states" ] || fail_to read; }
+
+# Whether the file was written after the checksum file, and recently. A copied bucket is thus not read every day.
 was_rewritten() { # SUFFIX
-  written=$(listed "$1" 1)
-  [ "${written:-0}" -gt "$(($(listed .sha256 1) + 0))" ] && [ "$((written / 1000000000))" -gt "$(($(date +%s) - 259200))" ]
+  local written summed now
+  written=$(listed_time "$1")
+  summed=$(listed_time .sha256)
+  [ "${written:-0}" -gt "${summed:-0}" ] || return
+  now=$(date +%s)
+  [ $((written / 1000000000)) -gt $((now - THREE_DAYS)) ]
 }
 
+# Whether the file was read and has another checksum.
 differs() { # SUFFIX CHECKSUM
-  [ -n "$2" ] || return
+  local suffix="$1" expected="$2" actual
+  [ -n "$expected" ] || return
+  # A pipeline loses the status of its first command, so a file keeps it.
   rm -f unread
-  actual=$({ rclone cat "$object$1" 2>rclone.log || : >unread; } | checksum)
-  if [ -e unread ]; then read_failed; else [ "$actual" != "$2" ]; fi
+  actual=$({ rclone cat "$object$suffix" 2>rclone.log || : >unread; } | checksum)
+  if [ -e unread ]; then
+    handle_failed_read
+    return 1
+  fi
+  [ "$actual" != "$expected" ]
 }
 
-# Sets state to P (present), M (missing), C (changed) or U (undecryptable). An unknown size or checksum is "-".
+lacks_passphrase() {
+  if grep -q '"encrypted":false[^}]*}$' record; then return 1; fi
+  if ! first_block "$object" >stored/head; then
+    handle_failed_read
+    return 1
+  fi
+  is_encrypted stored/head && ! find_passphrase head
+}
+
+# Sets "state" for the current artifact. Each group of checks first sets the state that its failure means.
 inspect() { # SIZE CHECKSUM DEPTH
+  local size="${1#-}" sum="${2#-}" depth="$3" roles_sum
   state=M
   exists "" || return 0
   : >record
-  if exists .json; then rclone cat "$object.json" >record 2>rclone.log || read_failed || true; fi
-  roles=$(recorded rolesChecksum)
-  [ -z "$roles" ] || exists .roles || return 0
+  if exists .json; then rclone cat "$object.json" >record 2>rclone.log || handle_failed_read; fi
+  roles_sum=$(record_field rolesChecksum)
+  if [ -n "$roles_sum" ] && ! exists .roles; then return 0; fi
+
   state=C
-  whole=${1#-} sum=${2#-}
-  whole=${whole:-$(sed -n 's/.*"sizeBytes":\([0-9]*\).*/\1/p' record)} sum=${sum:-$(recorded checksum)}
-  [ -z "$whole" ] || [ "$(listed "" 2)" = "$whole" ] || return 0
-  if [ "$3" = content ] || was_rewritten "" || was_rewritten .roles; then
-    if differs "" "$sum" || differs .roles "$roles"; then return; fi
+  size=${size:-$(record_size)}
+  sum=${sum:-$(record_field checksum)}
+  if [ -n "$size" ] && [ "$(listed_size "")" != "$size" ]; then return 0; fi
+  if [ "$depth" = content ] || was_rewritten "" || was_rewritten .roles; then
+    if differs "" "$sum" || differs .roles "$roles_sum"; then return 0; fi
   fi
-  state=P
+
   mkdir -p stored
-  if ! grep -q '"encrypted":false[^}]*}$' record && { first_block "$object" >stored/head || read_failed; } && is_encrypted stored/head; then
-    # A damaged first block does not decrypt either.
-    if ! find_passphrase head; then
-      state=U
-      if [ "$3" = listing ] && differs "" "$sum"; then state=C; fi
-    fi
+  if ! lacks_passphrase; then
+    state=P
+  # A damaged first block does not decrypt either.
+  elif [ "$depth" = listing ] && differs "" "$sum"; then
+    state=C
+  else
+    state=U
   fi
 }
 
-# Sets states to one letter for each line of ARTIFACTS, and runs a command after each.
-inspect_all() { # COMMAND
-  states='' inspected=''
+# Calls the function with the state and the URI of each artifact. ADVICE is for a URI that this pod cannot reach.
+inspect_all() { # FUNCTION [ADVICE]
+  local callback="$1" advice="${2:-}" listed='' size sum depth address
+  states=
   printf '%s\n' "$ARTIFACTS" >artifacts
-  while read -r size expected depth uri <&3; do
-    [ -n "$uri" ] || continue
-    locate "$uri"
-    [ "$directory" = "$inspected" ] || list
-    inspected=$directory
-    inspect "$size" "$expected" "$depth"
+  while read -r size sum depth address <&3; do
+    [ -n "$address" ] || continue
+    locate "$address" "$advice"
+    if [ "$directory" != "$listed" ]; then list_directory; fi
+    listed=$directory
+    inspect "$size" "$sum" "$depth"
     states=$states$state
-    "$1"
+    "$callback" "$state" "$address"
   done 3<artifacts
 }

@@ -1,76 +1,77 @@
 #!/bin/sh
-# Restores ./dump into the server at REDIS_HOST, and waits until that server has it on disk.
+# Replaces the data of the remote server with ./dump, in the safest way that the server allows.
+#
+# Reads: ./dump, the connection (redis-connect.sh), and the settings in the headers of the files below
+# Leaves the Backup's keys and functions on the server, and on its disk unless a warning says otherwise.
+#
+# "stage" states what a kill leaves from there on. "on_failure" names the function that undoes the work so far after an
+# error or SIGTERM. After SIGKILL nothing runs, and the Job's next attempt starts again at the top.
 # shellcheck shell=dash
-. "${0%/*}/redis-replace.sh"
+set -eu
+. "${0%/*}/redis-common.sh"
+. "${0%/*}/redis-load.sh"
+. "${0%/*}/redis-room.sh"
+. "${0%/*}/redis-erase.sh"
+. "${0%/*}/redis-swap.sh"
+. "${0%/*}/redis-overwrite.sh"
+. "${0%/*}/redis-persistence.sh"
+UNCHANGED='The target was not changed.'
+EITHER='The target has either all of its previous keys or all of the Backup. Restore again.'
 
-# Reads the target's INFO into ./now. A restart can lose the keys, and resets the status of the last save.
-refresh() {
-  remote INFO >now 2>errors || fail "The target stopped answering before it had saved the keys: $(cause). Check its memory limit and restore again."
-  [ "$(field run_id now)" = "$(field run_id)" ] ||
-    fail "The target restarted before it had saved the keys, or another server has answered. Check its memory limit and restore again."
-}
-wait_while() { # FIELD_PATTERN
-  while refresh && grep -qE "^($1):1" now; do sleep 0.1; done
-}
-# Runs a command that writes all data in a child process, and waits for it. A child that is already running may have
-# started before the last key arrived, and the server allows only one.
-in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
-  while :; do
-    wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
-    if remote "$1" >reply 2>errors; then break; fi
-    grep -qE 'already in progress|child process is active' errors || return
-  done
-  # Another child was faster, and the command starts after it.
-  if grep -q scheduled reply; then
-    while refresh && [ "$(field aof_rewrite_scheduled now)$(field "$3" now)" = 1ok ]; do sleep 0.1; done
-  fi
-  wait_while "$2"
-  echo "$1 failed; see the server's log" >errors
-  [ "$(field "$3" now)" = ok ]
-}
+set_up restore
+trap 'exit_with 143 "The restore was interrupted."' TERM
 
-save_snapshot() {
-  [ "$(field rdb_changes_since_last_save now)" = 0 ] || in_background BGSAVE rdb_bgsave_in_progress rdb_last_bgsave_status
-}
-
-# WAITAOF confirms the writes of its own connection, and all earlier ones with them. It needs Redis 7.2, and times out
-# if the server does not call fsync. A rewrite always ends with fsync.
-sync_append_only_file() {
-  { cat marker && printf 'DEL %s\nWAITAOF 1 0 3000\n' "$probe"; } | write || true
-  [ "$(xargs <reply 2>/dev/null)" = "OK 1 1 0" ] || in_background BGREWRITEAOF aof_rewrite_in_progress aof_last_bgrewrite_status
-}
-
-persist() {
-  local unsaved="The keys were restored, but are not on disk"
-  refresh
-  if [ "$snapshots" = on ] && ! save_snapshot; then
-    if [ "$(field aof_enabled now)" = 0 ]; then
-      problem="$unsaved: $(cause). A restart loses them until a snapshot succeeds. Run BGSAVE as an administrator."
-    elif [ "$(field rdb_last_bgsave_status now)" != ok ]; then
-      problem="The keys were restored, but the target cannot write its snapshot and may reject writes. See the server's log."
-    fi
-  fi
-  if [ "$(field aof_enabled now)" = 1 ]; then
-    sync_append_only_file ||
-      problem="The keys were restored, but may not be on disk yet. WAITAOF did not confirm them, and a rewrite was not possible: $(cause). Run BGREWRITEAOF as an administrator."
-  elif [ "$snapshots" = off ]; then
-    problem="$unsaved, because the target has persistence turned off. A restart loses them."
-  elif [ "$snapshots" = unknown ]; then
-    problem="$unsaved. The target rejects CONFIG GET, so the restore cannot tell whether it should have snapshots. If it should, run BGSAVE."
-  fi
-}
-
+# Connect and check. A kill leaves the application's keys as they were.
 stage "$UNCHANGED"
 find_server
 [ -n "${REDIS_HOST:-}" ] || fail "REDIS_HOST is not set. Add it to the application's Secret."
-restore
+read_limits
+check_target
+check_container_memory
+find_indexes "$uncopied"
+discard_earlier_working_copy
+find_snapshot_rules
+check_volume
+
+if can_swap; then
+  plan_swap
+  prepare_keys
+  leftover="The databases $spares may hold a working copy, which the next restore removes."
+
+  # Load and confirm. A kill leaves the previous keys in use, and a marked working copy that the next attempt discards.
+  stage "The target's keys were not changed. $leftover"
+  on_failure abandon_swap
+  load_into_spares
+  confirm_keys expected "$spares"
+  on_failure :
+
+  # Swap. A kill leaves all previous keys or all new keys in use. The others are the marked working copy, so the next
+  # attempt discards them and restores again.
+  stage "$EITHER $leftover"
+  swap_in
+  discard_previous_keys
+else
+  # Set aside. A kill still leaves the target as it was. The copy of its keys lasts only as long as this pod.
+  prepare_keys
+  check_overwrite
+  set_aside
+
+  # Load and confirm, or put back. With a transaction, a kill leaves all previous keys or all new keys. Without one,
+  # which needs eraseFirst or an empty target, it leaves a part of either, and the previous keys are lost.
+  # The next attempt replaces whatever it finds. "overwrite" sets the stage, because it chooses between the two.
+  on_failure put_back
+  wait_before_flush
+  overwrite commands functions || fail "Copying the keys failed: $(cause). Fix that and restore again."
+  confirm_keys expected
+  confirm_functions
+  on_failure :
+  notice_snapshot_of_flush
+fi
+
+# Save. A kill leaves the new keys in memory, and perhaps the previous ones on disk. The next attempt restores again.
 stage "The target was changed, and the restored keys may not be on disk."
-problem=
 persist
-: >"$log"
-[ -z "$remark" ] || echo "$remark" | tee -a "$log" >&2
-[ -z "$problem" ] || warn "$problem"
-[ -z "$state" ] ||
-  warn "The module data outside keys ($state), such as search indexes, was not restored. The target kept its own. Create what is missing."
-expired=$(number rdb_last_load_keys_expired loaded)
-[ "$expired" = 0 ] || warn "$expired keys have expired since the backup and were not restored."
+
+report_success
+if [ -n "$unsaved" ]; then warn "$unsaved"; fi
+warn_of_unrestored_data

@@ -1,18 +1,27 @@
-#!/bin/sh
 # Finds out whether the server uses TLS, without sending the password. With a CA, it must.
-# Reads REDIS_HOST, REDIS_PORT, and DB_CA_FILE or the login's Secret. Sets "tls" to options of redis-cli.
-# shellcheck shell=dash disable=SC2154,SC2086
-tls='' ca='' client_key=''
+#
+# Reads: REDIS_HOST, REDIS_PORT, DB_CA_FILE or the login's Secret, and program from redis-pod.sh
+# Leaves these variables, which choose_tls sets. Each is empty if it does not apply.
+#   tls             the options of redis-cli
+#   ca, client_key  the paths of the CA's certificate and of the client's key
+# shellcheck shell=dash
+tls=
+ca=
+client_key=
 
 # Succeeds on any reply, including NOAUTH.
-answers() { # OPTION...
+answers() { # [OPTION...]
   env -u REDISCLI_AUTH timeout 30 $program-cli -h "$REDIS_HOST" -p "${REDIS_PORT:-6379}" "$@" ping >errors 2>&1
 }
 
 set_tls_options() {
   tls='--tls --insecure'
-  [ -z "$ca" ] || tls="--tls --cacert $ca"
-  case $REDIS_HOST in *:*) ;; *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;; esac
+  if [ -n "$ca" ]; then tls="--tls --cacert $ca"; fi
+  # SNI takes a name, and no IPv6 or IPv4 address.
+  case $REDIS_HOST in
+    *:*) ;;
+    *[!0-9.]*) tls="$tls --sni $REDIS_HOST" ;;
+  esac
   # By default, Redis asks its clients for a certificate. A Secret of cert-manager has one beside the CA.
   if [ -n "$ca" ] && [ -s "${ca%/*}/tls.crt" ] && [ -s "${ca%/*}/tls.key" ]; then
     client_key=${ca%/*}/tls.key
@@ -31,16 +40,18 @@ choose_tls() {
   # The server is down, which the next command reports.
   if [ -z "$ca" ] && grep -q '^Could not connect' errors; then return 0; fi
   set_tls_options
+  # shellcheck disable=SC2086 # A list of options.
   if answers $tls; then return 0; fi
   case $(cause) in
     *'verify failed'*) fail "The certificate of $REDIS_HOST was rejected: $(cause). $required Correct one of them." ;;
-    *) fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address. If the server asks \
-for a client certificate, add ca.crt, tls.crt and tls.key to the Secret." ;;
   esac
+  fail "Cannot connect to $REDIS_HOST, with or without TLS: $(cause). Check the address." \
+    'If the server asks for a client certificate, add ca.crt, tls.crt and tls.key to the Secret.'
 }
 
-# Relays standard input and output to the server, over TLS.
-connect_with_tls() { # HOST PORT
-  exec openssl s_client -quiet -verify_quiet -connect "$1:$2" ${ca:+-CAfile "$ca" -verify_return_error} \
+# Replaces the shell with a program that relays standard input and output to the server, over TLS.
+relay_with_tls() { # HOST PORT
+  local host="$1" port="$2"
+  exec openssl s_client -quiet -verify_quiet -connect "$host:$port" ${ca:+-CAfile "$ca" -verify_return_error} \
     ${client_key:+-cert "${ca%/*}/tls.crt" -key "$client_key"}
 }
