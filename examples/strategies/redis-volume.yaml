@@ -960,13 +960,13 @@ spec:
       open_target() {
         stop temporary
         if [ "$reader" = remote ]; then return 0; fi
-        snapshot snapshot || return
+        snapshot snapshot || return 1
         try_start temporary snapshot
       }
 
       read_digests() { # [DATABASES]
-        each_key "$reader" "$AS_DIGEST" "$@" >arrived || return
-        remote time >clocks || return
+        each_key "$reader" "$AS_DIGEST" "$@" >arrived || return 1
+        remote time >clocks || return 1
         "$reader" time >>clocks
       } 2>errors
 
@@ -978,7 +978,7 @@ spec:
 
       drop_expired() { # DIGEST_FILE NOW
         local file="$1" now="$2"
-        awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return
+        awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return 1
         sort -u -T . live >"$file"
       }
 
@@ -1015,7 +1015,7 @@ spec:
 
       has_functions() {
         [ -s functions ] || return 0
-        libraries remote >libraries.arrived || return
+        libraries remote >libraries.arrived || return 1
         [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
       }
 
@@ -1045,7 +1045,7 @@ spec:
       }
 
       reports_primary() {
-        choose_tls || return
+        choose_tls || return 1
         remote info replication | grep -q '^role:master'
       }
 
@@ -1120,40 +1120,40 @@ spec:
 
       print_key_deletions() { # DATABASE
         local database="$1"
-        remote -n "$database" --no-raw --scan >names || return
+        remote -n "$database" --no-raw --scan >names || return 1
         awk -v mark="\"$SCRATCH\"" '
           length($0) < 60000 && $0 != mark { print "DEL " $0 }
-          END { print "DEL " mark }' names || return
-        awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
+          END { print "DEL " mark }' names || return 1
+        awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return 1
         if [ -s long-deletions ]; then send_checked -n "$database" <long-deletions; fi
       }
 
       print_deletions() { # SYNC|ASYNC DATABASES
         local mode="$1" selected="$2" database
         for database in $selected; do
-          echo "SELECT $database" || return
+          echo "SELECT $database" || return 1
           if ! $indexed && allows flushdb invalid; then
-            echo "FLUSHDB $mode" || return
+            echo "FLUSHDB $mode" || return 1
           else
-            print_key_deletions "$database" || return
+            print_key_deletions "$database" || return 1
           fi
         done
       } 2>errors
 
       erase() { # DATABASES
-        print_deletions ASYNC "$1" >deletions || return
-        send <deletions || return
+        print_deletions ASYNC "$1" >deletions || return 1
+        send <deletions || return 1
         while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
       }
 
       discard_working_copy() {
         local copies
-        remote echo 1 >/dev/null 2>errors || return
+        remote echo 1 >/dev/null 2>errors || return 1
         if ! is_alone; then
           echo 'another server has answered' >errors
           return 1
         fi
-        copies=$(scratch_databases remote 2>errors) || return
+        copies=$(scratch_databases remote 2>errors) || return 1
         erase "$copies"
       }
 
@@ -1187,21 +1187,21 @@ spec:
 
       databases() { # SERVER
         local server="$1"
-        "$server" info keyspace >in-use || return
+        "$server" info keyspace >in-use || return 1
         databases_in in-use
       }
 
       scratch_databases() { # SERVER
         local server="$1" used database
-        used=$(databases "$server") || return
+        used=$(databases "$server") || return 1
         for database in $used; do
           if [ "$("$server" -n "$database" exists $SCRATCH 2>&1)" = 1 ]; then echo "$database"; fi
         done
       }
 
       setting() { # NAME
-        remote config get "$1" >value 2>/dev/null || return
-        [ -s value ] || return
+        remote config get "$1" >value 2>/dev/null || return 1
+        [ -s value ] || return 1
         sed -n 2p value
       }
 
@@ -1215,7 +1215,7 @@ spec:
 
       libraries() { # SERVER
         local server="$1"
-        "$server" --no-raw function list withcode >listed || return
+        "$server" --no-raw function list withcode >listed || return 1
         sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u
       }
 
@@ -1264,13 +1264,13 @@ spec:
         if key ~= scratch then '"$action"' end
       end
       return out'
-        if [ -z "$selected" ]; then selected=$(databases "$server") || return; fi
+        if [ -z "$selected" ]; then selected=$(databases "$server") || return 1; fi
         for database in $selected; do
           cursor=0
           while :; do
-            "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return
-            read -r cursor <page || return
-            tail -n +2 page || return
+            "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return 1
+            read -r cursor <page || return 1
+            tail -n +2 page || return 1
             if [ "$cursor" = 0 ]; then break; fi
           done
         done
@@ -1424,12 +1424,12 @@ spec:
 
       copy_functions() { # SERVER flush|replace
         local server="$1" policy="$2"
-        "$server" -D '' function dump >payload || return
+        "$server" -D '' function dump >payload || return 1
         printf '*4\r\n'
         bulk function
         bulk restore
         printf '$%d\r\n' "$(wc -c <payload)"
-        cat payload || return
+        cat payload || return 1
         printf '\r\n'
         bulk "$policy"
       }
@@ -1479,7 +1479,7 @@ spec:
       has_modules() { [ -n "$(modules_only_in "$1" /dev/null)" ]; } # INFO_FILE
 
       prepare_module_data() {
-        each_key temporary "$AS_SAMPLE" >samples || return
+        each_key temporary "$AS_SAMPLE" >samples || return 1
         if [ -s samples ]; then each_key temporary "$AS_RULES" >>commands; fi
       }
 
@@ -1555,7 +1555,7 @@ spec:
       accepts_restore() { print_marker "$probe" 1 ABSTTL | remote --pipe >/dev/null 2>errors; }
 
       accepts_functions() {
-        libraries remote >/dev/null 2>errors || return
+        libraries remote >/dev/null 2>errors || return 1
         remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
       }
 
@@ -1630,9 +1630,9 @@ spec:
       }
 
       copy_previous_data() {
-        print_restore_commands "$reader" >previous || return
-        each_key "$reader" "$AS_RULES" >>previous || return
-        each_key "$reader" "$AS_DIGEST" >previous.digests || return
+        print_restore_commands "$reader" >previous || return 1
+        each_key "$reader" "$AS_RULES" >>previous || return 1
+        each_key "$reader" "$AS_DIGEST" >previous.digests || return 1
         if [ -s functions ]; then copy_functions "$reader" flush; fi >previous.functions
       } 2>errors
 
@@ -1645,18 +1645,18 @@ spec:
 
       overwrite() { # COMMAND_FILE...
         local used
-        used=$(databases remote 2>errors) || return
+        used=$(databases remote 2>errors) || return 1
         if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
         if can_queue "$@"; then
           stage "$EITHER"
-          print_deletions SYNC "$used" >deletions || return
+          print_deletions SYNC "$used" >deletions || return 1
           transaction deletions flush "$@"
         else
           if [ -n "$used" ]; then set_remark "note: The restore was not atomic, because the server $hindrance."; fi
           echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
           stage "The target was changed: its previous keys were erased first, because it $hindrance." \
             'Restore again to finish, or restore the latest Backup of those keys.'
-          erase "$used" || return
+          erase "$used" || return 1
           cat flush "$@" | send
         fi
       }
@@ -1718,7 +1718,7 @@ spec:
         while :; do
           wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
           if remote "$command" >reply 2>errors; then break; fi
-          grep -qE 'already in progress|child process is active' errors || return
+          grep -qE 'already in progress|child process is active' errors || return 1
         done
         if grep -q scheduled reply; then
           while refresh_info && [ "$(field aof_rewrite_scheduled now)" = 1 ] && [ "$(field "$result" now)" = ok ]; do
@@ -2058,7 +2058,7 @@ spec:
       print_after_check() {
         print_check
         until check_has_ended; do
-          printf '%132000s' '' | tr ' ' '\n' || return
+          printf '%132000s' '' | tr ' ' '\n' || return 1
           sleep 0.01
         done
         if ! check_has_failed; then cat; fi
@@ -2071,7 +2071,7 @@ spec:
       }
 
       send_checked() { # [OPTION...]
-        until_reached true send_once "$@" 2>reply || return
+        until_reached true send_once "$@" 2>reply || return 1
         if ! check_has_ended; then
           cp answer reply
           return 1
@@ -2175,12 +2175,12 @@ spec:
         local file="$1" announced="$2"
         case $announced in
           EOF:*)
-            cat >"$file" || return
-            [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return
+            cat >"$file" || return 1
+            [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
             truncate -s $(($(wc -c <"$file") - 40)) "$file"
             ;;
           *)
-            head -c "$announced" >"$file" || return
+            head -c "$announced" >"$file" || return 1
             [ "$(wc -c <"$file")" = "$announced" ]
             ;;
         esac
@@ -2322,15 +2322,15 @@ spec:
 
       find_spares() {
         local used database
-        databases temporary >used || return
+        databases temporary >used || return 1
         databases_in info >>used
         used=$(echo 0 | sort -un - used)
         set -- $({ seq 15 -1 1 && seq 16 1023; } | grep -vxF "$used")
         spares=
         for database in $used; do
           while [ "${1:-16}" -lt 16 ] && ! has_database "$1"; do shift; done
-          [ "$database" -lt 1024 ] || return
-          has_database "${1:-none}" || return
+          [ "$database" -lt 1024 ] || return 1
+          has_database "${1:-none}" || return 1
           echo "$database $1"
           spares="${spares:+$spares }$1"
           shift
@@ -2339,7 +2339,7 @@ spec:
 
       may_have_series() { # SERVER INFO_FILE
         local server="$1" info_file="$2"
-        has_modules "$info_file" || return
+        has_modules "$info_file" || return 1
         each_key "$server" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || return 0
         [ -s series ]
       }
@@ -2399,7 +2399,7 @@ spec:
       }
 
       abandon_swap() {
-        discard_working_copy || return
+        discard_working_copy || return 1
         stage "$UNCHANGED"
       }
     redis-tls.sh: |

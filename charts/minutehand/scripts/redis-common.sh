@@ -1,6 +1,7 @@
 # Loads the files that every Redis step needs, and sets the step up.
 # The scripts run in dash, bash and BusyBox, so a pipeline has only its last command's status. The shell ignores
-# "set -e" inside a function that is called as a condition, so such a function ends each step with "|| return".
+# "set -e" inside a function that is called as a condition, so such a function ends each step with "|| return 1".
+# The 1 matters: while bash runs a trap, "return" alone gives the status of the last command before the trap.
 #
 # The scripts talk to two servers. An argument named SERVER is the function that runs redis-cli for one of them:
 #   remote     the server that is backed up or restored (redis-connect.sh)

@@ -26,13 +26,13 @@ choose_reader() {
 open_target() {
   stop temporary
   if [ "$reader" = remote ]; then return 0; fi
-  snapshot snapshot || return
+  snapshot snapshot || return 1
   try_start temporary snapshot
 }
 
 read_digests() { # [DATABASES]
-  each_key "$reader" "$AS_DIGEST" "$@" >arrived || return
-  remote time >clocks || return
+  each_key "$reader" "$AS_DIGEST" "$@" >arrived || return 1
+  remote time >clocks || return 1
   "$reader" time >>clocks
 } 2>errors
 
@@ -46,7 +46,7 @@ latest_clock() {
 # Also sorts the file. SCAN can return a key twice.
 drop_expired() { # DIGEST_FILE NOW
   local file="$1" now="$2"
-  awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return
+  awk -v now="$now" '$1 == 0 || $1 > now' "$file" >live || return 1
   sort -u -T . live >"$file"
 }
 
@@ -86,7 +86,7 @@ confirm_keys() { has_keys "$@" || fail "$difference"; } # DIGEST_FILE [DATABASES
 # Whether the target has every library of the Backup. It may have others.
 has_functions() {
   [ -s functions ] || return 0
-  libraries remote >libraries.arrived || return
+  libraries remote >libraries.arrived || return 1
   # The target's libraries are read twice, so that none of them is unique.
   [ -z "$(sort libraries.expected libraries.arrived libraries.arrived | uniq -u)" ]
 }

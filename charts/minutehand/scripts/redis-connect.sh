@@ -35,7 +35,7 @@ read_password() {
 }
 
 reports_primary() {
-  choose_tls || return
+  choose_tls || return 1
   remote info replication | grep -q '^role:master'
 }
 

@@ -21,11 +21,11 @@ allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAN
 # outside any transaction.
 print_key_deletions() { # DATABASE
   local database="$1"
-  remote -n "$database" --no-raw --scan >names || return
+  remote -n "$database" --no-raw --scan >names || return 1
   awk -v mark="\"$SCRATCH\"" '
     length($0) < 60000 && $0 != mark { print "DEL " $0 }
-    END { print "DEL " mark }' names || return
-  awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return
+    END { print "DEL " mark }' names || return 1
+  awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return 1
   if [ -s long-deletions ]; then send_checked -n "$database" <long-deletions; fi
 }
 
@@ -33,18 +33,18 @@ print_key_deletions() { # DATABASE
 print_deletions() { # SYNC|ASYNC DATABASES
   local mode="$1" selected="$2" database
   for database in $selected; do
-    echo "SELECT $database" || return
+    echo "SELECT $database" || return 1
     if ! $indexed && allows flushdb invalid; then
-      echo "FLUSHDB $mode" || return
+      echo "FLUSHDB $mode" || return 1
     else
-      print_key_deletions "$database" || return
+      print_key_deletions "$database" || return 1
     fi
   done
 } 2>errors
 
 erase() { # DATABASES
-  print_deletions ASYNC "$1" >deletions || return
-  send <deletions || return
+  print_deletions ASYNC "$1" >deletions || return 1
+  send <deletions || return 1
   # Memory that is still being freed counts towards maxmemory.
   while remote info memory | grep -q '^lazyfree_pending_objects:[1-9]'; do sleep 0.1; done
 }
@@ -53,13 +53,13 @@ erase() { # DATABASES
 discard_working_copy() {
   local copies
   # A server that is down is reported as that, and not as another server.
-  remote echo 1 >/dev/null 2>errors || return
+  remote echo 1 >/dev/null 2>errors || return 1
   # Another server could name a database that holds the application's keys on this one.
   if ! is_alone; then
     echo 'another server has answered' >errors
     return 1
   fi
-  copies=$(scratch_databases remote 2>errors) || return
+  copies=$(scratch_databases remote 2>errors) || return 1
   erase "$copies"
 }
 

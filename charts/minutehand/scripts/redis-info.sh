@@ -34,13 +34,13 @@ databases_in() { sed -n 's/^db\([0-9]*\):.*/\1/p' "$1"; } # INFO_FILE
 # Prints the numbers of the databases that have keys.
 databases() { # SERVER
   local server="$1"
-  "$server" info keyspace >in-use || return
+  "$server" info keyspace >in-use || return 1
   databases_in in-use
 }
 
 scratch_databases() { # SERVER
   local server="$1" used database
-  used=$(databases "$server") || return
+  used=$(databases "$server") || return 1
   for database in $used; do
     if [ "$("$server" -n "$database" exists $SCRATCH 2>&1)" = 1 ]; then echo "$database"; fi
   done
@@ -48,8 +48,8 @@ scratch_databases() { # SERVER
 
 # Prints a setting of the remote server. Fails if the server rejects CONFIG GET or lacks the setting.
 setting() { # NAME
-  remote config get "$1" >value 2>/dev/null || return
-  [ -s value ] || return
+  remote config get "$1" >value 2>/dev/null || return 1
+  [ -s value ] || return 1
   sed -n 2p value
 }
 
@@ -66,7 +66,7 @@ as_options() { # NAME_PATTERN
 # Prints the code of each function library on one line.
 libraries() { # SERVER
   local server="$1"
-  "$server" --no-raw function list withcode >listed || return
+  "$server" --no-raw function list withcode >listed || return 1
   sed -n 's/^[ 0-9)]*"#!/#!/p' listed | sort -u
 }
 

@@ -53,13 +53,13 @@ for _, key in ipairs(page[2]) do
   if key ~= scratch then '"$action"' end
 end
 return out'
-  if [ -z "$selected" ]; then selected=$(databases "$server") || return; fi
+  if [ -z "$selected" ]; then selected=$(databases "$server") || return 1; fi
   for database in $selected; do
     cursor=0
     while :; do
-      "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return
-      read -r cursor <page || return
-      tail -n +2 page || return
+      "$server" eval "$script" 0 "$database" "$cursor" "$probe" $SCRATCH >page || return 1
+      read -r cursor <page || return 1
+      tail -n +2 page || return 1
       if [ "$cursor" = 0 ]; then break; fi
     done
   done

@@ -68,12 +68,12 @@ check_last_database() {
 # Prints the command that gives a server the functions of this one. A variable cannot hold the binary payload.
 copy_functions() { # SERVER flush|replace
   local server="$1" policy="$2"
-  "$server" -D '' function dump >payload || return
+  "$server" -D '' function dump >payload || return 1
   printf '*4\r\n'
   bulk function
   bulk restore
   printf '$%d\r\n' "$(wc -c <payload)"
-  cat payload || return
+  cat payload || return 1
   printf '\r\n'
   bulk "$policy"
 }
@@ -126,7 +126,7 @@ prepare_keys() {
 has_modules() { [ -n "$(modules_only_in "$1" /dev/null)" ]; } # INFO_FILE
 
 prepare_module_data() {
-  each_key temporary "$AS_SAMPLE" >samples || return
+  each_key temporary "$AS_SAMPLE" >samples || return 1
   if [ -s samples ]; then each_key temporary "$AS_RULES" >>commands; fi
 }
 

@@ -23,7 +23,7 @@ accepts_restore() { print_marker "$probe" 1 ABSTTL | remote --pipe >/dev/null 2>
 
 # A server that allows FUNCTION RESTORE gets as far as rejecting the payload, unless it is full.
 accepts_functions() {
-  libraries remote >/dev/null 2>errors || return
+  libraries remote >/dev/null 2>errors || return 1
   remote function restore invalid >errors 2>&1 || grep -qiE '^OOM|payload' errors
 }
 

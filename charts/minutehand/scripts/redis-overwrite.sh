@@ -41,9 +41,9 @@ check_overwrite() {
 }
 
 copy_previous_data() {
-  print_restore_commands "$reader" >previous || return
-  each_key "$reader" "$AS_RULES" >>previous || return
-  each_key "$reader" "$AS_DIGEST" >previous.digests || return
+  print_restore_commands "$reader" >previous || return 1
+  each_key "$reader" "$AS_RULES" >>previous || return 1
+  each_key "$reader" "$AS_DIGEST" >previous.digests || return 1
   if [ -s functions ]; then copy_functions "$reader" flush; fi >previous.functions
 } 2>errors
 
@@ -57,18 +57,18 @@ set_aside() {
 # Replaces all keys, in one transaction if possible.
 overwrite() { # COMMAND_FILE...
   local used
-  used=$(databases remote 2>errors) || return
+  used=$(databases remote 2>errors) || return 1
   if $flushes_all; then echo 'FLUSHALL SYNC'; fi >flush
   if can_queue "$@"; then
     stage "$EITHER"
-    print_deletions SYNC "$used" >deletions || return
+    print_deletions SYNC "$used" >deletions || return 1
     transaction deletions flush "$@"
   else
     if [ -n "$used" ]; then set_remark "note: The restore was not atomic, because the server $hindrance."; fi
     echo "The server $hindrance. Until the restore ends, only this pod has the previous keys." >&2
     stage "The target was changed: its previous keys were erased first, because it $hindrance." \
       'Restore again to finish, or restore the latest Backup of those keys.'
-    erase "$used" || return
+    erase "$used" || return 1
     cat flush "$@" | send
   fi
 }

@@ -54,7 +54,7 @@ save_in_background() { # COMMAND PROGRESS_FIELD STATUS_FIELD
   while :; do
     wait_while '(rdb_bgsave|aof_rewrite|module_fork)_in_progress'
     if remote "$command" >reply 2>errors; then break; fi
-    grep -qE 'already in progress|child process is active' errors || return
+    grep -qE 'already in progress|child process is active' errors || return 1
   done
   # Another child was faster, and the command starts after it.
   if grep -q scheduled reply; then

@@ -66,7 +66,7 @@ print_after_check() {
   print_check
   until check_has_ended; do
     # This fails once redis-cli has exited, which ends the wait.
-    printf '%132000s' '' | tr ' ' '\n' || return
+    printf '%132000s' '' | tr ' ' '\n' || return 1
     sleep 0.01
   done
   if ! check_has_failed; then cat; fi
@@ -81,7 +81,7 @@ send_once() { # [OPTION...]
 
 # Sends the commands on standard input to the recorded server. Succeeds even if the server rejects them.
 send_checked() { # [OPTION...]
-  until_reached true send_once "$@" 2>reply || return
+  until_reached true send_once "$@" 2>reply || return 1
   if ! check_has_ended; then
     cp answer reply
     return 1

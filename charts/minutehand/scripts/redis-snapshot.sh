@@ -95,12 +95,12 @@ read_payload() { # FILE SIZE|EOF:MARK
   local file="$1" announced="$2"
   case $announced in
     EOF:*)
-      cat >"$file" || return
-      [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return
+      cat >"$file" || return 1
+      [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
       truncate -s $(($(wc -c <"$file") - 40)) "$file"
       ;;
     *)
-      head -c "$announced" >"$file" || return
+      head -c "$announced" >"$file" || return 1
       [ "$(wc -c <"$file")" = "$announced" ]
       ;;
   esac

@@ -17,7 +17,7 @@ has_database() { remote select "$1" >/dev/null 2>&1; } # NUMBER
 # Fails if a database gets no spare.
 find_spares() {
   local used database
-  databases temporary >used || return
+  databases temporary >used || return 1
   databases_in info >>used
   # Database 0 is always swapped, so that there is at least one pair.
   used=$(echo 0 | sort -un - used)
@@ -29,8 +29,8 @@ find_spares() {
     # The server may have fewer than 16.
     while [ "${1:-16}" -lt 16 ] && ! has_database "$1"; do shift; done
     # The temporary server has 1024.
-    [ "$database" -lt 1024 ] || return
-    has_database "${1:-none}" || return
+    [ "$database" -lt 1024 ] || return 1
+    has_database "${1:-none}" || return 1
     echo "$database $1"
     spares="${spares:+$spares }$1"
     shift
@@ -40,7 +40,7 @@ find_spares() {
 # The module has one index of labels for all databases, so removing either copy would empty it.
 may_have_series() { # SERVER INFO_FILE
   local server="$1" info_file="$2"
-  has_modules "$info_file" || return
+  has_modules "$info_file" || return 1
   # A server that cannot be searched may have some.
   each_key "$server" 'if call("TYPE", key).ok == "TSDB-TYPE" then emit(1) break end' >series 2>/dev/null || return 0
   [ -s series ]
@@ -106,6 +106,6 @@ discard_previous_keys() {
 }
 
 abandon_swap() {
-  discard_working_copy || return
+  discard_working_copy || return 1
   stage "$UNCHANGED"
 }

@@ -44,7 +44,7 @@ export interface Image {
   readonly hosts?: string;
   /** Whether the storage containers get quick-rclone.sh, for a test that is not about the storage. */
   readonly isStorageQuick?: boolean;
-  /** Kills all processes of the container. */
+  /** Kills all processes of the container. With the reason 'SIGTERM', sends that to its first process instead. */
   readonly signal?: AbortSignal;
 }
 
@@ -180,7 +180,10 @@ async function runContainer(
     stdin: 'ignore',
     detached: image.signal !== undefined,
   });
-  const kill = () => process.kill(-child.pid, 'SIGKILL');
+  const kill = () =>
+    image.signal.reason === 'SIGTERM'
+      ? process.kill(child.pid, 'SIGTERM')
+      : process.kill(-child.pid, 'SIGKILL');
   image.signal?.addEventListener('abort', kill);
   const { exitCode = 137, all: output } = await child;
   image.signal?.removeEventListener('abort', kill);

@@ -13,6 +13,7 @@ import {
   siteOf,
   user,
   warning,
+  whileCopying,
   without,
 } from './redis-site.ts';
 
@@ -75,6 +76,26 @@ for (const spec of [HOST_REDIS, REDIS_7_ALPINE, REDIS_8, VALKEY, VALKEY_ALPINE])
         failure(/refused/),
       );
     });
+
+    // Each of the three shells runs these, because they differ in what a trap's commands return.
+    if ([HOST_REDIS, REDIS_7_ALPINE, VALKEY].includes(spec))
+      test.each([
+        ['puts the previous keys back', 'ping', /put back\. The target was not changed/, true],
+        ['says so if it cannot put them back', 'acl setuser default -info', /back failed\. .*either/, false],
+      ])('a restore in place that gets SIGTERM %s', async (_, command, message, isUnchanged) => {
+        const [source, target] = [await startRedis(DATA), await startRedis(STRAY, user('-swapdb'))];
+        const [{ file }, before] = [await backUp(source), await target.state()];
+        const eviction = new AbortController();
+        const REDIS_PORT = await whileCopying(target, async () => {
+          await target.send(command);
+          eviction.abort('SIGTERM');
+        });
+        expect(await restore(file, target, { REDIS_PORT }, {}, eviction.signal)).toMatchObject({
+          exitCode: 143,
+          message: expect.stringMatching(message),
+        });
+        expect(await target.state()).toBe(isUnchanged ? before : await source.state());
+      });
 
     if (spec === HOST_REDIS) return;
 

@@ -105,7 +105,14 @@ export async function siteOf(spec: ImageSpec) {
   }
   type Target = { secret: Record<string, string> };
 
-  async function run(template: string, file: string, server?: Target, restoreSecret = {}, variables = {}) {
+  async function run(
+    template: string,
+    file: string,
+    server?: Target,
+    restoreSecret = {},
+    variables = {},
+    signal?: AbortSignal,
+  ) {
     const names = { Name: 'cache', Namespace: 'shop', UID: '', Record: '' };
     const pod = podOf(
       'redis-s3',
@@ -120,18 +127,25 @@ export async function siteOf(spec: ImageSpec) {
       { upload: `cp dump ${file}`, download: `cp ${file} dump` },
     );
     const secrets = server ? { 'cache-backup': server.secret, 'cache-restore': restoreSecret } : {};
-    const results = await runContainers(pod, secrets, {}, image);
+    const results = await runContainers(pod, secrets, {}, { ...image, signal });
     return results.find(({ name }) => !name.endsWith('load'));
   }
   async function backUp(server: Target) {
     const file = join(await directory(), 'dump');
     return { file, ...(await run('template', file, server)) };
   }
-  const restore = (file: string, server: Target, secret = {}, Parameters = {}) =>
-    run('restoreTemplate', file, server, secret, {
-      RestoreJob: { Parameters },
-      Parameters: { bucket: 'unused', restoreMode: 'exact', ...Parameters },
-    });
+  const restore = (file: string, server: Target, secret = {}, Parameters = {}, signal?: AbortSignal) =>
+    run(
+      'restoreTemplate',
+      file,
+      server,
+      secret,
+      {
+        RestoreJob: { Parameters },
+        Parameters: { bucket: 'unused', restoreMode: 'exact', ...Parameters },
+      },
+      signal,
+    );
   const verify = (file: string, Check = '') =>
     run('verifyTemplate', file, undefined, {}, { Verify: { Check } });
 
