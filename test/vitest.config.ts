@@ -24,7 +24,6 @@ const COMMON = {
     'test/support/record-cpu-time.ts',
     'test/support/reset-zod.ts',
     'test/support/seed-properties.ts',
-    'test/support/skip-outside-sample.ts',
   ],
   testTimeout: 300_000,
   hookTimeout: 120_000,

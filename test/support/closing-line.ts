@@ -1,5 +1,4 @@
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
-import { LEFT_OUT } from './sample.ts';
 
 interface Counts {
   passed: number;
@@ -27,12 +26,7 @@ function count(modules: readonly TestModule[]): Counts {
     if (module.children.size === 0 || module.errors().length > 0) counts.failed += 1;
     // A failed hook of a describe block fails none of its tests.
     for (const suite of module.children.allSuites()) if (suite.errors().length > 0) counts.failed += 1;
-    const tests = [...module.children.allTests()];
-    const leftOut = tests.filter((test) => test.result().note === LEFT_OUT);
-    if (leftOut.length > 0)
-      console.log(`SKIPPED (${LEFT_OUT}) ${leftOut.length} of ${tests.length} in ${module.relativeModuleId}`);
-    counts.skipped += leftOut.length;
-    for (const test of tests.filter((one) => !leftOut.includes(one))) {
+    for (const test of module.children.allTests()) {
       const { state } = test.result();
       // Vitest reports an expected failure as passed. It is a known bug, so it counts as skipped here.
       const result = state === 'passed' && test.options.fails ? 'skipped' : state;

@@ -11,10 +11,10 @@ import { locate } from '#test/cluster/backups/services.ts';
 import { nameOf, statusField } from '#test/drivers/job/support/site.ts';
 import { containersOf, SHIPPED, StorageCluster } from '#test/drivers/job/support/storage-site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
-import { IS_SAMPLE, RANDOM_FACTOR } from '#test/support/test-length.ts';
+import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
-const SHARE = IS_SAMPLE ? 0.4 : RANDOM_FACTOR;
+const SHARE = IS_LONG ? RANDOM_FACTOR : 0.4;
 const SLOW = { timeout: 600_000 * RANDOM_FACTOR };
 
 /** Runs the strategy's real storage containers on a directory. Only the database's programs are replaced. */
