@@ -51,7 +51,9 @@ const inMinutes = (minutes: number) => formatInstant(instant(Math.floor(Date.now
 
 /** Returns Helm's output, once the account may or may not create Jobs in each namespace. */
 async function install(values: string, createsJobs: Readonly<Record<string, boolean>>): Promise<string> {
-  const output = await helmChart(['upgrade', '--install', ...release()], `crds: {install: true}\n${values}`);
+  // Helm would parse the OpenAPI documents for each upgrade. The server rejects unknown fields anyway.
+  const upgrade = ['upgrade', '--install', '--disable-openapi-validation', ...release()];
+  const output = await helmChart(upgrade, `crds: {install: true}\n${values}`);
   token = await server.tokenFor('ops', ACCOUNT);
   for (const [namespace, allowed] of Object.entries(createsJobs))
     await untilAllowed(

@@ -7,7 +7,9 @@ export const HELM = findProgram('helm');
 /** Runs a helm command on the chart, with values given as YAML. */
 export async function helmChart(args: readonly string[], values: string): Promise<string> {
   const chart = ['charts/minutehand', '--set=image.repository=registry.example/minutehand', '--values=-'];
-  return (await execa('helm', [...args, ...chart], { input: values })).stdout;
+  // An upgrade decodes every stored revision several times.
+  const env = { HELM_MAX_HISTORY: '2' };
+  return (await execa('helm', [...args, ...chart], { input: values, env })).stdout;
 }
 
 /** Values that set all modes. */

@@ -1,6 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '#test/support/free-port.ts';
 import { AUDIT_POLICY } from './audit-log.ts';
 import type { Endpoint } from './request.ts';
@@ -21,6 +22,8 @@ const PORT_ATTEMPTS = 5;
 const START_TIMEOUT = 60_000;
 /** Another process on the port may accept the connection and never respond. */
 const READY_TIMEOUT = 2_000;
+/** The start takes seconds, and each early request costs both sides CPU time. */
+const READY_INTERVAL = 200;
 
 async function writeFiles(folder: string, adminToken: string): Promise<void> {
   const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
@@ -74,6 +77,7 @@ function startOn(asked: KubeApiserverRequest, started: StartedProcess, port: num
   return until<Endpoint | 'portTaken'>(
     'kube-apiserver is ready',
     async () => {
+      await sleep(READY_INTERVAL);
       if (!started.isRunning()) {
         const log = await started.log();
         if (log.includes('address already in use')) return 'portTaken';
