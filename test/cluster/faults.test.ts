@@ -1,14 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import {
-  ALL_WRITE_FAULTS,
-  type Cell,
-  cellsOf,
-  matrixSummary,
-} from '#test/store/cluster/fault-matrix/cells.ts';
+import { ALL_WRITE_FAULTS, type Cell, cellsOf } from '#test/store/cluster/fault-matrix/cells.ts';
 import { type ScenarioTick, scenarioTicksOf } from '#test/store/cluster/fault-matrix/scene.ts';
 import type { WriteFault } from '#test/store/cluster/fault-matrix/troubles.ts';
 import { type FaultRule, nthWrite } from '#test/support/fault-proxy.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
 import { differences, type Outcome } from './faults/outcome.ts';
 import {
   type InstalledScenario,
@@ -38,8 +32,6 @@ const CHOSEN: Readonly<Record<string, number>> = {
   'snapshot-schedule/unknown-phase-blocks-only-its-own-schedule, tick 1': 4,
 };
 
-/** A short run tests every 11th case. The stride is coprime with the number of faults, so every fault is covered. */
-const STRIDE = IS_LONG ? 1 : 11;
 /** Timeouts for a hanging request, in milliseconds. The longer ones are fallbacks for a busy machine. */
 const PATIENCE_MS = [150, 1_000, 6_000];
 const LONG_MS = 1_200_000;
@@ -112,8 +104,6 @@ describeOnServer('fault injection on a real API server', () => {
   }, LONG_MS);
 
   afterAll(async () => {
-    const name = 'fault matrix on a real API server';
-    console.log(matrixSummary(name, played.size, cells, { ticks: runs.length }));
     await stage.proxy.close();
   });
 
@@ -126,16 +116,14 @@ describeOnServer('fault injection on a real API server', () => {
     test.each(ALL_WRITE_FAULTS)(
       'after a write that %s',
       async (name, trouble) => {
-        const chosen = cells.filter((cell, index) => cell.trouble === name && index % STRIDE === 0);
+        const chosen = cells.filter((cell) => cell.trouble === name);
         const wrong: string[] = [];
         for (const cell of chosen) {
           const problems = await playCell(cell, trouble);
           if (problems.length > 0)
             wrong.push(`${cell.run.scene.name}, write ${cell.write}: ${problems.join('; ')}`);
         }
-        expect(chosen.length).toBeGreaterThanOrEqual(
-          Math.floor(cells.length / ALL_WRITE_FAULTS.length / STRIDE),
-        );
+        expect(chosen.length).toBeGreaterThan(1);
         expect(wrong).toEqual([]);
       },
       LONG_MS,

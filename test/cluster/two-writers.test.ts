@@ -22,11 +22,11 @@ import { isWrite, lineOf, requestsSentTo, type SentRequests } from './world/sent
 const NAMESPACE = 'harbor';
 const MINUTE = 60;
 /** Rounds in which two processes start at the same time. */
-const ROUNDS = IS_LONG ? 200 : 12;
+const ROUNDS = IS_LONG ? 200 : 4;
 /** The approximate number of writes per tick. The second tick starts before each of them in turn. */
 const WRITES = 16;
 /** Rounds in which the second tick starts in the middle of the first. */
-const STAGGERED = 3 * WRITES;
+const STAGGERED = (IS_LONG ? 3 : 1) * WRITES;
 /** A timeout in milliseconds that allows for a busy machine. */
 const PATIENCE = 900_000;
 /** Events are deleted after this many rounds. */

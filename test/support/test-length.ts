@@ -6,5 +6,13 @@ export function withRepetitions<Case>(cases: readonly Case[], repetitions: reado
   return IS_LONG ? [...cases, ...repetitions] : cases;
 }
 
+/** Pairs each row and each column at least once. A long run has every pair. */
+export function matrix<Row, Column>(rows: readonly Row[], columns: readonly Column[]): [Row, Column][] {
+  if (IS_LONG) return rows.flatMap((row) => columns.map((column): [Row, Column] => [row, column]));
+  if (rows.length === 0 || columns.length === 0) throw new Error('the matrix is empty');
+  const length = Math.max(rows.length, columns.length);
+  return Array.from({ length }, (_, index) => [rows[index % rows.length], columns[index % columns.length]]);
+}
+
 /** The multiplier for the number of runs of randomised tests. */
 export const RANDOM_FACTOR = IS_LONG ? 20 : 1;

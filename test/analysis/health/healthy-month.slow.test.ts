@@ -17,6 +17,7 @@ import {
 import { MANAGING } from '#test/analysis/simulation/support/tick-all.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { at } from '#test/support/given-tick.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { assessHealth } from './support.ts';
 
 const ZONE = 'Europe/Berlin';
@@ -25,8 +26,11 @@ const NIGHTLY = '30 2 * * *';
 const STEP = 241;
 const DURATION = 1500;
 
-test.each(['2027-03-10T12:00:00Z', '2026-10-10T12:00:00Z'])(
-  'healthy schedules are never reported unhealthy in a simulated month from %s',
+/** Nine days have a clock change and two weekly slots. */
+const DAYS = IS_LONG ? 31 : 9;
+
+test.each(['2027-03-20T12:00:00Z', '2026-10-17T12:00:00Z'])(
+  `healthy schedules are never reported unhealthy in ${DAYS} simulated days from %s`,
   async (start) => {
     const from = at(start);
     const forbid = { concurrencyPolicy: 'Forbid', startingDeadlineSeconds: 300 };
@@ -52,7 +56,7 @@ test.each(['2027-03-10T12:00:00Z', '2026-10-10T12:00:00Z'])(
     });
     const endings: { at: number; end: () => void }[] = [];
     let rows: readonly ScheduleHealth[] = [];
-    for (let now = from; now < from + 31 * 86_400; now = instant(now + STEP)) {
+    for (let now = from; now < from + DAYS * 86_400; now = instant(now + STEP)) {
       while (endings[0] !== undefined && endings[0].at <= now) endings.shift()?.end();
       const lists = await Promise.all(
         typesOf(KINDS).map(async (type) => [typeId(type), await store.list(type)] as const),

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { HELM } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { matrix } from '#test/support/test-length.ts';
 
 const EXAMPLES = {
   HelmRelease: 'examples/gitops/flux/minutehand/release.yaml',
@@ -17,7 +18,23 @@ const VALUES = [
   'config: { backupPlan: manage, defaults: { timeZone: Asia/Tokyo }, plan: { retention: daily=30 } }',
 ];
 
-describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
+const CHANGES = [
+  ['backupPlan: manage', 'backupPlan: off', 3, 'stops: Plan shop/db'],
+  ['workloadNamespaces:', 'workloadNamespace:', 3, 'not allowed'],
+  ['daily=30', 'dayly=30', 3, 'stops every tick'],
+  ['Asia/Tokyo', 'UTC', 3, 'extra-run: CronJob shop/invoice'],
+  ['suspend: false', 'suspend: true', 3, 'CronJob minutehand/minutehand'],
+  ['daily=30', 'daily=60', 0, '- retention: daily=30 + retention: daily=60'],
+  [/\bmain\b/, 'next', 0, 'Not evaluated: 1 change'],
+];
+
+/** The kinds differ only in where the values are, so they share the cases. */
+function casesFor<Case>(kind: string, cases: readonly Case[]): Case[] {
+  const cells = matrix(cases, Object.keys(EXAMPLES));
+  return cells.filter(([, column]) => column === kind).map(([one]) => one);
+}
+
+describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
   "the guide's %s, whose chart is elsewhere (needs helm)",
   (kind) => {
     const release = readFileSync(EXAMPLES[kind], 'utf8').replace(
@@ -40,20 +57,15 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
       return [code, (stdout + stderr).replace(/\s+/g, ' ')];
     }
 
-    test.each([
-      ['backupPlan: manage', 'backupPlan: off', 3, 'stops: Plan shop/db'],
-      ['workloadNamespaces:', 'workloadNamespace:', 3, 'not allowed'],
-      ['daily=30', 'dayly=30', 3, 'stops every tick'],
-      ['Asia/Tokyo', 'UTC', 3, 'extra-run: CronJob shop/invoice'],
-      ['suspend: false', 'suspend: true', 3, 'CronJob minutehand/minutehand'],
-      ['daily=30', 'daily=60', 0, '- retention: daily=30 + retention: daily=60'],
-      [/\bmain\b/, 'next', 0, 'Not evaluated: 1 change'],
-    ])('changing %s to %s makes diff exit with %i and print "%s"', async (from, to, code, text) => {
-      expect(await run('diff --base base --fail-on recommended', from, to)).toEqual([
-        code,
-        expect.stringContaining(text),
-      ]);
-    });
+    test.each(casesFor(kind, CHANGES))(
+      'changing %s to %s makes diff exit with %i and print "%s"',
+      async (from, to, code, text) => {
+        expect(await run('diff --base base --fail-on recommended', from, to)).toEqual([
+          code,
+          expect.stringContaining(text),
+        ]);
+      },
+    );
 
     test('removing encryptionSecret says that backups stop being encrypted', async () => {
       const encrypted = release.replace('bucket: production', '$&, parameters: { encryptionSecret: key }');
@@ -65,7 +77,7 @@ describe.skipIf(!HELM).each(['HelmRelease', 'Application'])(
       expect(stdout).not.toContain('Not evaluated');
     });
 
-    test.each(['validate', 'coverage', 'next'])(
+    test.each(casesFor(kind, ['validate', 'coverage', 'next']))(
       '%s names the configuration, and misses no object',
       async (command) => {
         const [code, text] = await run(command, '', '');

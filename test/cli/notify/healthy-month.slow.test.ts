@@ -2,11 +2,14 @@ import { glob, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cronJob } from '#test/support/manifests.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { notificationFixture, SINK } from './world.ts';
 
-/** Minute 0 of `notificationFixture` is 2026-06-10T04:00Z. This month includes the end of daylight saving time. */
-const START = (Date.parse('2026-10-10T00:00:00Z') - Date.parse('2026-06-10T04:00:00Z')) / 60_000;
-const metadata = { creationTimestamp: '2026-10-09T23:59:00Z' };
+/** Minute 0 of `notificationFixture` is 2026-06-10T04:00Z. Daylight saving time ends on the second day. */
+const START = (Date.parse('2026-10-24T00:00:00Z') - Date.parse('2026-06-10T04:00:00Z')) / 60_000;
+/** Nine days have two weekly slots and a monthly one. */
+const DAYS = IS_LONG ? 31 : 9;
+const metadata = { creationTimestamp: '2026-10-23T23:59:00Z' };
 const SCHEDULES = [
   cronJob('often', { metadata, spec: { schedule: '0 */6 * * *', concurrencyPolicy: 'Forbid' } }),
   cronJob('nightly', { metadata, spec: { schedule: '0 2 * * *', timeZone: 'Europe/Berlin' } }),
@@ -32,7 +35,7 @@ async function finishJobs(cwd: string, type: string): Promise<number> {
 }
 
 test(
-  'a healthy month sends nothing, and the first failure after it is sent',
+  `${DAYS} healthy days send nothing, and the first failure after them is sent`,
   {
     timeout: 600_000,
   },
@@ -47,11 +50,11 @@ test(
       return { count, ...(await tick(START + hour * 60 + 2, SCHEDULES)) };
     };
     let runs = 0;
-    for (let day = 0; day < 31; day += 1)
+    for (let day = 0; day < DAYS; day += 1)
       for (const hour of [0, 1, 6, 12, 18]) runs += (await slot(day * 24 + hour, 'Complete')).count;
-    expect(runs).toBeGreaterThan(155);
+    expect(runs).toBeGreaterThan(5 * DAYS);
     expect(received).toEqual([]);
-    expect((await slot(31 * 24, 'Failed')).events).toEqual(['firing often']);
+    expect((await slot(DAYS * 24, 'Failed')).events).toEqual(['firing often']);
   },
   600_000,
 );

@@ -1,16 +1,17 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { IS_LONG } from '#test/support/test-length.ts';
 import {
   BACKUPS,
   CURRENT,
-  describeWithEachHelm,
   FIRST,
+  type Major,
   NONE,
   type Release,
   released,
   SECOND,
+  testWithHelm,
 } from './release.ts';
 
 const CLAIM = 'backups: { claim: dumps, classes: { postgis: { type: postgres, image: postgis } } }';
@@ -29,6 +30,8 @@ interface Start {
   readonly prepare: (release: Release) => Promise<unknown>;
   /** The major versions of Helm under which the next upgrade must stop and print its command. */
   readonly stopsWith?: readonly number[];
+  /** The major versions of Helm outside a long run. */
+  readonly majors: readonly Major[];
 }
 
 const deployAll =
@@ -38,14 +41,15 @@ const deployAll =
   };
 
 const STARTS: readonly Start[] = [
-  { name: 'nothing', prepare: (release) => release.upgrade(FIRST) },
-  { name: 'the first revision of 0.4.0', prepare: deployAll('0.4.0', FIRST), stopsWith: [3] },
-  { name: 'a later revision of 0.4.0', prepare: deployAll('0.4.0', FIRST, FIRST) },
-  { name: 'the first revision of 0.3.0', prepare: deployAll('0.3.0', FIRST), stopsWith: [3] },
+  { name: 'the first revision of 0.4.0', prepare: deployAll('0.4.0', FIRST), stopsWith: [3], majors: [3] },
+  // upgrades.test.ts also upgrades from these two.
+  { name: 'a later revision of 0.4.0', prepare: deployAll('0.4.0', FIRST, FIRST), majors: [] },
+  { name: 'the first revision of 0.3.0', prepare: deployAll('0.3.0', FIRST), stopsWith: [3], majors: [] },
   {
     name: '0.3.0 after an upgrade that Helm 3 does not apply',
     prepare: deployAll('0.3.0', FIRST, 'backups: { bucket: other }'),
     stopsWith: [3],
+    majors: [3],
   },
   {
     name: 'the first 0.2.0 with --reuse-values',
@@ -57,6 +61,7 @@ const STARTS: readonly Start[] = [
       await release.deploy(CURRENT, FIRST, '--reuse-values');
       expect((await release.live())['postgres-17'].strategies[0].parameters.bucket).toBe('first');
     },
+    majors: [4],
   },
   {
     name: '0.2.0 with copied strategies',
@@ -67,6 +72,7 @@ const STARTS: readonly Start[] = [
       await release.kubectl('delete backupclasses --all');
     },
     stopsWith: [3, 4],
+    majors: [4],
   },
 ];
 
@@ -83,7 +89,7 @@ const currentRevision = async (release: Release) =>
 async function walk(release: Release, seed: number) {
   const history = [{ revision: await currentRevision(release), values: FIRST }];
   const step = fc.tuple(fc.nat(7), fc.constantFrom(FIRST, SECOND, CLAIM, NONE), fc.nat());
-  const steps = fc.sample(step, { seed, numRuns: IS_LONG ? 12 : 1, unbiased: true });
+  const steps = fc.sample(step, { seed, numRuns: 12, unbiased: true });
   for (const [die, values, index] of [[0, SECOND, seed] as const, ...steps]) {
     // Helm keeps ten revisions.
     const targets = history.filter(({ revision }) => revision > history.at(-1).revision - 8);
@@ -102,17 +108,44 @@ async function walk(release: Release, seed: number) {
   }
 }
 
-describeWithEachHelm('the life of a release', (major, current) => {
-  for (const [index, { name, prepare, stopsWith = [] }] of STARTS.entries())
-    test(`from ${name}, each step leaves what the values say, and the Backup`, async () => {
-      const release = current();
+testWithHelm(
+  [4],
+  'failed upgrades, a claim, no backups, a rollback and a reinstallation keep the Backup',
+  async (release) => {
+    await release.upgrade(FIRST);
+    const stored = await release.storeBackup();
+    for (const fault of FAULTS) await failUpgrade(release, SECOND, fault);
+    await release.upgrade(CLAIM);
+    await release.upgrade(NONE);
+    await release.rollBack(1, FIRST);
+    await release.uninstall();
+    await release.upgrade(SECOND);
+    expect(await release.list(BACKUPS)).toEqual([stored]);
+  },
+);
+
+testWithHelm(
+  [],
+  'from a new release, random steps leave what the values say, and the Backup',
+  async (release, major) => {
+    await release.upgrade(FIRST);
+    const stored = await release.storeBackup();
+    await walk(release, major * 10);
+    expect(await release.list(BACKUPS)).toEqual([stored]);
+  },
+);
+
+for (const [index, { name, prepare, stopsWith = [], majors }] of STARTS.entries())
+  testWithHelm(
+    majors,
+    `from ${name}, each step leaves what the values say, and the Backup`,
+    async (release, major) => {
       await prepare(release);
       const stored = await release.storeBackup();
-      if (name !== 'nothing') {
-        const command = await release.upgradeAsTold(FIRST);
-        expect(command?.split(' ', 2)).toEqual(stopsWith.includes(major) ? ['kubectl', 'delete'] : undefined);
-      }
-      await walk(release, major * 10 + index);
+      const command = await release.upgradeAsTold(FIRST);
+      expect(command?.split(' ', 2)).toEqual(stopsWith.includes(major) ? ['kubectl', 'delete'] : undefined);
+      if (IS_LONG) await walk(release, major * 10 + index + 1);
+      else await release.upgrade(SECOND);
       expect(await release.list(BACKUPS)).toEqual([stored]);
-    });
-});
+    },
+  );

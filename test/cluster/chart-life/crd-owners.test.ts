@@ -1,16 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { parse } from 'yaml';
-import {
-  BACKUPS,
-  CRDS,
-  CURRENT,
-  describeWithEachHelm,
-  FIRST,
-  type Release,
-  released,
-  SECOND,
-} from './release.ts';
+import { BACKUPS, CRDS, CURRENT, FIRST, type Release, released, SECOND, testWithHelm } from './release.ts';
 
 /** A CRD of this name as another operator could define it. */
 function foreignCrd(group: string, kind: string, plural: string, version = 'v1alpha1') {
@@ -40,9 +31,10 @@ const COZYSTACK = [
   foreignCrd('strategy.backups.cozystack.io', 'Velero', 'veleroes'),
 ];
 
-describeWithEachHelm("other owners' CRDs", (major, current) => {
-  test('crds.install with --take-ownership, as Flux runs it, adds only the CRDs that no operator provides', async () => {
-    const release = current();
+testWithHelm(
+  [4],
+  'crds.install with --take-ownership, as Flux runs it, adds only the CRDs that no operator provides',
+  async (release) => {
     const repository = foreignCrd('kopiur.home-operations.com', 'Repository', 'repositories');
     const cluster = foreignCrd('etcd-operator.cozystack.io', 'EtcdCluster', 'etcdclusters', 'v1alpha2');
     const before = await createCrds(release, ...COZYSTACK, repository, cluster);
@@ -59,20 +51,26 @@ describeWithEachHelm("other owners' CRDs", (major, current) => {
       'snapshots',
       'snapshotschedules',
     ]);
-  });
+  },
+);
 
-  test("with default values on Cozystack, Helm 3 leaves its CRD, and Helm 4's forced apply is reported", async () => {
-    const release = current();
+testWithHelm(
+  [3, 4],
+  "with default values on Cozystack, Helm 3 leaves its CRD, and Helm 4's forced apply is reported",
+  async (release, major) => {
     const before = await createCrds(release, ...COZYSTACK);
     if (major === 3) await release.upgrade(FIRST);
     else await expect(release.upgrade(FIRST)).rejects.toThrow('conflict');
     expect(await release.list(CRDS)).toEqual(expect.arrayContaining(before));
     if (major === 4)
       await expect(release.upgrade(FIRST, '--force-conflicts')).rejects.toThrow('set crds.backupClass=false');
-  });
+  },
+);
 
-  test('after an operator takes a CRD of crds.install over, an upgrade neither overwrites nor deletes it', async () => {
-    const release = current();
+testWithHelm(
+  [4],
+  'after an operator takes a CRD of crds.install over, an upgrade neither overwrites nor deletes it',
+  async (release) => {
     const values = 'crds: { install: true, groups: [etcd-operator.cozystack.io] }';
     await release.upgrade(values);
     const theirs = foreignCrd(
@@ -89,10 +87,13 @@ describeWithEachHelm("other owners' CRDs", (major, current) => {
     const live = (await release.list(CRDS)).find(({ metadata }) => metadata.name === theirs.metadata.name);
     expect(live).toMatchObject({ metadata: { annotations }, spec: { versions: theirs.spec.versions } });
     expect(live.metadata.deletionTimestamp).toBeUndefined();
-  });
+  },
+);
 
-  test('the first upgrade from 0.3.0 stops after a CRD was replaced, and keeps its Backup', async () => {
-    const release = current();
+testWithHelm(
+  [3],
+  'the first upgrade from 0.3.0 stops after a CRD was replaced, and keeps its Backup',
+  async (release) => {
     await release.deploy(released('0.3.0'), FIRST);
     await release.kubectl('delete backupclasses,jobbackupstrategies --all');
     const stored = await release.storeBackup();
@@ -100,10 +101,13 @@ describeWithEachHelm("other owners' CRDs", (major, current) => {
     const command = await release.upgradeAsTold(SECOND);
     expect(command).toBe('kubectl annotate crd backups.backups.cozystack.io helm.sh/resource-policy=keep');
     expect(await release.list(BACKUPS)).toEqual([stored]);
-  });
+  },
+);
 
-  test("a user's own class and the CRDs that kubectl created outlast the release", async () => {
-    const release = current();
+testWithHelm(
+  [3],
+  "a user's own class and the CRDs that kubectl created outlast the release",
+  async (release) => {
     await createCrds(release, parse(readFileSync('policies/crd/backups.cozystack.io_backups.yaml', 'utf8')));
     const [before] = await release.list(CRDS);
     await release.deploy(CURRENT, FIRST);
@@ -113,5 +117,5 @@ describeWithEachHelm("other owners' CRDs", (major, current) => {
     await release.helm('uninstall');
     expect(await release.list(CRDS)).toContainEqual(before);
     expect(await release.live()).toEqual({ own: own.spec });
-  });
-});
+  },
+);

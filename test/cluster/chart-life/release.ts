@@ -1,5 +1,5 @@
 import { execa } from 'execa';
-import { beforeEach, describe, expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
@@ -8,6 +8,7 @@ import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { HELM } from '#test/support/helm.ts';
 import { otherVersion } from '#test/support/other-version.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 
 export const CURRENT = 'charts/minutehand';
 /** Made with `git archive COMMIT:charts`. */
@@ -148,20 +149,21 @@ async function newRelease(program: string) {
 
 export type Release = Awaited<ReturnType<typeof newRelease>>;
 
-/** Defines the tests once for each major version of Helm. Each test gets an empty server. */
-export function describeWithEachHelm(title: string, define: (major: number, current: () => Release) => void) {
-  const programs = [
-    [3, otherVersion('helm-3', 'helm')],
-    [4, HELM],
-  ] as const;
-  describe.skipIf(missingReason(readAssets()))(`${title} (needs npm run cluster:setup)`, () => {
-    for (const [major, program] of programs)
-      describe.skipIf(!program)(`with Helm ${major}`, () => {
-        let release: Release;
-        beforeEach(async () => {
-          release = await newRelease(program);
-        });
-        define(major, () => release);
-      });
-  });
+const HELMS = { 3: otherVersion('helm-3', 'helm'), 4: HELM };
+export type Major = keyof typeof HELMS;
+
+/** Defines a test on an empty server for these major versions of Helm. A long run repeats it with the other one. */
+export function testWithHelm(
+  majors: readonly Major[],
+  title: string,
+  run: (release: Release, major: Major) => Promise<void>,
+) {
+  const others = ([3, 4] as const).filter((major) => !majors.includes(major));
+  for (const major of withRepetitions(majors, others)) {
+    const program = HELMS[major];
+    const isMissing = !program || missingReason(readAssets()) !== undefined;
+    test.skipIf(isMissing)(`${title} (needs Helm ${major} and npm run cluster:setup)`, async () => {
+      await run(await newRelease(program), major);
+    });
+  }
 }

@@ -1,21 +1,12 @@
-import { expect, test } from 'vitest';
-import {
-  BACKUPS,
-  CLASSES,
-  CRDS,
-  CURRENT,
-  describeWithEachHelm,
-  FIRST,
-  NONE,
-  released,
-  SECOND,
-} from './release.ts';
+import { expect } from 'vitest';
+import { BACKUPS, CLASSES, CRDS, CURRENT, FIRST, NONE, released, SECOND, testWithHelm } from './release.ts';
 
 const REJECTED_CRON_JOB = 'resources: { limits: { memory: 1Mi } }';
 
-describeWithEachHelm('upgrades', (major, current) => {
-  test('without backups only two CRDs are installed, and turning backups on needs no command', async () => {
-    const release = current();
+testWithHelm(
+  [4],
+  'without backups only two CRDs are installed, and turning backups on needs no command',
+  async (release) => {
     await release.upgrade(NONE);
     const plurals = (await release.list(CRDS)).map(({ spec }) => spec.names.plural);
     expect(plurals).toEqual(['backupclasses', 'jobbackupstrategies']);
@@ -25,44 +16,55 @@ describeWithEachHelm('upgrades', (major, current) => {
     expect(live.mysql.strategies[0].parameters).toMatchObject({ bucket: 'second', encryptionSecret: 'key' });
     expect(JSON.stringify(live['redis-s3'])).toContain('mirror.example/rclone');
     expect(live).not.toHaveProperty('sqlite');
-  });
+  },
+);
 
-  test('turning backups on in a release of 0.4.0 stops with the command that adds the two CRDs', async () => {
-    const release = current();
+testWithHelm(
+  [3],
+  'turning backups on in a release of 0.4.0 stops with the command that adds the two CRDs',
+  async (release) => {
     await release.deploy(released('0.4.0'), NONE);
     await release.upgrade(NONE);
     expect(await release.upgradeAsTold(FIRST)).toMatch(
       /^kubectl apply .*_backupclasses.*_jobbackupstrategies/,
     );
-  });
+  },
+);
 
-  test("an upgrade that removes a class of 0.4.0's first revision stops, and the class goes", async () => {
-    const release = current();
+testWithHelm(
+  [4],
+  "an upgrade that removes a class of 0.4.0's first revision stops, and the class goes",
+  async (release, major) => {
     await release.deploy(released('0.4.0'), FIRST);
     const command = await release.upgradeAsTold(SECOND);
     expect(command).toMatch(
       major === 4 ? /^kubectl delete backupclass\/sqlite$/ : /backupclass\/postgres-17/,
     );
     expect(JSON.stringify(await release.list(CLASSES))).not.toContain('helm.sh/hook');
-  });
+  },
+);
 
-  test('after a failed upgrade has changed the bucket, an upgrade with the earlier values restores it', async () => {
-    const release = current();
+testWithHelm(
+  [3, 4],
+  'after a failed upgrade has changed the bucket, an upgrade with the earlier values restores it',
+  async (release, major) => {
     await release.upgrade(FIRST);
     const failing = `backups: { bucket: typo }\n${REJECTED_CRON_JOB}`;
     await expect(release.deploy(CURRENT, failing)).rejects.toThrow('memory');
     expect((await release.live()).mysql.strategies[0].parameters.bucket).toBe('typo');
     const command = await release.upgradeAsTold(FIRST);
     expect(command).toBe(major === 3 ? 'helm rollback minutehand 1 -n minutehand' : undefined);
-  });
+  },
+);
 
-  test.each([
-    ['0.4.0', 17],
-    ['0.3.0', 0],
-  ])(
-    'a rollback to the first revision of %s leaves %i classes and strategies, and an upgrade follows',
-    async (version, count) => {
-      const release = current();
+for (const [version, count, majors] of [
+  ['0.4.0', 17, [4]],
+  ['0.3.0', 0, [3]],
+] as const)
+  testWithHelm(
+    majors,
+    `a rollback to the first revision of ${version} leaves ${count} classes and strategies, and an upgrade follows`,
+    async (release) => {
       await release.deploy(released(version), FIRST);
       await release.upgradeAsTold(FIRST);
       await release.helm('rollback', ['1']);
@@ -71,14 +73,12 @@ describeWithEachHelm('upgrades', (major, current) => {
     },
   );
 
-  test('an upgrade from a later revision of 0.4.0 can be rolled back', async () => {
-    const release = current();
-    for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);
-    const stored = await release.storeBackup();
-    const before = await release.live();
-    await release.upgrade(SECOND);
-    await release.helm('rollback', ['2']);
-    expect(await release.live()).toEqual(before);
-    expect(await release.list(BACKUPS)).toEqual([stored]);
-  });
+testWithHelm([3], 'an upgrade from a later revision of 0.4.0 can be rolled back', async (release) => {
+  for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);
+  const stored = await release.storeBackup();
+  const before = await release.live();
+  await release.upgrade(SECOND);
+  await release.helm('rollback', ['2']);
+  expect(await release.live()).toEqual(before);
+  expect(await release.list(BACKUPS)).toEqual([stored]);
 });

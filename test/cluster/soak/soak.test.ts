@@ -7,7 +7,7 @@ import { runSoak, type SoakOptions } from './soak.ts';
 const SEED = Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610);
 const SIZE = IS_LONG
   ? { schedules: 2000, minutely: 1, seconds: 600, minutes: 0, edits: 12, outages: 0.02 }
-  : { schedules: 60, minutely: 10, seconds: 0, minutes: 32, edits: 2, outages: 0.05 };
+  : { schedules: 60, minutely: 10, seconds: 0, minutes: 16, edits: 2, outages: 0.05 };
 /** The allowed growth from the first quarter to the last. A leak would exceed it by far. */
 const FLAT = 1.25;
 

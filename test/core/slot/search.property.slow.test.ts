@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { countBetween, enumerateSlots, firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone, transitionsBetween, type Zone } from '#core/time/zone.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { expressions, fixedTimes, instants, zones } from './support/arbitraries.ts';
 import { compiled } from './support/compiled.ts';
 import { bruteForce, bruteForceSafe, oracleOffset } from './support/oracle.ts';
@@ -11,6 +12,8 @@ import { bruteForce, bruteForceSafe, oracleOffset } from './support/oracle.ts';
 const SEED = 20_261_129;
 const HOUR = 3600;
 const YEAR = 366 * 24 * HOUR;
+/** The number of zones whose clock changes are all searched. */
+const ZONES = IS_LONG ? 40 : 16;
 const END_OF_2050 = instant(2_556_143_999);
 
 function changesOf(zone: string): readonly number[] {
@@ -18,7 +21,7 @@ function changesOf(zone: string): readonly number[] {
 }
 
 describe('the slot search compared with brute force', () => {
-  it('finds the same slots in the 36 hours around each clock change of forty zones', () => {
+  it('finds the same slots in the 36 hours around each clock change of random zones', () => {
     let changes = 0;
     fc.assert(
       fc.property(zones, fc.array(expressions, { minLength: 3, maxLength: 3 }), (zone, drawn) => {
@@ -37,9 +40,9 @@ describe('the slot search compared with brute force', () => {
           changes++;
         }
       }),
-      { numRuns: 40, seed: SEED },
+      { numRuns: ZONES, seed: SEED },
     );
-    expect(changes).toBeGreaterThan(1000);
+    expect(changes).toBeGreaterThan(25 * ZONES);
   });
 
   it('finds the same slots under the safe rule around each clock change of random zones', () => {
@@ -62,7 +65,7 @@ describe('the slot search compared with brute force', () => {
           }
         }
       }),
-      { numRuns: 20, seed: SEED },
+      { numRuns: ZONES / 2, seed: SEED },
     );
   });
 
@@ -76,7 +79,7 @@ describe('the slot search compared with brute force', () => {
         expect(enumerateSlots(timing, instant(from - 1), instant(end - 1), 600_000)).toEqual(wanted);
         expect(countBetween(timing, instant(from - 1), instant(end - 1))).toBe(wanted.length);
       }),
-      { numRuns: 12, seed: SEED },
+      { numRuns: IS_LONG ? 12 : 4, seed: SEED },
     );
   });
 });

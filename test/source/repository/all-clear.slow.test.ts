@@ -9,7 +9,7 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { diff, diffIn, type Files, next } from './support.ts';
 
 const CASES = resolve('test/fixtures/repositories');
-const EDITS_PER_FIXTURE = IS_LONG ? 60 : 4;
+const EDITS_PER_FIXTURE = IS_LONG ? 60 : 2;
 
 function filesOf(name: string): Files {
   const root = join(CASES, name, 'repo');

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { verificationOf } from '#backups/verification.ts';
 import { BackupCluster, nameOf, statusField } from '#test/drivers/job/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
+import { matrix, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
 const LIMITS = { 'successful-history-limit': '1', 'failed-history-limit': '1', 'restore-history-limit': '1' };
@@ -42,12 +43,13 @@ function endOf(site: BackupCluster) {
 }
 
 test.each(Object.keys(FAULTS))(
-  'the backup life cycle reaches the same final state if a tick %s any single write',
+  'the backup life cycle reaches the same final state if a tick %s a write',
   async (kind) => {
     const clean = await story();
     expect([clean.dates(), clean.restored, clean.orphans()]).toEqual([['01-03'], ['undo-restore'], []]);
     expect(endOf(clean)).toMatchObject({ verified: [...clean.bucket], results: ['Passed'] });
-    for (let write = 0; write < clean.writes; write++)
+    const writes = Array.from({ length: clean.writes }, (_, write) => write);
+    for (const [write] of matrix(writes, Object.keys(FAULTS)).filter(([, fault]) => fault === kind))
       expect(endOf(await story({ write, kind })), `write ${write}`).toEqual(endOf(clean));
   },
 );
@@ -94,7 +96,9 @@ function actions(site: BackupCluster, pinned: string[]): readonly ((n: number) =
   ];
 }
 
-test('random histories lose no data, replay no restore and leave no orphan', async () => {
+test('random histories lose no data, replay no restore and leave no orphan', {
+  timeout: 300_000 * RANDOM_FACTOR,
+}, async () => {
   const steps = fc.array(fc.noBias(fc.tuple(fc.nat(10), fc.nat(1000))), { maxLength: 80, size: 'max' });
   const property = fc.asyncProperty(steps, async (history) => {
     const site = await new BackupCluster({ ...LIMITS, retention: 'latest=2', verify: 'each' }).days(2);
@@ -106,7 +110,7 @@ test('random histories lose no data, replay no restore and leave no orphan', asy
     expect(site.orphans()).toEqual([]);
     expect(pinned.filter((name) => !site.bucket.has(name))).toEqual([]);
   });
-  await fc.assert(property, { numRuns: 60, seed: 1, endOnFailure: true });
+  await fc.assert(property, { numRuns: 20 * RANDOM_FACTOR, seed: 1, endOnFailure: true });
 });
 
 test('a year with failures and restores ends with a bounded number of objects and no orphan', async () => {

@@ -14,7 +14,7 @@ import { largeStore } from '#test/fakes/large-store.ts';
 import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
-const SHARE = IS_LONG ? RANDOM_FACTOR : 0.4;
+const SHARE = IS_LONG ? RANDOM_FACTOR : 0.2;
 const SLOW = { timeout: 600_000 * RANDOM_FACTOR };
 
 /** Runs the strategy's real storage containers on a directory. Only the database's programs are replaced. */
@@ -180,6 +180,10 @@ test(
       onTestFinished(() => rm(volume, { recursive: true }));
       await play(new ScriptedSite(settingsOf(history), volume), history.steps);
     });
-    await fc.assert(property, { numRuns: 5 * RANDOM_FACTOR, examples: KNOWN_HISTORIES, endOnFailure: true });
+    await fc.assert(property, {
+      numRuns: KNOWN_HISTORIES.length + (IS_LONG ? 100 : 1),
+      examples: KNOWN_HISTORIES,
+      endOnFailure: true,
+    });
   },
 );

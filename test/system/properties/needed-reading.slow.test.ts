@@ -17,7 +17,7 @@ import { SETTINGS } from './support/tick.ts';
 import { someSchedules } from './support/timetable.ts';
 import { someWorld } from './support/world.ts';
 
-const HISTORIES = IS_LONG ? 10_000 : 300;
+const HISTORIES = IS_LONG ? 10_000 : 80;
 const TICKS = 24;
 /** Orders accumulate, so long histories are disproportionately slow. */
 const ORDER_TICKS = IS_LONG ? TICKS : 16;

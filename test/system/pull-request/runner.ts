@@ -39,6 +39,7 @@ export function openRunner(folder: string) {
       // `npm ci` has filled this cache.
       npm_config_cache: process.env['npm_config_cache'] ?? join(homedir(), '.npm'),
       npm_config_offline: 'true',
+      NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'],
       MOCK_TOKEN: TOKEN,
       MOCK_PORT: PORT,
       ...variables,

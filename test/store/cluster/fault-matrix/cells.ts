@@ -1,4 +1,4 @@
-import { IS_LONG } from '#test/support/test-length.ts';
+import { matrix } from '#test/support/test-length.ts';
 import { WRITE_FAULTS } from './troubles.ts';
 
 export const ALL_WRITE_FAULTS = Object.entries(WRITE_FAULTS);
@@ -10,24 +10,10 @@ export interface Cell<Run> {
   readonly trouble: string;
 }
 
-/** Every combination of fault, write and tick. */
+/** Pairs the writes of the ticks with the faults: each at least once, and in a long run every pair. */
 export function cellsOf<Run extends { readonly writes: number }>(runs: readonly Run[]): readonly Cell<Run>[] {
-  return runs.flatMap((run) =>
-    Array.from({ length: run.writes }, (_, index) => index + 1).flatMap((write) =>
-      ALL_WRITE_FAULTS.map(([trouble]) => ({ run, write, trouble })),
-    ),
+  const writes = runs.flatMap((run) =>
+    Array.from({ length: run.writes }, (_, index) => ({ run, write: index + 1 })),
   );
-}
-
-/** A summary of how much of the matrix ran, for the test output. */
-export function matrixSummary(
-  name: string,
-  played: number,
-  cells: readonly Cell<unknown>[],
-  more: { readonly ticks: number; readonly also?: string },
-): string {
-  const troubles = ALL_WRITE_FAULTS.length;
-  const size = `${more.ticks} ticks, ${cells.length / troubles} writes, ${troubles} troubles`;
-  const rest = IS_LONG ? '' : '; MINUTEHAND_TEST=long plays all of them';
-  return `${name}: ${played} of ${cells.length} cells played (${size})${more.also ?? ''}${rest}`;
+  return matrix(writes, Object.keys(WRITE_FAULTS)).map(([write, trouble]) => ({ ...write, trouble }));
 }

@@ -5,6 +5,7 @@ import type { Store } from '#store/port.ts';
 import { type ProxiedServer, startProxiedServer } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultRule, faults, isNextPage } from '#test/support/fault-proxy.ts';
+import { matrix, withRepetitions } from '#test/support/test-length.ts';
 import { NOW } from '#test/system/properties/support/crash-worlds.ts';
 import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';
 import { runTick } from '#test/system/properties/support/tick.ts';
@@ -105,15 +106,41 @@ function isShort(listing: Listing): boolean {
   return listing.state === 'read' && listing.objects.length <= PAGE;
 }
 
-describe.each(TYPES.map((type) => [type.kind, type] as const))('a list of %s', (_kind, type) => {
-  const isList = isListOf(type);
-  const isLater: FaultRule['when'] = (request) => isList(request) && isNextPage(request);
-  const whole = (): Promise<Listing> => openOn(stage.server.url).list(type);
+/** The kinds whose lists have several pages. */
+const PAGED_KINDS = ['CronJob', 'Job', 'EtcdDefragPolicy', 'EtcdDefrag', 'Snapshot'];
+const LATER_PAGE_TYPES = withRepetitions(
+  TYPES.filter(({ kind }) => PAGED_KINDS.includes(kind)),
+  TYPES.filter(({ kind }) => !PAGED_KINDS.includes(kind)),
+);
 
-  test.each(LASTING)(
-    'that $what every time is not read, and unrelated schedules are unaffected',
-    async (trouble) => {
-      const impatient = open(trouble, { when: isList, repeat: 'each' });
+function casesOf(types: readonly ResourceType[], troubles: readonly Trouble[]) {
+  return matrix(types, troubles).map(([type, trouble]) => ({
+    kind: type.kind,
+    what: trouble.what,
+    type,
+    trouble,
+  }));
+}
+
+/** The result depends on both the type and the state of its list, so each type has both states. */
+const LASTING_CASES = ['unreadable', 'absent'].flatMap((state) =>
+  casesOf(
+    TYPES,
+    LASTING.filter((trouble) => trouble.state === state),
+  ),
+);
+
+function isLaterPageOf(type: ResourceType): FaultRule['when'] {
+  return (request) => isListOf(type)(request) && isNextPage(request);
+}
+
+const whole = (type: ResourceType): Promise<Listing> => openOn(stage.server.url).list(type);
+
+describe('a list', () => {
+  test.each(LASTING_CASES)(
+    'of $kind that $what every time is not read, and unrelated schedules are unaffected',
+    async ({ type, trouble }) => {
+      const impatient = open(trouble, { when: isListOf(type), repeat: 'each' });
       // Only the faulty list gets the short timeout, which healthy requests could exceed on a busy machine.
       const store = trouble.timeoutMs === undefined ? impatient : openOn(stage.server.url);
       const states: string[] = [];
@@ -129,31 +156,39 @@ describe.each(TYPES.map((type) => [type.kind, type] as const))('a list of %s', (
     },
   );
 
-  test.each(PASSING)('that $what once is retried and read in full', async (trouble) => {
-    const wanted = await whole();
-    expect(await open(trouble, { when: isList }).list(type)).toEqual(wanted);
-    expect(stage.proxy.met()).toBe(1);
-  });
+  test.each(casesOf(TYPES, PASSING))(
+    'of $kind that $what once is retried and read in full',
+    async ({ type, trouble }) => {
+      const wanted = await whole(type);
+      expect(await open(trouble, { when: isListOf(type) }).list(type)).toEqual(wanted);
+      expect(stage.proxy.met()).toBe(1);
+    },
+  );
 
-  test.each(LASTING)('whose later page $what every time is unreadable', async (trouble) => {
-    const wanted = await whole();
-    const listing = await open(trouble, { when: isLater, repeat: 'each' }).list(type);
-    if (isShort(wanted)) expect(listing).toEqual(wanted);
-    else expect(listing.state).toBe('unreadable');
-  });
+  test.each(casesOf(LATER_PAGE_TYPES, LASTING))(
+    'of $kind whose later page $what every time is unreadable',
+    async ({ type, trouble }) => {
+      const wanted = await whole(type);
+      const listing = await open(trouble, { when: isLaterPageOf(type), repeat: 'each' }).list(type);
+      if (isShort(wanted)) expect(listing).toEqual(wanted);
+      else expect(listing.state).toBe('unreadable');
+    },
+  );
 
-  test.each(PASSING)('whose later page $what once is read in full', async (trouble) => {
-    const wanted = await whole();
-    expect(await open(trouble, { when: isLater }).list(type)).toEqual(wanted);
-  });
+  test.each(casesOf(LATER_PAGE_TYPES, PASSING))(
+    'of $kind whose later page $what once is read in full',
+    async ({ type, trouble }) => {
+      const wanted = await whole(type);
+      expect(await open(trouble, { when: isLaterPageOf(type) }).list(type)).toEqual(wanted);
+    },
+  );
 });
 
 test("the fixture's main lists have several pages, so the pagination tests apply", async () => {
   const store = openOn(stage.server.url);
   const long: string[] = [];
   for (const type of TYPES) if (!isShort(await store.list(type))) long.push(type.kind);
-  const wanted = ['CronJob', 'Job', 'EtcdDefragPolicy', 'EtcdDefrag', 'Snapshot'];
-  expect(long).toEqual(expect.arrayContaining(wanted));
+  expect(long).toEqual(expect.arrayContaining(PAGED_KINDS));
 });
 
 test('only the Event list uses a field selector, and no list sets a resourceVersion', async () => {
@@ -171,7 +206,7 @@ test('an expired list restarts from the first page, not from the token in the 41
   const jobs = TYPES.find(({ kind }) => kind === 'Job');
   if (jobs === undefined) throw new Error('Jobs are not read');
   const rule: FaultRule = {
-    when: (request) => isListOf(jobs)(request) && isNextPage(request),
+    when: isLaterPageOf(jobs),
     fault: faults.expired,
   };
   stage.proxy.set([rule]);
