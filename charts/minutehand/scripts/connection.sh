@@ -13,7 +13,8 @@
 ANNOTATION=minutehand.dev/parameter
 
 # Whether the Secret <application>-backup exists. It then has the whole connection.
-has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
+# With -q, grep would end before env has printed a large environment, and pipefail would make that a "no".
+has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep '^OWN_' >/dev/null; }
 
 secret_keys() (
   cd "$SECRET_DIRECTORY" 2>/dev/null || exit

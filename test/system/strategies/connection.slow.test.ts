@@ -1,4 +1,5 @@
 import { writeFile } from 'node:fs/promises';
+import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { ChartSite, statefulSet } from './contract/site.ts';
@@ -296,4 +297,12 @@ describeWith(['helm'], "the login of a backup's pod", async () => {
       expect(await found('redis', '$DB_HOST', application, {}, parameters)).toBe(host);
     },
   );
+});
+
+test('with pipefail and an environment of 400 KB, the Secret <application>-backup is found', async () => {
+  const certificates = [1, 2, 3, 4].map((number) => [`OWN_CA_${number}`, `${'x'.repeat(63)}\n`.repeat(1600)]);
+  const env = { SECRET_DIRECTORY: '/secret', ...Object.fromEntries(certificates) };
+  const script = '. charts/minutehand/scripts/connection.sh; has_own_secret';
+  const { exitCode } = await execa('bash', ['-o', 'pipefail', '-c', script], { env, reject: false });
+  expect(exitCode).toBe(0);
 });
