@@ -27,7 +27,8 @@ advise_clean_up() { # ROLES
   if [ -n "$commands" ]; then echo " To remove what may be left, run:$commands"; fi
 }
 
-has_unused_roles() { [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; }
+# After SIGTERM, the outcome can still be "unchanged" although the COMMIT has arrived.
+has_unused_roles() { [[ $outcome = "$UNCHANGED" && -s $tmp/created && ! -e $tmp/committing ]]; }
 
 # The EXIT trap. It reports a failure before the clean-up, which can hang, and again with what is left after it.
 end_restore() {

@@ -26,7 +26,7 @@ check_restore
 drop_abandoned_scratches
 check_and_watch_space
 
-# Create the missing roles. If the pod is killed after this, they stay, and the next attempt uses them.
+# Create the missing roles. After SIGKILL they stay, and the next attempt uses them. A failure drops them.
 create_roles
 
 # Choose the method. If the pod is killed from here to the swap, the target is unchanged, and the scratch database

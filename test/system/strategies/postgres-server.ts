@@ -117,7 +117,7 @@ export async function startPostgres(
       stderr,
       directory: cwd,
     }));
-    return { done, kill: () => child.pid && process.kill(-child.pid, 'SIGKILL') };
+    return { done, kill: (signal = 'SIGKILL') => child.pid && process.kill(-child.pid, signal) };
   }
 
   return {

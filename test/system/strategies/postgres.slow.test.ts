@@ -2,13 +2,14 @@ import { existsSync } from 'node:fs';
 import { readFile, rm, stat, truncate } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { APP, backUp, failed, LOGIN, MERGE, succeeded, useServer } from './postgres-backup.ts';
 import { ADMINISTERED, GATED, MIGRATION, RICH, SMALL, UNLOADABLE, WRITES } from './postgres-cases.ts';
 import { DEFAULT_IMAGE } from './postgres-images.ts';
 import { findPostgres, startPostgres } from './postgres-server.ts';
 import { stateOf } from './postgres-state.ts';
 
-for (const version of [15, 17])
+for (const version of withRepetitions([17], [15]))
   describe.skipIf(!findPostgres(version))(`restoring on PostgreSQL ${version}`, () => {
     const server = useServer(version);
 
@@ -245,6 +246,28 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     await server.sql('DROP ROLE gate');
     await db.restoresExactly();
     expect(await server.sql('\\l minutehand_new*')).toBe('');
+  });
+
+  test('SIGTERM after the COMMIT of a merge keeps the roles that the restore has created', async () => {
+    // The index makes ANALYZE wait while the role "gate" exists.
+    const db = await backUp(
+      server,
+      `${SMALL} CREATE ROLE member IN ROLE app;
+      CREATE FUNCTION slow(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN
+        WHILE current_query() ~* '^\\s*analyze' AND EXISTS (SELECT FROM pg_roles WHERE rolname = 'gate')
+        LOOP PERFORM pg_sleep(0.05); END LOOP; RETURN $1; END $$;
+      CREATE INDEX ON item (slow(id))`,
+      MERGE,
+    );
+    await server.sql('DROP ROLE member; CREATE ROLE gate');
+    const restore = await db.start();
+    const sleeping = "FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
+    await until('ANALYZE', async () => (await server.sql(`SELECT pid ${sleeping}`)) || undefined);
+    restore.kill('SIGTERM');
+    expect(failed(await restore.done)).toMatch(/interrupted/);
+    await server.sql(`DROP ROLE gate; SELECT pg_terminate_backend(pid) ${sleeping}`);
+    expect(await server.sql("SELECT count(*) FROM pg_roles WHERE rolname = 'member'")).toBe('1');
+    await server.sql('DROP ROLE member');
   });
 
   test('backups and restores time out while waiting for locks and sessions', async () => {
