@@ -18,7 +18,7 @@ allows() { remote "$@" 2>&1 | grep -qiE 'syntax error|invalid first'; } # COMMAN
 
 # Prints a DEL command for each key. The mark of a working copy comes last, so that it survives a kill halfway.
 # The server accepts only 64 KiB in a quoted command, so this function itself deletes the keys with longer names,
-# outside any transaction.
+# outside any transaction. It then leaves ./deleted-early.
 print_key_deletions() { # DATABASE
   local database="$1"
   remote -n "$database" --no-raw --scan >names || return 1
@@ -26,7 +26,10 @@ print_key_deletions() { # DATABASE
     length($0) < 60000 && $0 != mark { print "DEL " $0 }
     END { print "DEL " mark }' names || return 1
   awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return 1
-  if [ -s long-deletions ]; then send_checked -n "$database" <long-deletions; fi
+  if [ -s long-deletions ]; then
+    : >deleted-early
+    send_checked -n "$database" <long-deletions
+  fi
 }
 
 # Prints the commands that empty these databases.

@@ -74,7 +74,7 @@ overwrite() { # COMMAND_FILE...
 }
 
 put_back() {
-  if was_aborted; then
+  if was_aborted && [ ! -e deleted-early ]; then
     stage "$UNCHANGED"
   elif has_keys previous.digests && send <previous.functions; then
     stage "$UNCHANGED"

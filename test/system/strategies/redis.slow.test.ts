@@ -2,7 +2,7 @@ import { truncate } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import {
   HOST_REDIS,
   type ImageSpec,
@@ -28,11 +28,11 @@ import {
   siteOf,
   user,
   warning,
+  whileCopying,
   without,
 } from './redis-site.ts';
 
-const OTHERS = IS_LONG ? [REDIS_7_ALPINE, REDIS_8, VALKEY, VALKEY_ALPINE] : [];
-for (const spec of [HOST_REDIS, ...OTHERS])
+for (const spec of withRepetitions([HOST_REDIS], [REDIS_7_ALPINE, REDIS_8, VALKEY, VALKEY_ALPINE]))
   describeOn([spec], `the Redis strategy on ${spec.name}`, () => define(spec));
 
 async function define(spec: ImageSpec) {
@@ -215,6 +215,13 @@ async function define(spec: ImageSpec) {
       await beforeComparison(target, () => target.send(...commands)),
       { eraseFirst: 'true' },
     );
+  });
+
+  test('a rejected transaction, after a key with a long name was deleted, does not claim that nothing changed', async () => {
+    const options = [...without('FLUSHALL', 'FLUSHDB'), ...user('-swapdb')];
+    const target = await startRedis([`set "${'\\xff'.repeat(40_000)}" 1`], options);
+    const REDIS_PORT = await whileCopying(target, () => target.send('acl setuser default -restore'));
+    expect(await restore(dump, target, { REDIS_PORT })).toMatchObject(failure(/keys back failed/));
   });
 
   test('a merge of a function whose name is taken fails, and leaves the previous data', async () => {
