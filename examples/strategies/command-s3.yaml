@@ -446,6 +446,13 @@ spec:
         fi
       }
 
+      print_recorded_facts() {
+        local text
+        text=$(cat record) || exit
+        text=${text#*"$RECORD"}
+        printf %s "${text%,\"takenAt\":*}"
+      }
+
       previous_record() {
         local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
@@ -807,7 +814,7 @@ spec:
       
       ANNOTATION=minutehand.dev/parameter
 
-      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
+      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep '^OWN_' >/dev/null; }
 
       secret_keys() (
         cd "$SECRET_DIRECTORY" 2>/dev/null || exit
@@ -3020,6 +3027,7 @@ spec:
         sum=$(record_field checksum)
         size=$(record_size)
         read_back_dump "$sum"
+        facts=$(print_recorded_facts)
         report_upload "$size" "$sum" "$facts" "$warning"
         exit
       fi

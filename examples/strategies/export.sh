@@ -3,8 +3,9 @@
 # Plans come out suspended. Jobs are left out, because an imported Job would run again.
 set -eu
 group=backups.cozystack.io
-objects=$(kubectl "$@" get --all-namespaces -o json \
-  "jobbackupstrategies.jobdriver.$group,backupclasses.$group,plans.$group,backups.$group,backupjobs.$group,restorejobs.$group")
+settings=jobbackupstrategies.jobdriver.$group,backupclasses.$group,plans.$group
+records=backups.$group,backupjobs.$group,restorejobs.$group
+objects=$(kubectl "$@" get --all-namespaces -o json "$settings,$records")
 # BackupJobs and RestoreJobs keep the old uid. The server replaces it, and it marks them as imported.
 printf '%s\n' "$objects" | jq '.items |= map(
   select(.metadata.deletionTimestamp == null)

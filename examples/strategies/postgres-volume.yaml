@@ -369,6 +369,13 @@ spec:
         fi
       }
 
+      print_recorded_facts() {
+        local text
+        text=$(cat record) || exit
+        text=${text#*"$RECORD"}
+        printf %s "${text%,\"takenAt\":*}"
+      }
+
       previous_record() {
         local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
@@ -601,7 +608,7 @@ spec:
       
       ANNOTATION=minutehand.dev/parameter
 
-      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
+      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep '^OWN_' >/dev/null; }
 
       secret_keys() (
         cd "$SECRET_DIRECTORY" 2>/dev/null || exit
@@ -1249,7 +1256,7 @@ spec:
         if [ -n "$commands" ]; then echo " To remove what may be left, run:$commands"; fi
       }
 
-      has_unused_roles() { [[ $outcome = "$UNCHANGED" && -s $tmp/created ]]; }
+      has_unused_roles() { [[ $outcome = "$UNCHANGED" && -s $tmp/created && ! -e $tmp/committing ]]; }
 
       end_restore() {
         local status=$?
@@ -3662,6 +3669,7 @@ spec:
         sum=$(record_field checksum)
         size=$(record_size)
         read_back_dump "$sum"
+        facts=$(print_recorded_facts)
         report_upload "$size" "$sum" "$facts" "$warning"
         exit
       fi

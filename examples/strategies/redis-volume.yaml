@@ -325,6 +325,13 @@ spec:
         fi
       }
 
+      print_recorded_facts() {
+        local text
+        text=$(cat record) || exit
+        text=${text#*"$RECORD"}
+        printf %s "${text%,\"takenAt\":*}"
+      }
+
       previous_record() {
         local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
@@ -557,7 +564,7 @@ spec:
       
       ANNOTATION=minutehand.dev/parameter
 
-      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep -q '^OWN_'; }
+      has_own_secret() { [ -z "${SECRET_DIRECTORY:-}" ] || env | grep '^OWN_' >/dev/null; }
 
       secret_keys() (
         cd "$SECRET_DIRECTORY" 2>/dev/null || exit
@@ -1125,7 +1132,10 @@ spec:
           length($0) < 60000 && $0 != mark { print "DEL " $0 }
           END { print "DEL " mark }' names || return 1
         awk 'length($0) >= 60000 { print "DEL " $0 }' names >long-deletions || return 1
-        if [ -s long-deletions ]; then send_checked -n "$database" <long-deletions; fi
+        if [ -s long-deletions ]; then
+          : >deleted-early
+          send_checked -n "$database" <long-deletions
+        fi
       }
 
       print_deletions() { # SYNC|ASYNC DATABASES
@@ -1662,7 +1672,7 @@ spec:
       }
 
       put_back() {
-        if was_aborted; then
+        if was_aborted && [ ! -e deleted-early ]; then
           stage "$UNCHANGED"
         elif has_keys previous.digests && send <previous.functions; then
           stage "$UNCHANGED"
@@ -2581,6 +2591,7 @@ spec:
         sum=$(record_field checksum)
         size=$(record_size)
         read_back_dump "$sum"
+        facts=$(print_recorded_facts)
         report_upload "$size" "$sum" "$facts" "$warning"
         exit
       fi

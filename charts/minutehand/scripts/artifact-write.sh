@@ -20,6 +20,14 @@ print_facts() {
   fi
 }
 
+# Prints the same fields from ./record. They describe the stored dump, which an earlier pod of this Job has taken.
+print_recorded_facts() {
+  local text
+  text=$(cat record) || exit
+  text=${text#*"$RECORD"}
+  printf %s "${text%,\"takenAt\":*}"
+}
+
 # Prints the name of the Plan's newest record. A file's name is PLAN-SLOT[-manual].UID.EXTENSION.
 previous_record() {
   local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan

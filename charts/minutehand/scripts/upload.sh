@@ -25,6 +25,7 @@ if exists .json; then
   sum=$(record_field checksum)
   size=$(record_size)
   read_back_dump "$sum"
+  facts=$(print_recorded_facts)
   report_upload "$size" "$sum" "$facts" "$warning"
   exit
 fi

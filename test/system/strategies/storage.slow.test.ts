@@ -151,8 +151,9 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     const backup = backupOn('s3');
     await mkdir(dirname(backup.file()));
     await writeFile(backup.file(), 'cust');
-    const first = await backup.upload();
-    expect(await backup.upload({}, 'later')).toEqual(first);
+    const first = await backup.upload({}, '7 >data-bytes; echo customers');
+    expect(JSON.parse(first.message).dataBytes).toBe(7);
+    expect(await backup.upload({}, '9 >data-bytes; echo later')).toEqual(first);
     backup.job.UID += '0';
     expect(await backup.upload({}, 'other')).toMatchObject(failure(/belongs to another Backup/));
     expect(await backup.download()).toMatchObject(RESTORED);
