@@ -1,9 +1,11 @@
 /** Uses the Backups that releases took of PostgreSQL 15, Redis 7.0, MariaDB 10.11, SQLite and a directory, and their strategies. */
+
 import { resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { locate, MISSING } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, contents, DESK, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
 import { missingFacts, released, releasesSince, unpacked } from './interfaces.ts';
@@ -96,7 +98,10 @@ function defineRelease(release: string) {
     });
   });
 
-  test.each(['s3', 'volume'])('a copy of its %s strategies backs up, tests and restores', async (storage) => {
+  // Each release has its strategies tested on one type of storage, and a long run adds the other.
+  const storages = IS_LONG ? ['s3', 'volume'] : [release === '0.3.0' ? 'volume' : 's3'];
+
+  test.each(storages)('a copy of its %s strategies backs up, tests and restores', async (storage) => {
     const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
     const copies = objects.filter(({ kind }) => kind === 'BackupClass');
     if (storage === 'volume')

@@ -48,6 +48,9 @@ export interface Image {
   readonly signal?: AbortSignal;
 }
 
+/** rclone starts with a fifth less CPU time if it collects garbage less often. */
+const LESS_GC = { GOGC: '800' };
+
 /** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD HOSTS [READ_ONLY...] -- COMMAND... */
 const MOUNT = `
   mount --rbind "$1" "$1"
@@ -165,7 +168,8 @@ async function runContainer(
     if (mount) return word.replace(mount.mountPath, mount.directory);
     return expand(word, variables).replaceAll('/dev/termination-log', log);
   });
-  const { path = PATH, hasPasswdEntry = true }: Image = container.image.includes('rclone')
+  const isStorage = container.image.includes('rclone');
+  const { path = PATH, hasPasswdEntry = true }: Image = isStorage
     ? { path: await rcloneImage(root, image.isStorageQuick), hasPasswdEntry: false }
     : image;
   const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
@@ -173,7 +177,13 @@ async function runContainer(
   const mounting = HAS_MOUNTS ? isolated(hasPasswdEntry ? '' : '/dev/null', readOnly, image.hosts) : [];
   const child = execa('env', [...mounting, ...UNPRIVILEGED, 'env', `PATH=${path}`, ...words], {
     cwd: join(root, 'work'),
-    env: { PATH, HOME: hasPasswdEntry ? root : '/', TERMINATION_LOG: log, ...variables },
+    env: {
+      PATH,
+      HOME: hasPasswdEntry ? root : '/',
+      TERMINATION_LOG: log,
+      ...(isStorage && LESS_GC),
+      ...variables,
+    },
     extendEnv: false,
     reject: false,
     all: true,

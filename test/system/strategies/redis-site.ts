@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, TestRunner, test } from 'vitest';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
@@ -54,8 +54,8 @@ export function describeOn(specs: ImageSpec[], name: string, define: () => Promi
   else describe(name, define);
 }
 
-/** Runs servers and the strategy's pods with the programs of one image. */
-export async function siteOf(spec: ImageSpec) {
+/** Runs servers and the strategy's pods with the programs of one image. A test's servers end with it, unless shared. */
+export async function siteOf(spec: ImageSpec, { sharesServers = false } = {}) {
   const { directory, start } = await suiteResources();
   const image = await buildImage(spec, await directory());
 
@@ -78,6 +78,8 @@ export async function siteOf(spec: ImageSpec) {
       return started;
     };
     let running = await launch();
+    // Dozens of idle servers would use more CPU time than the tests.
+    if (!sharesServers && TestRunner.getCurrentTest()) onTestFinished(() => running.stop('SIGKILL'));
     expect(await send(...commands)).not.toMatch(/\(error\)|Invalid/);
     return {
       send,

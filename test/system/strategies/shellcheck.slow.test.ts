@@ -11,11 +11,18 @@ const isSourced = (file: string) => FILES.some((other) => textOf(other).includes
 
 describeWith(['shellcheck'], 'the scripts of the strategies', () => {
   // A sourced file is checked as a part of each entry, where ShellCheck sees who assigns its variables.
-  test.each(FILES.filter((file) => !isSourced(file)))('%s and the files that it sources pass ShellCheck', async (entry) => {
-    const flags = ['--external-sources', '--check-sourced', '--format=gcc'];
-    const { all, exitCode } = await execa('shellcheck', [...flags, entry], { cwd: SCRIPTS, all: true, reject: false });
-    expect([all, exitCode]).toEqual(['', 0]);
-  });
+  test.each(FILES.filter((file) => !isSourced(file)))(
+    '%s and the files that it sources pass ShellCheck',
+    async (entry) => {
+      const flags = ['--external-sources', '--check-sourced', '--format=gcc'];
+      const { all, exitCode } = await execa('shellcheck', [...flags, entry], {
+        cwd: SCRIPTS,
+        all: true,
+        reject: false,
+      });
+      expect([all, exitCode]).toEqual(['', 0]);
+    },
+  );
 
   test('no script turns off the check for unassigned variables', () => {
     expect(FILES.filter((file) => /disable=.*SC2154/.test(textOf(file)))).toEqual([]);

@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { suiteResources } from '#test/system/strategies/pods.ts';
 import { describeContract, type Role } from './contract.ts';
 import { mysqlEngine, prepareShop, requireKeys } from './mysql-engine.ts';
@@ -18,7 +19,9 @@ export async function describeMysql(format: Format) {
     server = await startServer(format, await imagePath(format, await resources.directory()), resources);
   });
   const engine = mysqlEngine(() => server, resources);
-  describeContract(format, engine, resources.directory);
+  // MariaDB runs the contract as both roles, and most cases below run as the administrator.
+  const roles = format === 'mysql' ? withRepetitions<Role>([APP], ['the administrator']) : undefined;
+  describeContract(format, engine, resources.directory, roles);
 
   /** @param more SQL that root runs in the prepared database */
   async function given(more = '', role: Role = 'the administrator') {

@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { startWithRoles, useServer } from '#test/system/strategies/postgres-backup.ts';
 import { canMount } from '#test/system/strategies/postgres-images.ts';
@@ -16,7 +17,7 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
     return site;
   }
 
-  for (const version of [14, 15, 16, 18])
+  for (const version of withRepetitions([14, 18], [15, 16]))
     describe.skipIf(!findPostgres(version))(`${version}`, () => {
       const server = useServer(version, { settings: PACKAGED });
       const engine = postgres(() => server);

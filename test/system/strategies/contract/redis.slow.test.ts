@@ -24,8 +24,8 @@ describeWith(['helm', 'rclone'], 'Redis and Valkey', () => {
     describeOn([spec], spec.name, async () => {
       const servers = await siteOf(spec);
       const prepare = (role: Role) => prepareServer(name, servers, role);
-      const roles: Role[] = IS_LONG || name === 'redis-7' ? undefined : ['the administrator'];
-      describeContract(name, { ...REDIS, prepare }, servers.directory, roles);
+      const isBrief = name !== 'redis-7' && !IS_LONG;
+      describeContract(name, { ...REDIS, prepare, isBrief }, servers.directory);
 
       const given: Given = async (change) => {
         const subject = await prepare('the administrator');

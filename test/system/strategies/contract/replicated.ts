@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { inTurn, type Route, seeded, startBalancer } from './balancer.ts';
 import { type Subject, succeeds } from './contract.ts';
 import { ChartSite } from './site.ts';
@@ -76,7 +76,7 @@ export function describeReplicated(engine: ReplicatedEngine, directory: () => Pr
     expect(result).toMatchObject(REFUSAL);
   });
 
-  test.each(IS_LONG ? [0.25, 0.5, 0.75, 0.9] : [0.75])(
+  test.each(withRepetitions([0.75], [0.25, 0.5, 0.9]))(
     '1: if the Service moves to a replica after %d of a restore, only the primary is written, and the message is true',
     async (share) => {
       const { site, subject, primary, replicas, route, backUp, allHave } = await given();

@@ -79,13 +79,12 @@ describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
     expect((await stat(`${file}-wal`)).size).toBe(0);
   });
 
-  if (IS_LONG)
-    test('a write lock that the application keeps fails the restore, which says to stop it', async () => {
-      const { site, connect } = await given();
-      await site.take();
-      await connect()('BEGIN IMMEDIATE; SELECT 1');
-      expect(await site.restoreNewest()).toMatchObject(fails(/locked. Stop it.*was not changed/));
-    });
+  test('a write lock that the application keeps fails the restore, which says to stop it', async () => {
+    const { site, connect } = await given();
+    await site.take();
+    await connect()('BEGIN IMMEDIATE; SELECT 1');
+    expect(await site.restoreNewest()).toMatchObject(fails(/locked. Stop it.*was not changed/));
+  });
 
   test.each<[string, (file: string) => Promise<void>]>([
     ['deleted', rm],

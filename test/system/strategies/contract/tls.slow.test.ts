@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { locate, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
 import { selfSigned, signedBy } from '#test/support/certificate.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { useServer } from '#test/system/strategies/postgres-backup.ts';
 import { findPostgres } from '#test/system/strategies/postgres-server.ts';
@@ -155,7 +155,7 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB over TLS', async () 
 });
 
 describeWith(['helm', 'openssl'], 'Redis and Valkey over TLS', () => {
-  for (const spec of [REDIS_7_ALPINE, VALKEY, ...(IS_LONG ? [VALKEY_ALPINE] : [])])
+  for (const spec of withRepetitions([REDIS_7_ALPINE, VALKEY], [VALKEY_ALPINE]))
     describeOn([spec], spec.name, async () => {
       const site = await siteOf(spec);
       const { cert, key, ca } = await writeCertificates(site.directory);

@@ -31,7 +31,7 @@ describeWith(
   'a Plan with only its three fields',
   async () => {
     const resources = await suiteResources();
-    const redis = await siteOf(HOST_REDIS);
+    const redis = await siteOf(HOST_REDIS, { sharesServers: true });
     stopServersAfterAll();
     const START = {
       postgres: postgresServers,
