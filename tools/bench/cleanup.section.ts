@@ -14,7 +14,7 @@ import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed } from './etcd-seed.ts';
 import type { HistoryOptions } from './history.section.ts';
 import { type HistoryWorld, planWorld, SLOT } from './history-worlds.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import type { Measurement, Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
 const NAMESPACE = 'team-0';
@@ -62,7 +62,11 @@ async function populate(server: ApiServer, world: HistoryWorld): Promise<string>
   return config;
 }
 
-async function measureAll(server: ApiServer, world: HistoryWorld): Promise<readonly Measurement[]> {
+async function measureAll(
+  server: ApiServer,
+  bundle: string,
+  world: HistoryWorld,
+): Promise<readonly Measurement[]> {
   const config = await populate(server, world);
   const sent = requestsSentTo(server);
   const minutes = Array.from({ length: 230 }, (_, index) => instant(SLOT - 60 * (230 - index)));
@@ -70,7 +74,7 @@ async function measureAll(server: ApiServer, world: HistoryWorld): Promise<reado
   async function measure(subject: string, line: string, pass = 0): Promise<Measurement> {
     const [command, ...flags] = line.split(' ');
     await sent.next();
-    const ticker = { bundle: BUNDLE, kubeconfig: server.kubeconfig, config, command };
+    const ticker = { bundle, kubeconfig: server.kubeconfig, config, command };
     const { code, milliseconds, usage, stderr } = await startTick(ticker, sweeps[pass], flags).ended;
     if (code !== 0 || usage === undefined)
       throw new Error(`${line} exited with ${code}: ${stderr.slice(0, 2000)}`);
@@ -106,10 +110,11 @@ async function measureAll(server: ApiServer, world: HistoryWorld): Promise<reado
 export function cleanupSection({ size, namespaces = 1 }: HistoryOptions): Section {
   return {
     name: 'cleanup',
-    run: async (say) => {
+    repeatsWithBaseline: true,
+    run: async (say, bundle) => {
       const reason = missingReason(readAssets());
       if (reason === undefined)
-        return withServer((server) => measureAll(server, planWorld(size, namespaces)));
+        return withServer((server) => measureAll(server, bundle, planWorld(size, namespaces)));
       say(`skipped because ${reason}: run npm run cluster:setup`);
       return [];
     },

@@ -11,7 +11,7 @@ import { until } from '#test/cluster/support/until.ts';
 import { createAll, createNamespace } from '#test/cluster/world/api.ts';
 import { cronJob } from '#test/cluster/world/objects.ts';
 import { daysAfter, NOW, SLOT } from '#test/cluster/world/times.ts';
-import { BUNDLE, type Measurement, median, type Section } from './section.ts';
+import { type Measurement, median, type Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
 const NAMESPACE = 'bench';
@@ -100,7 +100,7 @@ interface Round extends Starts {
 }
 
 /** Measures the bundle, with a service account that has the tick's roles. */
-function ours(count: number): Promise<readonly Round[]> {
+function ours(bundle: string, count: number): Promise<readonly Round[]> {
   return withServer(async (server) => {
     await installPolicies(server);
     const name = 'minutehand-reconcile';
@@ -113,14 +113,13 @@ function ours(count: number): Promise<readonly Round[]> {
     const audit = server.auditTail();
     const tick = async (now: Instant): Promise<Round> => {
       await audit.next();
-      const { code, milliseconds, usage, stderr } = await startTick({ bundle: BUNDLE, ...account }, now)
-        .ended;
+      const { code, milliseconds, usage, stderr } = await startTick({ bundle, ...account }, now).ended;
       if (code !== 0 || usage === undefined)
         throw new Error(`the tick at ${formatInstant(now)} ended with ${code}:\n${stderr}`);
       return { ...startsIn(await audit.next(), count), whole: milliseconds, cpu: usage.cpu };
     };
     // Warm the compile cache before the measured rounds.
-    await startTick({ bundle: BUNDLE, ...account }, instant(SLOT - MINUTE)).ended;
+    await startTick({ bundle, ...account }, instant(SLOT - MINUTE)).ended;
     const rounds: Round[] = [];
     for (let day = 0; day < ROUNDS; day++) rounds.push(await tick(daysAfter(NOW, day)));
     return rounds;
@@ -130,7 +129,8 @@ function ours(count: number): Promise<readonly Round[]> {
 /** Compares how fast Minutehand and the built-in controller start many CronJobs that are due at once. */
 export const cronJobsSection = (count: number): Section => ({
   name: 'cron-jobs',
-  run: async (say) => {
+  repeatsWithBaseline: true,
+  run: async (say, bundle) => {
     const reason = missingReason(readAssets(), [...REQUIRED, 'kube-controller-manager']);
     if (reason !== undefined) {
       say(`left out, ${reason}: run npm run cluster:setup`);
@@ -153,7 +153,7 @@ export const cronJobsSection = (count: number): Section => ({
       '--concurrent-cron-job-syncs=50',
     ]);
     say('minutehand');
-    const rounds = await ours(count);
+    const rounds = await ours(bundle, count);
     // The median round.
     const middle = rounds.toSorted((a, b) => a.milliseconds - b.milliseconds)[Math.floor(ROUNDS / 2)];
     return [

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SCENARIOS, schedules } from './schedules.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import type { Measurement, Section } from './section.ts';
 
 const RUNS = 7;
 const UNMEASURED = 2;
@@ -48,14 +48,15 @@ function writeTree(folder: string, offset: number): void {
 /** Measures a one-week diff of two trees of 2,000 schedules, with a plan of each tree as the baseline. */
 export const diffSection: Section = {
   name: 'diff',
-  run: async () => {
+  repeatsWithBaseline: true,
+  run: async (_, bundle) => {
     const folder = mkdtempSync(join(tmpdir(), 'minutehand-bench-'));
     writeTree(join(folder, 'base'), 0);
     writeTree(join(folder, 'head'), 1);
     const environment = { ...process.env, NODE_COMPILE_CACHE: join(folder, 'cache') };
     const run = (...argv: readonly string[]): number => {
       const start = performance.now();
-      const { status } = spawnSync(process.execPath, [BUNDLE, ...argv, ...NOW], {
+      const { status } = spawnSync(process.execPath, [bundle, ...argv, ...NOW], {
         env: environment,
         stdio: ['ignore', 'ignore', 'ignore'],
       });

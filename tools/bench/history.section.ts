@@ -10,7 +10,7 @@ import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryWorld, planWorld, policyWorld, SLOT } from './history-worlds.ts';
 import { accountOf } from './scale.section.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import type { Measurement, Section } from './section.ts';
 import { trafficOf } from './traffic.ts';
 import { withServer } from './with-server.ts';
 
@@ -39,6 +39,7 @@ export function profile(entries: readonly AuditEntry[]): string {
 
 async function compare(
   server: ApiServer,
+  bundle: string,
   world: HistoryWorld,
   rounds: number,
   say: (line: string) => void,
@@ -47,7 +48,7 @@ async function compare(
   const namespaces = [...new Set(schedules.map(({ metadata }) => metadata.namespace ?? ''))];
   await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   for (const namespace of namespaces) await createNamespace(server, namespace);
-  const ticker = { bundle: BUNDLE, kubeconfig: await accountOf(server) };
+  const ticker = { bundle, kubeconfig: await accountOf(server) };
   const sent = requestsSentTo(server);
 
   async function measure(subject: string, delay: number, count: number): Promise<Measurement> {
@@ -97,10 +98,11 @@ export function historySections({ size, rounds, namespaces }: HistoryOptions): r
   return Object.entries({ 'history-plans': planWorld, 'history-runs': policyWorld }).map(
     ([name, worldOf]) => ({
       name,
-      run: async (say) => {
+      repeatsWithBaseline: true,
+      run: async (say, bundle) => {
         const reason = missingReason(readAssets());
         if (reason === undefined)
-          return withServer((server) => compare(server, worldOf(size, namespaces), rounds, say));
+          return withServer((server) => compare(server, bundle, worldOf(size, namespaces), rounds, say));
         say(`skipped because ${reason}: run npm run cluster:setup`);
         return [];
       },

@@ -10,7 +10,7 @@ import { create, createNamespace } from '#test/cluster/world/api.ts';
 import { defragPolicy } from '#test/cluster/world/objects.ts';
 import { bareReader } from './bare-reader.ts';
 import type { Race } from './race.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import type { Measurement, Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
 const RUNS = 25;
@@ -41,7 +41,7 @@ async function fill(server: ApiServer): Promise<void> {
     await create(server, POLICY, defragPolicy(`vaults/policy-${index}`, { spec: { schedule: SELDOM } }));
 }
 
-async function writeRace(server: ApiServer, account: string): Promise<string> {
+async function writeRace(server: ApiServer, bundle: string, account: string): Promise<string> {
   const token = await server.tokenFor(ACCOUNT.namespace, ACCOUNT.name);
   await mkdir(account);
   await writeFile(join(account, 'token'), token);
@@ -70,8 +70,8 @@ async function writeRace(server: ApiServer, account: string): Promise<string> {
         args: ['--kubeconfig', kubeconfig, 'get', '--raw', path],
       },
       { program: bareNode.program, args: bareNode.args },
-      { program: process.execPath, args: [BUNDLE, 'reconcile', '--config', bare] },
-      { program: process.execPath, args: [BUNDLE, 'reconcile', '--config', CONFIG] },
+      { program: process.execPath, args: [bundle, 'reconcile', '--config', bare] },
+      { program: process.execPath, args: [bundle, 'reconcile', '--config', CONFIG] },
     ],
   };
   const file = join(server.folder, 'race.json');
@@ -79,10 +79,10 @@ async function writeRace(server: ApiServer, account: string): Promise<string> {
   return file;
 }
 
-async function measure(server: ApiServer, flags: string): Promise<readonly Measurement[]> {
+async function measure(server: ApiServer, bundle: string, flags: string): Promise<readonly Measurement[]> {
   await fill(server);
   const account = join(server.folder, 'account');
-  const file = await writeRace(server, account);
+  const file = await writeRace(server, bundle, account);
   const child = join(import.meta.dirname, 'race-child.ts');
   const script = ['sh', '-c', IN_A_POD, 'sh', account, process.execPath, child, file];
   const { status, stdout, stderr } = spawnSync('unshare', [flags, ...script], { encoding: 'utf8' });
@@ -101,13 +101,14 @@ async function measure(server: ApiServer, flags: string): Promise<readonly Measu
 /** Compares a tick with in-cluster credentials on a real API server with kubectl reading one of its lists. */
 export const inClusterSection: Section = {
   name: 'in-cluster',
-  run: async (say) => {
+  repeatsWithBaseline: true,
+  run: async (say, bundle) => {
     const missing = missingReason(readAssets());
     const flags = unshareFlags();
     if (missing !== undefined || flags === undefined) {
       say(`skipped: ${missing ?? 'this user may mount nothing, not even for a process of its own'}`);
       return [];
     }
-    return withServer((server) => measure(server, flags));
+    return withServer((server) => measure(server, bundle, flags));
   },
 };

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { actionSection } from './action.section.ts';
 import { backupsSection } from './backups.section.ts';
@@ -15,7 +16,7 @@ import { reconcileSection } from './reconcile.section.ts';
 import { repositorySection } from './repository.section.ts';
 import { HELM_RELEASES, KUSTOMIZE_APPS } from './repository-worlds.ts';
 import { scaleSection } from './scale.section.ts';
-import type { Section } from './section.ts';
+import { BUNDLE, type Section } from './section.ts';
 import { slotSection } from './slot.section.ts';
 import { snapshotsSection } from './snapshots.section.ts';
 import { startUpSection } from './start-up.section.ts';
@@ -27,6 +28,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
  * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
  * to the history sections. All three apply to backups, and --size to repository-helm.
  * --baseline alternates another build with this one: in the idle ticks of backups and health, and in the warm diff of a repository.
+ * The other sections that start the program run once with each build.
  */
 
 const { values, positionals } = parseArgs({
@@ -40,7 +42,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
 });
 const [size, rounds] = [Number(values.size), Number(values.rounds)];
-const { baseline } = values;
+const baseline = values.baseline === undefined ? undefined : resolve(values.baseline);
 const namespaces = values.namespaces === undefined ? undefined : Number(values.namespaces);
 if (![size, rounds, namespaces ?? 1].every((value) => value > 0)) {
   console.error('--size, --rounds and --namespaces must be positive numbers');
@@ -76,12 +78,17 @@ if (unknown.length > 0) {
   process.exit(64);
 }
 
+async function runSection(section: Section, name: string, bundle: string): Promise<BenchmarkResult[]> {
+  const measurements = await section.run((line) => console.error(`${name}: ${line}`), bundle);
+  return benchmarkResults(name, measurements);
+}
+
 const rows: BenchmarkResult[] = [];
 for (const section of SECTIONS) {
   if (positionals.length > 0 && !positionals.includes(section.name)) continue;
-  rows.push(
-    ...benchmarkResults(section.name, await section.run((line) => console.error(`${section.name}: ${line}`))),
-  );
+  rows.push(...(await runSection(section, section.name, BUNDLE)));
+  if (baseline !== undefined && section.repeatsWithBaseline)
+    rows.push(...(await runSection(section, `${section.name}, --baseline`, baseline)));
 }
 const machine = {
   node: process.version,

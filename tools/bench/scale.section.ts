@@ -13,7 +13,7 @@ import { startTick, type Usage } from '#test/cluster/support/tick-process.ts';
 import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
 import { namespaceOf, populate, type ScaleWorld } from './scale-world.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import type { Measurement, Section } from './section.ts';
 import { type Traffic, trafficOf } from './traffic.ts';
 import { withServer } from './with-server.ts';
 
@@ -39,8 +39,8 @@ interface Took extends Usage {
   readonly milliseconds: number;
 }
 
-async function tick(kubeconfig: string, now: Instant, more: readonly string[] = []): Promise<Took> {
-  const ended = await startTick({ bundle: BUNDLE, kubeconfig }, now, more).ended;
+async function tick(ticker: Ticker, now: Instant, more: readonly string[] = []): Promise<Took> {
+  const ended = await startTick(ticker, now, more).ended;
   const { code, milliseconds, usage, stdout, stderr } = ended;
   if (code !== 0 || usage === undefined)
     throw new Error(`a tick ended with ${code}: ${stderr}\n${stdout.slice(-2000)}`);
@@ -68,7 +68,7 @@ function sweptAt(world: ScaleWorld, now: Instant): number {
 async function idle(
   server: ApiServer,
   sent: SentRequests,
-  kubeconfig: string,
+  ticker: Ticker,
   world: ScaleWorld,
 ): Promise<readonly Measurement[]> {
   const path = resourcePath(POLICY, { namespace: '' });
@@ -79,15 +79,15 @@ async function idle(
   let peak = 0;
   let swept = 0;
   const from = instant(world.slot - HOUR / 2);
-  await tick(kubeconfig, from);
+  await tick(ticker, from);
   await sent.next();
   for (let run = 1; run <= RUNS; run++) {
-    downloads.push(download(kubeconfig, path));
+    downloads.push(download(ticker.kubeconfig, path));
     const read = readBare(server, path);
     if (read.items !== world.schedules) throw new Error(`a bare reader saw ${read.items} schedules`);
     bare.push(read.milliseconds);
     const now = instant(from + run * 60);
-    const ended = await tick(kubeconfig, now);
+    const ended = await tick(ticker, now);
     ticks.push(ended.milliseconds);
     peak = Math.max(peak, ended.peak);
     swept += sweptAt(world, now);
@@ -95,7 +95,7 @@ async function idle(
   const traffic = trafficOf(await sent.next(), DEFRAG);
   const minutes = Array.from({ length: 120 }, (_, back) => instant(from - back * 60));
   for (const now of minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS))
-    unswept.push((await tick(kubeconfig, now)).milliseconds);
+    unswept.push((await tick(ticker, now)).milliseconds);
   const scenario = `${world.schedules} schedules, ${world.schedules * world.runsEach} runs over, nothing due`;
   const items = world.schedules;
   const note = `peak ${peak.toFixed(0)} MB, ${traffic.lists / RUNS} lists a tick, ${swept / RUNS} of ${world.namespaces} namespaces swept`;
@@ -112,15 +112,11 @@ function told({ lists, creates, statuses, events, others, throttled, runsPerSeco
   return `${each} requests a run, ${lists} lists, ${runsPerSecond.toFixed(0)} runs/s, ${throttled} times 429`;
 }
 
-async function due(
-  sent: SentRequests,
-  kubeconfig: string,
-  world: ScaleWorld,
-): Promise<readonly Measurement[]> {
+async function due(sent: SentRequests, ticker: Ticker, world: ScaleWorld): Promise<readonly Measurement[]> {
   const scenario = `${world.due} of ${world.schedules} schedules due`;
   const one = async (subject: string, now: Instant, more: readonly string[]): Promise<Measurement> => {
     await sent.next();
-    const ended = await tick(kubeconfig, now, more);
+    const ended = await tick(ticker, now, more);
     const traffic = trafficOf(await sent.next(), DEFRAG);
     const note = `${told(traffic)}, peak ${ended.peak.toFixed(0)} MB`;
     return { scenario, subject, runs: [ended.milliseconds], items: traffic.creates, note };
@@ -134,7 +130,8 @@ async function due(
 /** Measures a tick on a real API server, and the share of its cost that comes from run history. */
 export const scaleSection: Section = {
   name: 'scale',
-  run: async (say) => {
+  repeatsWithBaseline: true,
+  run: async (say, bundle) => {
     const reason = missingReason(readAssets());
     if (reason !== undefined) {
       say(`left out, since ${reason}: run npm run cluster:setup`);
@@ -143,10 +140,10 @@ export const scaleSection: Section = {
     const world = worldOf(SCHEDULES);
     return withServer(async (server) => {
       await populate(server, world, say);
-      const kubeconfig = await accountOf(server);
+      const ticker = { bundle, kubeconfig: await accountOf(server) };
       const sent = requestsSentTo(server);
       say('the first tick writes the status of every schedule');
-      return [...(await idle(server, sent, kubeconfig, world)), ...(await due(sent, kubeconfig, world))];
+      return [...(await idle(server, sent, ticker, world)), ...(await due(sent, ticker, world))];
     });
   },
 };

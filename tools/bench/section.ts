@@ -19,8 +19,10 @@ export interface Measurement {
 /** A section of the benchmark. The first subject of each scenario is the baseline. */
 export interface Section {
   readonly name: string;
+  /** Whether `--baseline` runs the whole section again. The others alternate the builds themselves, or use no bundle. */
+  readonly repeatsWithBaseline?: true;
   /** @param say prints a note, such as why a measurement is skipped */
-  readonly run: (say: (line: string) => void) => Promise<readonly Measurement[]>;
+  readonly run: (say: (line: string) => void, bundle: string) => Promise<readonly Measurement[]>;
 }
 
 export function median(values: readonly number[]): number {

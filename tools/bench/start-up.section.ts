@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { peakMemory, race, type TimedCommand } from './race.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import type { Measurement, Section } from './section.ts';
 
 const RUNS = 25;
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
@@ -30,16 +30,17 @@ function node(...args: readonly string[]): TimedCommand {
  */
 export const startUpSection: Section = {
   name: 'start-up',
-  run: async () => {
+  repeatsWithBaseline: true,
+  run: async (_, bundle) => {
     const folder = mkdtempSync(join(tmpdir(), 'minutehand-bench-'));
     for (let index = 0; index < 10; index++) writeFileSync(join(folder, `${index}.yaml`), manifest(index));
     const environment = { ...process.env, NODE_COMPILE_CACHE: join(folder, 'cache') };
     const subjects = [
       { subject: 'node -e 0', racer: node('-e', '0') },
-      { subject: 'version', racer: node(BUNDLE, 'version') },
+      { subject: 'version', racer: node(bundle, 'version') },
       {
         subject: 'plan, ten schedules in a folder',
-        racer: node(BUNDLE, 'plan', '-f', folder, ...NOW),
+        racer: node(bundle, 'plan', '-f', folder, ...NOW),
       },
     ];
     const times = race({ racers: subjects.map(({ racer }) => racer), environment, runs: RUNS });
