@@ -13,8 +13,11 @@ import {
 } from '#app/load/repository.ts';
 import { invalidOptions } from '#app/result.ts';
 import { serverChecks } from '#app/validate/rendered-findings.ts';
+import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
+import { knownTypes } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.ts';
+import type { ResourceType } from '#core/object/resource.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
 import type { Trial } from '#source/repository/trials/trial.ts';
@@ -118,12 +121,14 @@ function withoutBase(
   [base, head]: TargetPair,
   compared: Target,
   { changedFiles }: Repository,
+  types: readonly ResourceType[],
 ): readonly Trial[] {
   if (head.objects.length === compared.objects.length) return [];
   const visible = new Set(compared.objects);
   const failed = new Set(base.unresolved.flatMap((one) => (isRepositoryError(one) ? one.id : [])));
   return head.objects
-    .filter((one) => one.isSchedule && !visible.has(one) && one.lineage.some((id) => failed.has(id)))
+    .filter((one) => !visible.has(one) && one.lineage.some((id) => failed.has(id)))
+    .filter((one) => one.isSchedule || misspelledKindDiagnostic(one, types)?.severity === 'error')
     .map((one) => {
       const path = one.rendered.document.file ?? head.name;
       return {
@@ -201,7 +206,9 @@ export async function repositorySides(
     return [...unresolvedChanges(a.unresolved, b.unresolved), ...unresolvedChanges(old, fresh)];
   };
   const { trials = [], problems = [] } = after.changedFiles ?? {};
-  const uncompared = whole.map((pair, index) => withoutBase(pair, pairs[index]?.[1] ?? pair[1], after));
+  const uncompared = whole.map((pair, index) =>
+    withoutBase(pair, pairs[index]?.[1] ?? pair[1], after, knownTypes(read)),
+  );
   const unresolved = distinctChanges([
     ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
     ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),

@@ -271,7 +271,7 @@ function toUnresolved(
   context: Context,
 ): UnresolvedInput & HasOwnerChain {
   const { id, owner, message } = item;
-  const lacksValues = item.reason === 'build-failed' && mayLackValues;
+  const lacksValues = item.reason === 'build-failed' && mayLackValues && !item.hasAllValues;
   // Changes to files that another entry point renders are evaluated there.
   const isRenderedElsewhere = (file: string): boolean =>
     context.roots.some((one) => one.file !== root && !isFailed(one) && one.used.has(file));

@@ -21,6 +21,8 @@ export interface UnresolvedRender {
   readonly line?: number | undefined;
   /** The failed build lists Flux or Argo CD objects, which may deploy anything. */
   readonly hidesGitOpsObjects?: boolean;
+  /** The other side renders it, so no missing value is the cause of its failure. */
+  readonly hasAllValues?: boolean;
   /** The files that a failed build had read before it stopped. */
   readonly inputs?: readonly string[];
 }

@@ -324,12 +324,34 @@ describe('the values of a chart with a map of jobs', () => {
   });
 });
 
+it('a finding about an object whose name ends in "secret" has none of its words masked', async () => {
+  const custom = 'apiVersion: vault.example/v1\nkind: VaultSecret\nmetadata: {name: pull-secret}\n';
+  const { stdout } = await check(WEB, { 'web/pull.yaml': custom });
+  expect(stdout).toMatch(/pull-secret - no CRD/);
+});
+
 describe('a change that repairs the build', () => {
   const BROKEN = { 'kustomization.yaml': 'resources: [job.yaml]' };
 
   it('fails for an invalid CronJob', async () => {
     const { code, stdout } = await check(BROKEN, { 'job.yaml': cronJob('x'.repeat(53), '0 4 * * *') });
     expect([code, stdout]).toEqual([3, expect.stringContaining('52 characters')]);
+  });
+
+  it.each([
+    ['a missing restartPolicy', INVALID, 3, 'restartPolicy'],
+    ["an operator's apiVersion", JOB.replace('batch/v1', 'argoproj.io/v1alpha1'), 3, 'batch/v1'],
+    ['a valid CronJob', JOB, 0, 'did not build before this change'],
+  ])('below a chart of Applications, it validates %s', async (_, job, exitCode, text) => {
+    const application = argo('shop', { path: 'shop' });
+    const base = {
+      ...chart({ 'values-prod.yaml': 'name: prod', 'templates/shop.yaml': application }, 'sites'),
+      ...chart({ 'charts/purge/templates/job.yaml': job }, 'shop'),
+    };
+    const { code, stdout } = await check(base, {
+      'shop/charts/purge/Chart.yaml': 'apiVersion: v2\nname: purge\nversion: 1.0.0\n',
+    });
+    expect([code, stdout]).toEqual([exitCode, expect.stringContaining(text)]);
   });
 
   it('passes for a valid one, shows it and prints no error', async () => {

@@ -3,10 +3,25 @@
 import { posix } from 'node:path';
 import { cronExpressionsIn, fingerprints, isFileChanged } from '#source/repository/documents.ts';
 import { isFailed, type RenderedEntryPoint } from '#source/repository/entry-point.ts';
+import { idOf } from '#source/repository/rendered-object.ts';
 import type { RenderedVersion } from '#source/repository/targets.ts';
 import { withoutComments } from '#source/repository/text-search.ts';
 import type { UnrenderedFile } from '#source/repository/unreached.ts';
 import { namesEnvironment } from './values-files.ts';
+
+/** Marks the failed builds below an entry point, such as a chart of Applications, that the change repairs. */
+function withRepairedBuilds(
+  root: RenderedEntryPoint,
+  head: RenderedEntryPoint | undefined,
+): RenderedEntryPoint {
+  if (head === undefined || !root.mayLackValues) return root;
+  const rendered = new Set(head.manifests.map(idOf));
+  for (const { id } of head.unresolvedRenders) rendered.delete(id);
+  const unresolvedRenders = root.unresolvedRenders.map((one) =>
+    rendered.has(one.id) ? { ...one, hasAllValues: true } : one,
+  );
+  return { ...root, unresolvedRenders };
+}
 
 /**
  * A release that renders on one side lacks no values, so its failure on the other side is an error. One that never
@@ -15,7 +30,11 @@ import { namesEnvironment } from './values-files.ts';
 export function withoutWrongGuesses(versions: readonly RenderedVersion[]): readonly RenderedVersion[] {
   const working = versions.flatMap(({ roots }) => roots.filter((root) => root.isGuess && !isFailed(root)));
   const judge = (root: RenderedEntryPoint, isBase: boolean): RenderedEntryPoint | [] => {
-    if (!root.isGuess || !isFailed(root)) return root;
+    if (!isFailed(root)) {
+      const head = versions[1]?.roots.find(({ name }) => name === root.name);
+      return isBase ? withRepairedBuilds(root, head) : root;
+    }
+    if (!root.isGuess) return root;
     if (working.some(({ name }) => name === root.name)) {
       // A change that repairs the chart shows that no dependency was the cause.
       const unresolvedRenders = root.unresolvedRenders.map((one) =>
