@@ -9,7 +9,7 @@ import type { Role } from '#test/cluster/roles/rights.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
-import { startTick, type Usage } from '#test/cluster/support/tick-process.ts';
+import { startTick, type Ticker, type Usage } from '#test/cluster/support/tick-process.ts';
 import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
 import { namespaceOf, populate, type ScaleWorld } from './scale-world.ts';

@@ -155,6 +155,13 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     );
   });
 
+  test('with both lists of namespaces, binds the role for workloads only in workloadNamespaces', async () => {
+    const values = '{handover: [cronJob], workloadNamespaces: [a], config: {namespaces: [a, b]}}';
+    const bindings = await render(values, 'RoleBinding');
+    const forWorkloads = bindings.filter(({ metadata }) => metadata.name.endsWith('.workloads'));
+    expect(forWorkloads.map(({ metadata }) => metadata.namespace)).toEqual(['a']);
+  });
+
   test('grants list on the added forecast-only kinds and their runs', async () => {
     const run = { kind: 'Run', succeeded: [{ path: 'status.done' }], failed: [{ path: 'status.error' }] };
     const runs = [

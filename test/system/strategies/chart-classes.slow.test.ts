@@ -62,6 +62,23 @@ describeWith(['helm'], "the chart's classes", () => {
     expect(await affinity(0)).toBeUndefined();
   });
 
+  test("each setting of backups.pods reaches a backup's pod, and a class's own setting wins", async () => {
+    const pods = {
+      serviceAccountName: 'backups',
+      nodeSelector: { pool: 'general', disk: 'ssd' },
+      tolerations: [{ key: 'batch', operator: 'Exists' }],
+      affinity: { podAntiAffinity: {} },
+      priorityClassName: 'urgent',
+      imagePullSecrets: [{ name: 'registry' }],
+      securityContext: { runAsUser: 1234 },
+    };
+    const application = statefulSet();
+    const spec = { applicationRef: referenceTo(application), backupClassName: 'postgres-17' };
+    const classes = { 'postgres-17': { pods: { nodeSelector: { pool: 'large' } } } };
+    const job = jobIn(await run('plan', [application, backupJob({}, { spec })], { pods, classes }));
+    expect(job.spec.template.spec).toMatchObject({ ...pods, nodeSelector: { pool: 'large', disk: 'ssd' } });
+  });
+
   const stored = (application) => {
     const strategyRef = { ...backup().spec.strategyRef, name: 'postgres-volume' };
     return [

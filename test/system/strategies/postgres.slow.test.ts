@@ -45,7 +45,7 @@ for (const version of withRepetitions([17], [15]))
         const odd = `"Odd, ""role"" ${recorded}"`;
         const db = await backUp(
           server,
-          `${RICH} CREATE ROLE ${odd} NOINHERIT CONNECTION LIMIT 3 IN ROLE ro;
+          `${RICH} CREATE ROLE ${odd} NOINHERIT CONNECTION LIMIT 3 VALID UNTIL '2030-01-01' IN ROLE ro;
         ALTER ROLE ${odd} SET search_path = a, "B"; GRANT SELECT ON item TO ${odd}`,
         );
         expect(await readFile(db.file('roles'), 'utf8')).not.toMatch(/md5|SCRAM|esame|staging/);

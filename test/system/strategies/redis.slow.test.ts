@@ -76,6 +76,7 @@ async function define(spec: ImageSpec) {
     const target = await startRedis([...STRAY, 'debug populate 200 big 100000', 'config set maxmemory 8mb']);
     const message = expect.stringMatching(/^note: .*not atomic.*MiB of memory/);
     await expectRejection(dump, target, /eraseFirst=true/);
+    await expectRejection(dump, target, /eraseFirst=true/, {}, { eraseFirst: 'false' });
     expect(await restore(dump, target, {}, { eraseFirst: 'true' })).toMatchObject({ exitCode: 0, message });
     expect(await target.state()).toBe(await source.state());
   });

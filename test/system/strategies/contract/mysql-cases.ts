@@ -187,7 +187,7 @@ export async function describeMysql(format: Format) {
     await session;
   });
 
-  test('a replica follows a restore, is not restored into, and gives a stale Backup when it is behind or stopped', async () => {
+  test('a replica follows a restore, is not restored into, and gives a stale Backup when it is behind, cut off or stopped', async () => {
     const shop = await given();
     const isMysql = format === 'mysql';
     const gtids = isMysql ? ['--gtid-mode=ON', '--enforce-gtid-consistency'] : [];
@@ -239,6 +239,10 @@ export async function describeMysql(format: Format) {
       });
       await follow('MASTER_DELAY = 0');
     }
+    await follow(`MASTER_PASSWORD = 'wrong'`);
+    await status(/IO_Running: Connecting/);
+    expect((await recorded()).stale).toEqual([expect.stringContaining('stopped')]);
+    await follow(`MASTER_PASSWORD = '${PASSWORD}'`);
     await primary.sql('INSERT INTO shop.last VALUES (1)');
     await status(/SQL_Running: No/);
     expect((await recorded()).stale).toEqual([expect.stringContaining('stopped')]);

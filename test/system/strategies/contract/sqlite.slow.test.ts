@@ -1,5 +1,5 @@
 import { globSync } from 'node:fs';
-import { chmod, open, readdir, readFile, rm, stat, truncate } from 'node:fs/promises';
+import { chmod, open, readdir, readFile, rename, rm, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { IS_LONG } from '#test/support/test-length.ts';
@@ -104,6 +104,23 @@ describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
     expect(await state()).toEqual(original);
     expect(globSync(`${file}.damaged-*`)).toHaveLength(name === 'deleted' ? 2 : 3);
     expect(await readFile(globSync(`${file}.damaged-*-wal`)[0])).toEqual(log);
+  });
+
+  test('over a deleted file with a rollback journal, a restore moves the journal aside', async () => {
+    const { site, file } = await given();
+    await site.take();
+    await rename(file, `${file}-journal`);
+    expect(await site.restoreNewest()).toMatchObject(OK);
+    expect(globSync(`${file}*-journal`)).toEqual([expect.stringContaining('.damaged-')]);
+  });
+
+  test("over a damaged file with the mode 600, a restore keeps that mode instead of the Backup's 644", async () => {
+    const { site, file } = await given((one) => chmod(one.file, 0o644));
+    await site.take();
+    await chmod(file, 0o600);
+    await truncate(file, 50);
+    expect(await site.restoreNewest()).toMatchObject(OK);
+    expect((await stat(file)).mode & 0o777).toBe(0o600);
   });
 
   test('on an empty claim, a restore respects a stated capacity, and re-creates the modes 750 and 660', async () => {
