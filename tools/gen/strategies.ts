@@ -337,12 +337,12 @@ function specOf(database: Database, destination: Destination): object {
   };
 }
 
-/** Each Job holds its scripts, so their comment lines are left out. The chart's template does the same. */
+/** Each Job holds its scripts, so their comment lines are left out. */
 function scriptText(name: string): string {
   return readFileSync(join(SCRIPTS, name), 'utf8').replace(/^ *#( .*)?\n/gm, '');
 }
 
-function allScripts(): Record<string, string> {
+export function allScripts(): Record<string, string> {
   const names = readdirSync(SCRIPTS).sort();
   return Object.fromEntries(names.map((name) => [name, scriptText(name)]));
 }

@@ -33,12 +33,12 @@
 {{- end }}
 {{- end }}
 
+{{- $allScripts := $.Files.Get "files/scripts.yaml" | fromYaml }}
 {{- /* Older Backups need their strategy also after a change of the classes or the destination. */}}
 {{- range $name, $spec := $source.strategies }}
 {{- $scripts := dict }}
 {{- range $spec.scripts }}
-{{- /* Each Job and Helm's record hold the scripts, so their comment lines are left out. */}}
-{{- $_ := set $scripts . (regexReplaceAll "(?m)^ *#( .*)?\n" ($.Files.Get (print "scripts/" .)) "") }}
+{{- $_ := set $scripts . (get $allScripts .) }}
 {{- end }}
 {{- $_ := set $strategies $name (set $spec "scripts" $scripts | toYaml | replace $source.defaults.storageImage $backups.storageImage | fromYaml) }}
 {{- end }}

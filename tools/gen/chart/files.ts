@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { stringify } from 'yaml';
 import { policyFiles } from '#test/system/policies/read-policies.ts';
 import type { Generated } from '#tools/gen/generated.ts';
-import { compactYaml } from '#tools/gen/strategies.ts';
+import { allScripts, compactYaml } from '#tools/gen/strategies.ts';
 import { chartBackups } from './backups.ts';
 import { chartCrds, dependencyOn, SUBCHARTS, subchartCrd, subchartFile } from './crds.ts';
 import { chartRbac } from './rbac.ts';
@@ -42,6 +42,7 @@ export const CHART: readonly Generated[] = [
     file(`charts/${subchart.name}/crds/crd.yaml`, 'policies/crd', () => subchartCrd(subchart)),
   ]),
   file('files/backups.yaml', 'tools/gen/strategies.ts', () => compactYaml(chartBackups())),
+  file('files/scripts.yaml', 'charts/minutehand/scripts', () => compactYaml(allScripts())),
   file('files/cron-job.yaml', 'examples/cluster/base/cron-job.yaml'),
   file('files/lease-role.yaml', 'examples/cluster/lease/role.yaml'),
   file('files/rules.yaml', 'examples/monitoring/rules.yaml'),
