@@ -27,6 +27,7 @@ async function withFiles(settings: Settings, directory: string): Promise<Setting
       result[key] = value;
       continue;
     }
+    if (value.trim() === '') continue;
     const path = join(directory, name);
     await writeFile(path, `${value}\n`, { mode: 0o600 });
     result[name] = path;
