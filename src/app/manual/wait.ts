@@ -103,6 +103,9 @@ async function inspect(
     [own ?? [], ofPods].flat().join(', ') ||
     (listing.state === 'read' ? UNTOUCHED : 'unfinished; its pods cannot be read');
   const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
+  const hasSucceeded = pods.length > 0 && pods.every(({ status }) => textMember(status, 'phase') === 'Succeeded');
+  if (hasSucceeded && object.apiVersion.startsWith(BACKUP.group))
+    return { phase: `${phase}, which the next tick records`, cause: undefined };
   if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
   const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
   // The Job driver's message is a cause only after this opening.

@@ -221,6 +221,19 @@ function defineJobsOfBackups() {
     expect([code, stderr.split(NO_SECRET).length - 1]).toEqual([3, 1]);
   });
 
+  test('once the pod of a restore has succeeded, --wait says that a tick records the result', async () => {
+    const waited = site.run('run restorejob --backup old --name done --wait');
+    await until('it exists', async () => (await site.kubectl('get restorejobs')).includes('done') || undefined);
+    await tick();
+    await setPod('done-restore', { terminated: { exitCode: 0 } }, 'Succeeded');
+    await site.kubectl('wait --for=condition=Complete --timeout=60s job/done-restore');
+    // The command looks at the pods every five seconds.
+    await new Promise((resolve) => setTimeout(resolve, 8000));
+    await tick();
+
+    expect((await waited).stderr).toContain('Running, pod Succeeded, which the next tick records');
+  });
+
   test('a restore test that cannot start records the cause on the Backup, and then in its result', async () => {
     await site.minutehand('verify old');
     await tick();
