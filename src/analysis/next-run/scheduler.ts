@@ -123,11 +123,11 @@ export function outageOf(
   if (outage === undefined || (outage === 'missing' && hasConfig)) return undefined;
   if (typeof outage === 'object') {
     const since = outage.lastSuccess === undefined ? 'yet' : `since ${formatInstant(outage.lastSuccess)}`;
-    const patience = outage.lastSuccess === undefined ? 'the first starts within a minute of the installation; later, ' : '';
+    const patience = 'the first starts within a minute of the installation; later, ';
     return {
       effect: 'late',
       what: `no tick has succeeded ${since}, so the next run may not start`,
-      fix: `${patience}check the log of the ticks`,
+      fix: `${outage.lastSuccess === undefined ? patience : ''}check the log of the ticks`,
     };
   }
   const what = `Minutehand's CronJob ${OUTAGES[outage]}, so no tick is running, unless you start ticks in another way`;

@@ -103,7 +103,8 @@ async function inspect(
     [own ?? [], ofPods].flat().join(', ') ||
     (listing.state === 'read' ? UNTOUCHED : 'unfinished; its pods cannot be read');
   const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
-  const hasSucceeded = pods.length > 0 && pods.every(({ status }) => textMember(status, 'phase') === 'Succeeded');
+  const hasSucceeded =
+    pods.length > 0 && pods.every(({ status }) => textMember(status, 'phase') === 'Succeeded');
   if (hasSucceeded && object.apiVersion.startsWith(BACKUP.group))
     return { phase: `${phase}, which the next tick records`, cause: undefined };
   if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };

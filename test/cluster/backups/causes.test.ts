@@ -223,7 +223,10 @@ function defineJobsOfBackups() {
 
   test('once the pod of a restore has succeeded, --wait says that a tick records the result', async () => {
     const waited = site.run('run restorejob --backup old --name done --wait');
-    await until('it exists', async () => (await site.kubectl('get restorejobs')).includes('done') || undefined);
+    await until(
+      'it exists',
+      async () => (await site.kubectl('get restorejobs')).includes('done') || undefined,
+    );
     await tick();
     await setPod('done-restore', { terminated: { exitCode: 0 } }, 'Succeeded');
     await site.kubectl('wait --for=condition=Complete --timeout=60s job/done-restore');
