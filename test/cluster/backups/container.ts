@@ -2,6 +2,7 @@ import { chmod, copyFile, link, mkdir, mkdtemp, readFile, realpath, rm, writeFil
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
+import { memoized } from '#core/object/memoized.ts';
 import { locate, PATH, UNPRIVILEGED } from './services.ts';
 
 type KeyRef = { name: string; key: string };
@@ -79,9 +80,11 @@ function expand(text: string, variables: Record<string, string>): string {
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name) => (all === '$$' ? '$' : (variables[name] ?? all)));
 }
 
+const rcloneImages = new Map<string, Promise<string>>();
+
 /** Returns a PATH with only rclone and busybox, as in the rclone image. */
-async function rcloneImage(root: string, isQuick = false): Promise<string> {
-  const bin = await mkdtemp(join(root, 'bin-'));
+async function buildRcloneImage(parent: string, isQuick: boolean): Promise<string> {
+  const bin = await mkdtemp(join(parent, 'rclone-image-'));
   await chmod(bin, 0o755);
   // The original may be in a home directory that the pod's user cannot enter.
   const rclone = await realpath(locate('rclone') ?? 'rclone');
@@ -90,6 +93,12 @@ async function rcloneImage(root: string, isQuick = false): Promise<string> {
   if (isQuick) await copyFile(join(import.meta.dirname, 'quick-rclone.sh'), join(bin, 'rclone'));
   await execa(locate('busybox') ?? 'busybox', ['--install', '-s', bin]);
   return bin;
+}
+
+/** In a test run, the pods share their image. A benchmark or a recording builds it in the pod's directory. */
+function rcloneImage(root: string, isQuick = false): Promise<string> {
+  const parent = process.env['MINUTEHAND_TEST_RUN'] ?? root;
+  return memoized(rcloneImages, `${parent} ${isQuick}`, () => buildRcloneImage(parent, isQuick));
 }
 
 /** Returns the files of a Secret or downward API volume. Treats every Secret as optional. */
