@@ -5,8 +5,24 @@ import { type Replay, replayOn, replayScenario } from './support/replay.ts';
 import { loadScenario, scenarioNames } from './support/scenario.ts';
 import { SECRETS, withSecrets } from './support/secrets.ts';
 
-/** Every eighth scenario. `npm run test:long` takes all of them. */
-const NAMES = scenarioNames().filter((_, index) => IS_LONG || index % 8 === 0);
+function fieldsOf(value: unknown, path: string): string[] {
+  if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(item, path));
+  if (typeof value !== 'object' || value === null) return [path];
+  return Object.entries(value).flatMap(([key, child]) => fieldsOf(child, `${path}.${key}`));
+}
+
+/** A capture differs from its source in the fields that it drops or masks, so every field needs one scenario. */
+function withNewField(names: readonly string[]): string[] {
+  const seen = new Set<string>();
+  return names.filter((name) => {
+    const known = seen.size;
+    const fields = loadScenario(name).objects.flatMap((object) => fieldsOf(object, object.kind));
+    for (const field of fields) seen.add(field);
+    return seen.size > known;
+  });
+}
+
+const NAMES = IS_LONG ? scenarioNames() : withNewField(scenarioNames());
 /** The scenarios with pod templates, where most secrets occur. `npm run test:long` uses all scenarios. */
 const TEMPLATED = NAMES.filter((name) => IS_LONG || /^(?:cron-job|job-driver|public)\//.test(name));
 const JSON_PLAN = [['plan', '-o', 'json']];
