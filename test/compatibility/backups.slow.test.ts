@@ -4,7 +4,7 @@
  */
 import { cp, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, type TestContext, test, vi } from 'vitest';
+import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { MISSING, PATH, startServices } from '#test/cluster/backups/services.ts';
@@ -13,6 +13,7 @@ import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { create, patchStatus } from '#test/cluster/world/api.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { addPassphrase, backupFacts } from './backups.ts';
 import { missingFacts, RELEASED, readAll, released } from './interfaces.ts';
 
@@ -86,16 +87,20 @@ async function upgradedSite(release: string, strategies: string, skip: TestConte
   return { site, services, backups, slots, createBackups, expectRestores, expectDeletion };
 }
 
-describe.each(['current', 'released'])('the %s strategies', (strategies) => {
-  test('restore and delete the Backups of a7072dc9', async ({ skip }) => {
+test.for(['current', 'released'])(
+  'the %s strategies restore and delete the Backups of a7072dc9',
+  async (strategies, { skip }) => {
     const { createBackups, expectRestores, expectDeletion } = await upgradedSite('0.2.0', strategies, skip);
     await createBackups();
     // The release keeps tables that are not in the dump, and does not need the owner's role.
     await expectRestores(true);
     await expectDeletion();
-  });
+  },
+);
 
-  test('import, restore, test and delete the Backups of 56adae44', async ({ skip }) => {
+test.for(withRepetitions(['current'], ['released']))(
+  'the %s strategies import, restore, test and delete the Backups of 56adae44',
+  async (strategies, { skip }) => {
     const release = '0.2.0-56adae44';
     const { site, services, backups, slots, ...steps } = await upgradedSite(release, strategies, skip);
     await addPassphrase(site, services.secrets);
@@ -142,5 +147,5 @@ describe.each(['current', 'released'])('the %s strategies', (strategies) => {
     expect(await services.sql(`select tableowner from pg_tables where tablename = 'orders'`)).toBe('clerk');
     await expectTestsToPass(slots[0]);
     await steps.expectDeletion();
-  });
-});
+  },
+);

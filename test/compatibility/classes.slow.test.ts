@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { locate, MISSING } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, contents, DESK, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
 import { missingFacts, released, releasesSince, unpacked } from './interfaces.ts';
@@ -64,6 +64,31 @@ function defineRelease(release: string) {
     expect(await passedTests(since)).toBe(PLANS.length);
   });
 
+  // Each release has its strategies tested on one type of storage, and a long run adds the other.
+  const storages = IS_LONG ? ['s3', 'volume'] : [release === '0.3.0' ? 'volume' : 's3'];
+
+  test.each(storages)('a copy of its %s strategies backs up, tests and restores', async (storage) => {
+    const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
+    const copies = objects.filter(({ kind }) => kind === 'BackupClass');
+    if (storage === 'volume')
+      for (const { strategyRef, parameters } of copies.flatMap(({ spec }) => spec.strategies)) {
+        strategyRef.name = strategyRef.name.replace('s3', storage);
+        Object.assign(parameters, { bucket: undefined, claim: 'backups' });
+      }
+    await shop.reset([...copies, ...objects.filter(({ kind }) => kind === 'JobBackupStrategy')]);
+    await expectRoundTrip(
+      [
+        plan('orders', 'postgres-s3'),
+        plan('sessions', 'redis-s3'),
+        plan('forum', 'mariadb-s3'),
+        plan('wiki', 'sqlite-s3'),
+      ],
+      { ...contents('new'), ledger: 'ledger changed', files: 'changed' },
+    );
+  });
+}
+
+function defineSpecialRestores(release: string) {
   test('its Backups are restored without their Plans', async () => {
     await shop.reset(classes);
     expect(await restored(Object.values(await shop.addReleasedBackups(release, PLANS)))).toEqual(
@@ -97,29 +122,6 @@ function defineRelease(release: string) {
       forum: contents('thé').forum,
     });
   });
-
-  // Each release has its strategies tested on one type of storage, and a long run adds the other.
-  const storages = IS_LONG ? ['s3', 'volume'] : [release === '0.3.0' ? 'volume' : 's3'];
-
-  test.each(storages)('a copy of its %s strategies backs up, tests and restores', async (storage) => {
-    const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
-    const copies = objects.filter(({ kind }) => kind === 'BackupClass');
-    if (storage === 'volume')
-      for (const { strategyRef, parameters } of copies.flatMap(({ spec }) => spec.strategies)) {
-        strategyRef.name = strategyRef.name.replace('s3', storage);
-        Object.assign(parameters, { bucket: undefined, claim: 'backups' });
-      }
-    await shop.reset([...copies, ...objects.filter(({ kind }) => kind === 'JobBackupStrategy')]);
-    await expectRoundTrip(
-      [
-        plan('orders', 'postgres-s3'),
-        plan('sessions', 'redis-s3'),
-        plan('forum', 'mariadb-s3'),
-        plan('wiki', 'sqlite-s3'),
-      ],
-      { ...contents('new'), ledger: 'ledger changed', files: 'changed' },
-    );
-  });
 }
 
 function define() {
@@ -130,6 +132,8 @@ function define() {
   afterAll(() => stack.disposeAsync());
 
   describe.each(releasesSince('0.3.0'))('%s', defineRelease);
+  // Later releases store what today's scripts store, and the contract restores that in the same ways.
+  describe.each(withRepetitions(['0.3.0'], releasesSince('0.4.0')))('%s', defineSpecialRestores);
 
   test("the Plans and chart values of 0.3.0 back up, test and restore with today's chart", async () => {
     await shop.reset(classes);

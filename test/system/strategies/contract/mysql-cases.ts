@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
+import { matrix } from '#test/support/test-length.ts';
 import { suiteResources } from '#test/system/strategies/pods.ts';
 import { describeContract, type Role } from './contract.ts';
 import { mysqlEngine, prepareShop, requireKeys } from './mysql-engine.ts';
@@ -19,8 +19,9 @@ export async function describeMysql(format: Format) {
     server = await startServer(format, await imagePath(format, await resources.directory()), resources);
   });
   const engine = mysqlEngine(() => server, resources);
-  // MariaDB runs the contract as both roles, and most cases below run as the administrator.
-  const roles = format === 'mysql' ? withRepetitions<Role>([APP], ['the administrator']) : undefined;
+  // The two classes share their scripts, so each takes one role, and a long run adds the other.
+  const cells = matrix<Format, Role>(['mariadb', 'mysql'], ['the administrator', APP]);
+  const roles = cells.filter(([one]) => one === format).map(([, role]) => role);
   describeContract(format, engine, resources.directory, roles);
 
   /** @param more SQL that root runs in the prepared database */
