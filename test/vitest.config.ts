@@ -35,7 +35,7 @@ export default defineConfig({
     root: ROOT,
     globalSetup: ['test/support/run-directory.ts'],
     // Many tests wait for a timer or a server, so extra workers keep the cores busy.
-    maxWorkers: Math.min(availableParallelism() + 2, 8),
+    maxWorkers: Math.min(availableParallelism() + 3, 8),
     sequence: { sequencer: LongestFirst },
     reporters: ['minimal', new ClosingLine()],
     projects: [
@@ -51,6 +51,8 @@ export default defineConfig({
           hookTimeout: 600_000,
           // Helm and the API server use less CPU time if they collect garbage less often.
           env: { GOGC: '400' },
+          // Node runs the sources faster than Vite's module runner does, and no test mocks a module.
+          experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       },
     ],
