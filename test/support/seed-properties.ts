@@ -1,5 +1,7 @@
 import fc from 'fast-check';
-import { IS_LONG } from './test-length.ts';
+
+// This file does not import test-length.ts, because a long run selects the slow files that depend on that one.
+const isLong = process.env['MINUTEHAND_TEST'] === 'long';
 
 // npm test is reproducible. npm run test:long searches with new seeds.
-if (!IS_LONG) fc.configureGlobal({ seed: Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610) });
+if (!isLong) fc.configureGlobal({ seed: Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610) });

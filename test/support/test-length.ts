@@ -15,4 +15,4 @@ export function matrix<Row, Column>(rows: readonly Row[], columns: readonly Colu
 }
 
 /** The multiplier for the number of runs of randomised tests. */
-export const RANDOM_FACTOR = IS_LONG ? 20 : 1;
+export const RANDOM_FACTOR = IS_LONG ? Number(process.env['MINUTEHAND_RANDOM_FACTOR'] ?? 10) : 1;

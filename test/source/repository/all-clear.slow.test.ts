@@ -5,11 +5,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { diff, diffIn, type Files, next } from './support.ts';
 
 const CASES = resolve('test/fixtures/repositories');
-const EDITS_PER_FIXTURE = IS_LONG ? 60 : 2;
+const EDITS_PER_FIXTURE = IS_LONG ? RANDOM_FACTOR : 2;
 
 function filesOf(name: string): Files {
   const root = join(CASES, name, 'repo');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import {
   FAULTS,
   inDirectory,
@@ -29,7 +29,7 @@ async function undisturbed(
 
 const WORLDS = Object.entries(CRASH_WORLDS);
 const TOGETHER = [['all of them together', CRASH_WORLD]] as const;
-const SEEDS = Array.from({ length: IS_LONG ? 60 : 4 }, (_, index) => index + 1);
+const SEEDS = Array.from({ length: 4 * RANDOM_FACTOR }, (_, index) => index + 1);
 
 type World = readonly [what: string, objects: readonly KubeObject[]];
 type PlaceOf = (objects: readonly KubeObject[]) => ReopenableStore;

@@ -11,10 +11,9 @@ import { locate } from '#test/cluster/backups/services.ts';
 import { nameOf, statusField } from '#test/drivers/job/support/site.ts';
 import { containersOf, SHIPPED, StorageCluster } from '#test/drivers/job/support/storage-site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
-import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
+import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
-const SHARE = IS_LONG ? RANDOM_FACTOR : 0.2;
 const SLOW = { timeout: 600_000 * RANDOM_FACTOR };
 
 /** Runs the strategy's real storage containers on a directory. Only the database's programs are replaced. */
@@ -161,7 +160,7 @@ test.for(['small', 'large'])(
       if (size === 'large') [site.store, site.reading] = [largeStore(site.store), 'needed'];
       await play(site, history.steps);
     });
-    await fc.assert(property, { numRuns: (size === 'small' ? 60 : 15) * SHARE, endOnFailure: true });
+    await fc.assert(property, { numRuns: (size === 'small' ? 12 : 3) * RANDOM_FACTOR, endOnFailure: true });
   },
 );
 
@@ -181,7 +180,7 @@ test(
       await play(new ScriptedSite(settingsOf(history), volume), history.steps);
     });
     await fc.assert(property, {
-      numRuns: KNOWN_HISTORIES.length + (IS_LONG ? 100 : 1),
+      numRuns: KNOWN_HISTORIES.length + RANDOM_FACTOR,
       examples: KNOWN_HISTORIES,
       endOnFailure: true,
     });

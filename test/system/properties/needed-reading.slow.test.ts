@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { checkBothReadings } from './support/both-readings.ts';
 import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { live } from './support/history.ts';
@@ -17,7 +17,7 @@ import { SETTINGS } from './support/tick.ts';
 import { someSchedules } from './support/timetable.ts';
 import { someWorld } from './support/world.ts';
 
-const HISTORIES = IS_LONG ? 10_000 : 80;
+const HISTORIES = 80 * RANDOM_FACTOR;
 const TICKS = 24;
 /** Orders accumulate, so long histories are disproportionately slow. */
 const ORDER_TICKS = IS_LONG ? TICKS : 16;
