@@ -1,7 +1,7 @@
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
 import type { SeededRandom } from '#test/cluster/soak/dice.ts';
-import { expect } from '#test/system/properties/support/snapshot/expected.ts';
+import { dueOf, expect } from '#test/system/properties/support/snapshot/expected.ts';
 import {
   type Defaults,
   NAMESPACE,
@@ -43,6 +43,8 @@ interface Kept {
   readonly born: ServerMetadata;
   readonly member: ModelledSchedule;
   pin: { readonly at: number; readonly cron: string; readonly timezone: string } | undefined;
+  /** When the pin was last computed afresh. With a jitter longer than the period, earlier base slots can follow the pin. */
+  basesAfter: number | undefined;
   last: number | undefined;
   pauseIsRecorded: boolean;
 }
@@ -53,6 +55,7 @@ function recordOf(timetable: ScheduleSettings, born: ServerMetadata): Kept {
     timetable,
     born,
     pin: undefined,
+    basesAfter: undefined,
     last: undefined,
     pauseIsRecorded: false,
     member: {
@@ -66,9 +69,10 @@ function recordOf(timetable: ScheduleSettings, born: ServerMetadata): Kept {
 }
 
 /** The pin omits the jitter window, which then counts as unchanged. The soak test never edits it. */
-function statusText({ pin, last, pauseIsRecorded }: Kept): Json {
+function statusText({ pin, basesAfter, last, pauseIsRecorded }: Kept): Json {
+  const cutoff = basesAfter === undefined ? {} : { basesAfter: timeText(basesAfter) };
   return {
-    ...(pin === undefined ? {} : { nextSchedule: { ...pin, at: timeText(pin.at) } }),
+    ...(pin === undefined ? {} : { nextSchedule: { ...pin, ...cutoff, at: timeText(pin.at) } }),
     ...(last === undefined ? {} : { lastSchedule: { at: timeText(last) } }),
     ...(pauseIsRecorded ? { conditions: [{ type: 'Ready', reason: 'Suspended' }] } : {}),
   };
@@ -130,6 +134,8 @@ export function snapshotScheduleModel(
     const { zone } = whenOf(scene);
     if (wanted.pin !== undefined)
       record.pin = { at: wanted.pin, cron: record.timetable.cron, timezone: zone };
+    const { first, repins } = dueOf(scene);
+    if (first || repins) record.basesAfter = now;
     record.last = wanted.last;
     record.pauseIsRecorded = record.timetable.suspend;
     const slot = wanted.slot ?? Number.NaN;
