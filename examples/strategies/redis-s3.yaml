@@ -1975,6 +1975,7 @@ spec:
         for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
           if [ "$limit" != 0 ] && [ $((needed - limit)) -gt $short ]; then short=$((needed - limit)); fi
         done
+        if [ $short -gt 0 ]; then short=$((short + MIB)); fi
         as_shortage $short
       }
 

@@ -5912,6 +5912,7 @@ redis-room.sh: |
     for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
       if [ "$limit" != 0 ] && [ $((needed - limit)) -gt $short ]; then short=$((needed - limit)); fi
     done
+    if [ $short -gt 0 ]; then short=$((short + MIB)); fi
     as_shortage $short
   }
 

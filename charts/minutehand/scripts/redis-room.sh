@@ -40,6 +40,8 @@ missing_memory() { # BYTES
   for limit in "$(number maxmemory)" "$(number total_system_memory)" "$memory_limit"; do
     if [ "$limit" != 0 ] && [ $((needed - limit)) -gt $short ]; then short=$((needed - limit)); fi
   done
+  # The server's own use varies between attempts. With a margin, adding the printed amount is enough.
+  if [ $short -gt 0 ]; then short=$((short + MIB)); fi
   as_shortage $short
 }
 
