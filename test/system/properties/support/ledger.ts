@@ -169,6 +169,9 @@ function checkApply(record: TickRecord, write: Write): void {
   for (const field of ['lastScheduleTime', 'lastSuccessfulTime']) {
     const old = secondsOf(member(schedule.status, field));
     const next = secondsOf(member(write.fields, field));
+    // After a conflict, the tick records only its slot. It does not restore what the other writer has removed.
+    const wasRemoved = write.live !== undefined && member(write.live.status, field) === undefined;
+    if (wasRemoved && next === undefined) continue;
     assertInvariant(
       old === undefined || (next !== undefined && next >= old),
       `${field} of ${write.key.name} went back`,
