@@ -41,9 +41,11 @@ resource only with the difference between two of its own manifests. It would suc
 {{- end }}
 
 {{- $outside := list }}
+{{- $changed := list }}
 {{- range $api, $specs := .specs }}
 {{- range and ($.root.Capabilities.APIVersions.Has $api) (lookup (dir $api) (base $api) "" "").items | default list }}
 {{- $spec := get $specs .metadata.name }}
+{{- $name := print (lower .kind) "/" .metadata.name }}
 {{- $annotations := .metadata.annotations | default dict }}
 {{- $isApplied := and (hasPrefix "v4" $.root.Capabilities.HelmVersion.Version) (regexMatch `"manager":"helm[^"]*","operation":"Apply"` (toJson .metadata)) }}
 {{- /* The server adds the default of backoffLimit. */}}
@@ -52,13 +54,16 @@ resource only with the difference between two of its own manifests. It would suc
 {{- /* The first revision with backups of 0.3.0 and 0.4.0 left its objects out of the manifest. */}}
 {{- $isLeftOut := and $isOwned (hasKey $annotations "helm.sh/hook") (not (and $spec $isApplied)) }}
 {{- if or $isLeftOut (and $differs (not (hasKey $annotations "meta.helm.sh/release-name"))) }}
-{{- $outside = append $outside (print (lower .kind) "/" .metadata.name) }}
+{{- $outside = append $outside $name }}
 {{- else if and $differs $failedSince $goodRevision }}
 {{- range .metadata.managedFields }}
-{{- if ge .time $failedSince }}{{ fail (printf "a failed upgrade has changed the classes or strategies, and Helm cannot patch them from there; run helm rollback %s %d -n %s" $release.Name $goodRevision $release.Namespace) }}{{ end }}
+{{- if ge .time $failedSince }}{{ $changed = append $changed $name }}{{ break }}{{ end }}
 {{- end }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- with $outside }}{{ fail (print "Helm cannot update classes and strategies that are not in the release's manifest; to let it create them, which keeps all Backups, run kubectl delete " (join " " .)) }}{{ end }}
+{{- $fix := print "to let it create them, which keeps all Backups, run kubectl delete " (concat $outside $changed | join " ") }}
+{{- if $outside }}{{ fail (print "Helm cannot update classes and strategies that are not in the release's manifest; " $fix) }}{{ end }}
+{{- /* A rollback is no remedy: Helm 3 rejects it if the failed revision lacks a class of the earlier one. */}}
+{{- if $changed }}{{ fail (print "a failed upgrade has changed classes or strategies, and Helm cannot patch them from there; " $fix) }}{{ end }}
 {{- end }}

@@ -115,7 +115,8 @@ testWithHelm(
     await release.upgrade(FIRST);
     const stored = await release.storeBackup();
     for (const fault of FAULTS) await failUpgrade(release, SECOND, fault);
-    await release.upgrade(CLAIM);
+    // After the last fault, Helm 3 asks to delete the changed classes first.
+    await release.upgradeAsTold(CLAIM);
     await release.upgrade(NONE);
     await release.rollBack(1, FIRST);
     await release.uninstall();

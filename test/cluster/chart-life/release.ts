@@ -104,7 +104,7 @@ async function newRelease(program: string) {
       (failure) => failure,
     );
     if (error === undefined) return expectLive(values).then(() => undefined);
-    const [, command] = /run ((?:kubectl|helm) .*)/.exec(error.message) ?? [];
+    const [, command] = /run (kubectl .*)/.exec(error.message) ?? [];
     if (command === undefined) throw error;
     expect(await live()).toEqual(before);
     return command;
@@ -112,9 +112,7 @@ async function newRelease(program: string) {
 
   async function follow(command: string) {
     log.push(command);
-    const [name, ...words] = command.split(' ');
-    if (name === 'kubectl') await mustKubectl(server, words);
-    else await execa(program, [...words, '--kubeconfig', server.kubeconfig]);
+    await mustKubectl(server, command.split(' ').slice(1));
   }
 
   return {

@@ -53,7 +53,9 @@ testWithHelm(
     await expect(release.deploy(CURRENT, failing)).rejects.toThrow('memory');
     expect((await release.live()).mysql.strategies[0].parameters.bucket).toBe('typo');
     const command = await release.upgradeAsTold(FIRST);
-    expect(command).toBe(major === 3 ? 'helm rollback minutehand 1 -n minutehand' : undefined);
+    expect(command).toEqual(
+      major === 3 ? expect.stringMatching(/^kubectl delete .*backupclass\/mysql/) : undefined,
+    );
   },
 );
 
