@@ -64,7 +64,10 @@ export function outdated(
     if (recipe?.keep === undefined || recipe.keep === 0 || authors.leaving.has(policy)) continue;
     if (!isCandidate(run)) continue;
     const phase = member(run.status, 'phase');
-    const group = `${phase === 'Unchanged' ? 10 : recipe.keep} ${String(phase)} ${groupOf(run, recipe.repositories[0] ?? '')}`;
+    const kept = phase === 'Unchanged' ? 10 : recipe.keep;
+    // A record without data never displaces a Snapshot that can be restored.
+    const hasData = phase !== 'Unchanged' && member(run.status, 'snapshot') !== undefined;
+    const group = `${kept} ${String(phase)} ${hasData} ${groupOf(run, recipe.repositories[0] ?? '')}`;
     groups.set(group, [...(groups.get(group) ?? []), run]);
   }
   return [...groups].flatMap(([group, members]) =>
