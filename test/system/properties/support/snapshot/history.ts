@@ -113,7 +113,12 @@ async function checkIdle(
   const settled = changeSet.schedules.filter(
     ({ uid }) => born.has(uid) && deleted.every((run) => ownerOf(run) === uid),
   );
-  const [left] = [...settled, ...changeSet.retention].flatMap(({ changes }) => [...changes]);
+  // The time that a run may take depends on the finished runs, so a deletion can make a blocking run count as stuck.
+  const isNewlyStuck = (change) =>
+    deleted.length > 0 && change.verb === 'event' && change.object.reason === 'RunStuck';
+  const [left] = [...settled, ...changeSet.retention]
+    .flatMap(({ changes }) => [...changes])
+    .filter((change) => !isNewlyStuck(change));
   const fields = left?.verb === 'apply' ? changedFields(left.before, left.fields) : '';
   assertInvariant(
     left === undefined,
