@@ -92,7 +92,9 @@ test.each(Object.entries(SCHEDULES))(
         cluster.advanceTo(minute + second);
         const before = cluster.store.writes().length;
         const started = cluster.runs.length;
-        const existing = cluster.runs.filter(
+        // The slot of a traceless run starts again under the same name, so only its last run can exist.
+        const lastRuns = new Map(cluster.runs.map((run) => [run.slot, run]));
+        const existing = [...lastRuns.values()].filter(
           ({ object, state }) => state === 'finished' && cluster.find(object),
         );
         const { crashBeforeWrite, crashAfterWrite } = cluster.store;
