@@ -1,6 +1,6 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-/** The files that use more than about a minute of CPU time, or that wait for minutes. */
+/** The files and directories whose tests use the most CPU time, or wait for minutes. */
 const LONG = [
   /\/compatibility\/(?:backups|classes|usage)\./,
   /\/strategies\/(?:contract\/|layouts\/|storage\.|redis|postgres[.-])/,
