@@ -15,11 +15,15 @@ const UNIT = [
 
 const ROOT = new URL('..', import.meta.url).pathname;
 
+const coresPlus = (extra: number) => Math.min(availableParallelism() + extra, 8);
+
 const COMMON = {
   root: ROOT,
   pool: 'forks',
   // Sharing a worker between files avoids loading the sources again for each file.
   isolate: false,
+  // Node runs the sources faster than Vite's module runner does, and no test mocks a module.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
   setupFiles: [
     'test/support/record-cpu-time.ts',
     'test/support/reset-zod.ts',
@@ -34,8 +38,8 @@ export default defineConfig({
   test: {
     root: ROOT,
     globalSetup: ['test/support/run-directory.ts'],
-    // Many tests wait for a timer or a server, so extra workers keep the cores busy.
-    maxWorkers: Math.min(availableParallelism() + 3, 8),
+    // Each worker loads and optimises the sources again.
+    maxWorkers: coresPlus(1),
     sequence: { sequencer: LongestFirst },
     reporters: ['minimal', new ClosingLine()],
     projects: [
@@ -51,8 +55,9 @@ export default defineConfig({
           hookTimeout: 600_000,
           // Helm and the API server use less CPU time if they collect garbage less often.
           env: { GOGC: '400' },
-          // Node runs the sources faster than Vite's module runner does, and no test mocks a module.
-          experimental: { viteModuleRunner: false, nodeLoader: false },
+          // Many of these tests wait for a timer or a server, so extra workers keep the cores busy.
+          maxWorkers: coresPlus(3),
+          sequence: { groupOrder: 1 },
         },
       },
     ],
