@@ -20,6 +20,8 @@ export const BACKUPS = '/apis/backups.cozystack.io/v1alpha1/backups';
 export const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const CONFIG = '/api/v1/namespaces/minutehand/configmaps?fieldSelector=metadata.name=minutehand';
 const NAME = ['minutehand', '--namespace=minutehand'];
+/** Helm would parse the OpenAPI documents for each revision. chart.test.ts installs with that validation. */
+const INSTALL = ['--install', '--create-namespace', '--disable-openapi-validation'];
 const VALUES = ['--set=image.repository=registry.example/minutehand', '--values=-'];
 
 export const FIRST = 'backups: { bucket: first }';
@@ -81,7 +83,7 @@ async function newRelease(program: string) {
     // The hooks of earlier charts need their new CRDs to be served.
     const needsWait = chart !== CURRENT && (await request(server, 'GET', CLASSES)).status === 404;
     const wait = needsWait ? ['--wait'] : [];
-    return helm('upgrade', [chart, '--install', '--create-namespace', ...wait, ...VALUES, ...flags], values);
+    return helm('upgrade', [chart, ...INSTALL, ...wait, ...VALUES, ...flags], values);
   }
 
   async function expectLive(values: string | undefined) {
