@@ -11,6 +11,7 @@ import { runContainers } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { podOf } from './pod-of.ts';
 import { describeWith, suiteResources } from './pods.ts';
 
@@ -144,7 +145,10 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
       return backup;
     }
 
-    test.each(UPLOADS)(
+    // The method matters with KMS, where an ETag is no checksum.
+    const uploads = bucket === 'kms' ? UPLOADS : withRepetitions(UPLOADS.slice(0, 1), UPLOADS.slice(1));
+
+    test.each(uploads)(
       'an upload in $upload is restored, checked and deleted',
       async ({ lines, parts, settings }) => {
         const backup = await newBackup({ lines, settings }).store();

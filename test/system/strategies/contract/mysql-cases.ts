@@ -1,8 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
-import { matrix } from '#test/support/test-length.ts';
 import { suiteResources } from '#test/system/strategies/pods.ts';
-import { describeContract, type Role } from './contract.ts';
+import { describeContract, type Role, rolesOf } from './contract.ts';
 import { mysqlEngine, prepareShop, requireKeys } from './mysql-engine.ts';
 import { type Format, imagePath, PASSWORD, type Server, startServer } from './mysql-server.ts';
 import { ChartSite, type Setup } from './site.ts';
@@ -19,10 +18,7 @@ export async function describeMysql(format: Format) {
     server = await startServer(format, await imagePath(format, await resources.directory()), resources);
   });
   const engine = mysqlEngine(() => server, resources);
-  // The two classes share their scripts, so each takes one role, and a long run adds the other.
-  const cells = matrix<Format, Role>(['mariadb', 'mysql'], ['the administrator', APP]);
-  const roles = cells.filter(([one]) => one === format).map(([, role]) => role);
-  describeContract(format, engine, resources.directory, roles);
+  describeContract(format, engine, resources.directory, rolesOf(format, ['mariadb', 'mysql']));
 
   /** @param more SQL that root runs in the prepared database */
   async function given(more = '', role: Role = 'the administrator') {

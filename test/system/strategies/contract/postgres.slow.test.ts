@@ -5,7 +5,7 @@ import { startWithRoles, useServer } from '#test/system/strategies/postgres-back
 import { canMount } from '#test/system/strategies/postgres-images.ts';
 import { findPostgres } from '#test/system/strategies/postgres-server.ts';
 import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
-import { describeContract } from './contract.ts';
+import { describeContract, rolesOf } from './contract.ts';
 import { CLOUDNATIVE_PG, cluster, Database, OWNER, PACKAGED, postgres } from './postgres.ts';
 import { ChartSite } from './site.ts';
 
@@ -17,11 +17,17 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
     return site;
   }
 
-  for (const version of withRepetitions([14, 18], [15, 16]))
+  const otherVersions = withRepetitions([14, 18], [15, 16]);
+  for (const version of otherVersions)
     describe.skipIf(!findPostgres(version))(`${version}`, () => {
       const server = useServer(version, { settings: PACKAGED });
       const engine = postgres(() => server);
-      describeContract(`postgres-${version}`, { ...engine, isBrief: true }, directory);
+      describeContract(
+        `postgres-${version}`,
+        { ...engine, isBrief: true },
+        directory,
+        rolesOf(version, otherVersions),
+      );
     });
 
   describe.skipIf(!findPostgres(17) || !canMount)('17', () => {

@@ -7,7 +7,7 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 import { REDIS_7_ALPINE, REDIS_8, VALKEY } from '#test/system/strategies/redis-images.ts';
 import { describeOn, HOST, siteOf, whileCopying } from '#test/system/strategies/redis-site.ts';
-import { describeContract, documentedCommands, type Role } from './contract.ts';
+import { describeContract, documentedCommands, type Role, rolesOf } from './contract.ts';
 import { prepareServer, REDIS, type RedisSubject } from './redis.ts';
 import { ChartSite, statefulSet } from './site.ts';
 
@@ -25,7 +25,8 @@ describeWith(['helm', 'rclone'], 'Redis and Valkey', () => {
       const servers = await siteOf(spec);
       const prepare = (role: Role) => prepareServer(name, servers, role);
       const isBrief = name !== 'redis-7' && !IS_LONG;
-      describeContract(name, { ...REDIS, prepare, isBrief }, servers.directory);
+      const roles = isBrief ? rolesOf(name, ['redis-8', 'valkey-9']) : undefined;
+      describeContract(name, { ...REDIS, prepare, isBrief }, servers.directory, roles);
 
       const given: Given = async (change) => {
         const subject = await prepare('the administrator');
