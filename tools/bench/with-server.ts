@@ -2,7 +2,7 @@ import { type ApiServer, startApiServer } from '#test/cluster/support/api-server
 
 /** Starts an API server, runs the callback and stops the server. */
 export async function withServer<T>(use: (server: ApiServer) => Promise<T>): Promise<T> {
-  const server = await startApiServer();
+  const server = await startApiServer({ priorityAndFairness: true });
   try {
     return await use(server);
   } finally {

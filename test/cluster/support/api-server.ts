@@ -23,6 +23,8 @@ export interface ApiServerOptions {
   readonly ownerReferencesPermissionEnforcement?: boolean;
   /** If false, every read goes to etcd, so that compaction takes effect immediately. */
   readonly watchCache?: boolean;
+  /** Whether requests are queued as in a real cluster. Default: false, because it takes a fifth of the start. */
+  readonly priorityAndFairness?: boolean;
   /** How long events are kept, in seconds. Default: one hour. */
   readonly eventLifetime?: number;
 }
@@ -55,11 +57,13 @@ const ADMISSION_PLUGIN = 'OwnerReferencesPermissionEnforcement';
 function flagsOf({
   ownerReferencesPermissionEnforcement = false,
   watchCache = true,
+  priorityAndFairness = false,
   eventLifetime,
 }: ApiServerOptions): readonly string[] {
   return [
     ...(ownerReferencesPermissionEnforcement ? [`--enable-admission-plugins=${ADMISSION_PLUGIN}`] : []),
     ...(watchCache ? [] : ['--watch-cache=false']),
+    `--enable-priority-and-fairness=${priorityAndFairness}`,
     ...(eventLifetime === undefined ? [] : [`--event-ttl=${eventLifetime}s`]),
   ];
 }

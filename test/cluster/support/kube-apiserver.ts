@@ -60,8 +60,6 @@ function flags({ folder, etcd, extraFlags }: KubeApiserverRequest, port: number)
     '--audit-log-maxsize=100000',
     `--audit-policy-file=${join(folder, 'audit-policy.yaml')}`,
     '--profiling=false',
-    // No test is throttled, and creating the default flow schemas takes a fifth of the start.
-    '--enable-priority-and-fairness=false',
     ...extraFlags,
   ];
 }
