@@ -17,7 +17,7 @@ import { startTick, type Usage } from '#test/cluster/support/tick-process.ts';
 import { createNamespace, listAll } from '#test/cluster/world/api.ts';
 import { seedHealthyCronJobs, seedHealthyPolicies } from './healthy-worlds.ts';
 import { accountOf, download } from './scale.section.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import { BUNDLE, buildsWith, type Measurement, type Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
 const RUNS_EACH = 10;
@@ -32,7 +32,7 @@ const LEASE_FLAGS = ['--lease', `${NAMESPACE}/minutehand`];
 interface HealthOptions {
   readonly schedules: number;
   readonly rounds: number;
-  /** Another build, whose idle ticks with health alternate with this one's. */
+  /** Another build, whose idle ticks alternate with this one's. */
   readonly baseline: string | undefined;
 }
 
@@ -129,12 +129,29 @@ function measurement(
   };
 }
 
+type Subjects = Readonly<Record<string, () => Promise<Sample>>>;
+
+/** Both builds run both ticks, because a tick with health is faster when it follows another one with health. */
+function idleTicks(
+  kubeconfig: string,
+  now: Instant,
+  healthy: number,
+  baseline: string | undefined,
+): Subjects {
+  const subjects: Record<string, () => Promise<Sample>> = {};
+  for (const { bundle, suffix } of buildsWith(baseline)) {
+    subjects[`tick${suffix}`] = () => tick(kubeconfig, now, undefined, bundle);
+    subjects[`tick --health${suffix}`] = () => tick(kubeconfig, now, healthy, bundle);
+  }
+  return subjects;
+}
+
 /** Runs the subjects in turn, so that they share the machine's noise. An extra first round warms the caches. */
 async function compare(
   scenario: string,
   items: number,
   rounds: number,
-  subjects: Readonly<Record<string, () => Promise<Sample>>>,
+  subjects: Subjects,
 ): Promise<readonly Measurement[]> {
   const all = Object.entries(subjects).map(([subject, take]) => ({ subject, take, samples: [] as Sample[] }));
   for (let round = 0; round <= rounds; round++) {
@@ -183,11 +200,12 @@ async function large(
   const unswept = minutes.find((at) => !namespaces.some((name) => isSweepDue(name, at)));
   if (unswept === undefined) throw new Error('every minute has a sweep');
   const idle = [
-    ...(await compare(`${world}, idle`, schedules, rounds, {
-      tick: () => tick(kubeconfig, unswept),
-      'tick --health': () => tick(kubeconfig, unswept, schedules),
-      ...(baseline && { 'the same, --baseline': () => tick(kubeconfig, unswept, schedules, baseline) }),
-    })),
+    ...(await compare(
+      `${world}, idle`,
+      schedules,
+      rounds,
+      idleTicks(kubeconfig, unswept, schedules, baseline),
+    )),
     ...(await compare(`${world}, idle, without sweeps`, schedules, rounds, {
       'kubectl get --raw of the schedules': async () => ({
         milliseconds: download(kubeconfig, resourcePath(POLICY, { namespace: '' })),
@@ -229,11 +247,8 @@ async function large(
 async function small(server: ApiServer, { rounds, baseline }: HealthOptions) {
   const now = await seedHealthyCronJobs(server, CRON_JOBS);
   const kubeconfig = await healthAccount(server);
-  return compare(`${CRON_JOBS} healthy CronJobs`, CRON_JOBS, rounds * IDLE_ROUNDS, {
-    'idle tick': () => tick(kubeconfig, now),
-    'idle tick --health': () => tick(kubeconfig, now, CRON_JOBS),
-    ...(baseline && { 'the same, --baseline': () => tick(kubeconfig, now, CRON_JOBS, baseline) }),
-  });
+  const subjects = idleTicks(kubeconfig, now, CRON_JOBS, baseline);
+  return compare(`${CRON_JOBS} healthy CronJobs`, CRON_JOBS, rounds * IDLE_ROUNDS, subjects);
 }
 
 export const healthSection = (options: HealthOptions): Section => ({

@@ -10,7 +10,7 @@ import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryWorld, planWorld, policyWorld, SLOT } from './history-worlds.ts';
 import { accountOf } from './scale.section.ts';
-import type { Measurement, Section } from './section.ts';
+import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { trafficOf } from './traffic.ts';
 import { withServer } from './with-server.ts';
 
@@ -37,9 +37,14 @@ export function profile(entries: readonly AuditEntry[]): string {
     .join(', ');
 }
 
+interface Sample {
+  readonly milliseconds: number;
+  readonly peak: number;
+}
+
 async function compare(
   server: ApiServer,
-  bundle: string,
+  builds: readonly NamedBuild[],
   world: HistoryWorld,
   rounds: number,
   say: (line: string) => void,
@@ -48,61 +53,71 @@ async function compare(
   const namespaces = [...new Set(schedules.map(({ metadata }) => metadata.namespace ?? ''))];
   await install(server, await readDefinitions(BUNDLED_CRD_DIRECTORY));
   for (const namespace of namespaces) await createNamespace(server, namespace);
-  const ticker = { bundle, kubeconfig: await accountOf(server) };
+  const kubeconfig = await accountOf(server);
   const sent = requestsSentTo(server);
 
-  async function measure(subject: string, delay: number, count: number): Promise<Measurement> {
-    const now = instant(SLOT + delay);
-    const runs: number[] = [];
-    let peak = 0;
+  /** Undoes the previous tick, and runs one `delay` seconds after the slot. */
+  async function tick(subject: string, { bundle, suffix }: NamedBuild, delay: number): Promise<Sample> {
+    const runs = due.map((one) => world.runOf(one, SLOT));
+    await unseed(server, runType, runs);
+    await seed(server, type, due);
+    await sent.next();
+    const { code, milliseconds, usage, stderr } = await startTick(
+      { bundle, kubeconfig },
+      instant(SLOT + delay),
+    ).ended;
+    const entries = await sent.next();
+    const { creates } = trafficOf(entries, runType);
+    if (code !== 0 || usage === undefined || creates !== (delay < 0 ? 0 : due.length))
+      throw new Error(`the tick created ${creates} runs and exited with ${code}: ${stderr.slice(0, 2000)}`);
+    say(
+      `${subject}${suffix}: ${milliseconds.toFixed(0)} ms, CPU ${usage.cpu.toFixed(0)} ms, ${usage.peak.toFixed(0)} MiB; ${profile(entries)}`,
+    );
+    return { milliseconds, peak: usage.peak };
+  }
+
+  /** Runs the builds in turn, so that they share the machine's noise. Each build has a scenario of its own. */
+  async function measure(subject: string, delay: number, count = rounds): Promise<readonly Measurement[]> {
+    const all = builds.map((build) => ({ build, samples: [] as Sample[] }));
     for (let round = 0; round < count; round++) {
-      await unseed(
-        server,
-        runType,
-        due.map((one) => world.runOf(one, SLOT)),
-      );
-      await seed(server, type, due);
-      await sent.next();
-      const { code, milliseconds, usage, stderr } = await startTick(ticker, now).ended;
-      const entries = await sent.next();
-      const { creates } = trafficOf(entries, runType);
-      if (code !== 0 || usage === undefined || creates !== (delay < 0 ? 0 : due.length))
-        throw new Error(`the tick created ${creates} runs and exited with ${code}: ${stderr.slice(0, 2000)}`);
-      runs.push(milliseconds);
-      peak = Math.max(peak, usage.peak);
-      say(
-        `${subject}: ${milliseconds.toFixed(0)} ms, CPU ${usage.cpu.toFixed(0)} ms, ${usage.peak.toFixed(0)} MiB; ${profile(entries)}`,
-      );
+      for (const { build, samples } of all) samples.push(await tick(subject, build, delay));
     }
-    const swept = namespaces.filter((one) => isSweepDue(one, now)).length;
-    const note = `peak ${peak.toFixed(0)} MiB, ${swept} of ${namespaces.length} namespaces swept`;
-    return { scenario, subject, runs, items: due.length, note };
+    const swept = namespaces.filter((one) => isSweepDue(one, instant(SLOT + delay))).length;
+    return all.map(({ build, samples }) => {
+      const peak = Math.max(...samples.map((one) => one.peak));
+      const note = `peak ${peak.toFixed(0)} MiB, ${swept} of ${namespaces.length} namespaces swept`;
+      const runs = samples.map((one) => one.milliseconds);
+      return { scenario: `${scenario}${build.suffix}`, subject, runs, items: due.length, note };
+    });
   }
 
   await seed(server, type, schedules);
   await measure('warm-up', 10, 1);
-  const baseline = await measure('without history', 10, rounds);
+  const without = await measure('without history', 10);
   for (const [one, objects] of world.history()) await seed(server, one, objects);
   let sweep = -60;
   while (!isSweepDue('team-0', instant(SLOT + sweep))) sweep -= 60;
   return [
-    baseline,
-    await measure('with history', 10, rounds),
-    await measure('with history, five minutes late', 300, 1),
-    await measure('with history, nothing due, sweep', sweep, 1),
+    ...without,
+    ...(await measure('with history', 10)),
+    ...(await measure('with history, five minutes late', 300)),
+    ...(await measure('with history, nothing due, sweep', sweep)),
   ];
 }
 
 /** Compares the same tick with and without history, on one API server. */
-export function historySections({ size, rounds, namespaces }: HistoryOptions): readonly Section[] {
+export function historySections(
+  { size, rounds, namespaces }: HistoryOptions,
+  baseline: string | undefined,
+): readonly Section[] {
+  const builds = buildsWith(baseline);
   return Object.entries({ 'history-plans': planWorld, 'history-runs': policyWorld }).map(
     ([name, worldOf]) => ({
       name,
-      repeatsWithBaseline: true,
-      run: async (say, bundle) => {
+      run: async (say) => {
         const reason = missingReason(readAssets());
         if (reason === undefined)
-          return withServer((server) => compare(server, bundle, worldOf(size, namespaces), rounds, say));
+          return withServer((server) => compare(server, builds, worldOf(size, namespaces), rounds, say));
         say(`skipped because ${reason}: run npm run cluster:setup`);
         return [];
       },

@@ -9,8 +9,8 @@ import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { create, createNamespace } from '#test/cluster/world/api.ts';
 import { defragPolicy } from '#test/cluster/world/objects.ts';
 import { bareReader } from './bare-reader.ts';
-import type { Race } from './race.ts';
-import type { Measurement, Section } from './section.ts';
+import type { Race, TimedCommand } from './race.ts';
+import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
 const RUNS = 25;
@@ -41,7 +41,15 @@ async function fill(server: ApiServer): Promise<void> {
     await create(server, POLICY, defragPolicy(`vaults/policy-${index}`, { spec: { schedule: SELDOM } }));
 }
 
-async function writeRace(server: ApiServer, bundle: string, account: string): Promise<string> {
+interface NamedRace extends Race {
+  readonly racers: readonly (TimedCommand & { readonly subject: string })[];
+}
+
+async function prepareRace(
+  server: ApiServer,
+  builds: readonly NamedBuild[],
+  account: string,
+): Promise<NamedRace> {
   const token = await server.tokenFor(ACCOUNT.namespace, ACCOUNT.name);
   await mkdir(account);
   await writeFile(join(account, 'token'), token);
@@ -53,7 +61,8 @@ async function writeRace(server: ApiServer, bundle: string, account: string): Pr
   await writeFile(bare, (await readFile(CONFIG, 'utf8')).replace(/^lease:.*$/m, ''));
   const path = resourcePath(POLICY, { namespace: '' });
   const bareNode = bareReader(server, token, path);
-  const race: Race = {
+  const program = process.execPath;
+  return {
     runs: RUNS,
     environment: {
       ...bareNode.environment,
@@ -64,51 +73,58 @@ async function writeRace(server: ApiServer, bundle: string, account: string): Pr
       KUBERNETES_SERVICE_PORT: port,
     },
     racers: [
-      { program: process.execPath, args: ['-e', '0'] },
+      { subject: 'node -e 0', program, args: ['-e', '0'] },
       {
+        subject: 'kubectl get --raw of the schedules',
         program: readAssets().path('kubectl'),
         args: ['--kubeconfig', kubeconfig, 'get', '--raw', path],
       },
-      { program: bareNode.program, args: bareNode.args },
-      { program: process.execPath, args: [bundle, 'reconcile', '--config', bare] },
-      { program: process.execPath, args: [bundle, 'reconcile', '--config', CONFIG] },
+      {
+        subject: 'a process of Node that reads this list, and nothing else',
+        program: bareNode.program,
+        args: bareNode.args,
+      },
+      ...builds.flatMap(({ bundle, suffix }) => [
+        { subject: `reconcile${suffix}`, program, args: [bundle, 'reconcile', '--config', bare] },
+        {
+          subject: `reconcile under a Lease${suffix}`,
+          program,
+          args: [bundle, 'reconcile', '--config', CONFIG],
+        },
+      ]),
     ],
   };
-  const file = join(server.folder, 'race.json');
-  await writeFile(file, JSON.stringify(race));
-  return file;
 }
 
-async function measure(server: ApiServer, bundle: string, flags: string): Promise<readonly Measurement[]> {
+async function measure(
+  server: ApiServer,
+  builds: readonly NamedBuild[],
+  flags: string,
+): Promise<readonly Measurement[]> {
   await fill(server);
   const account = join(server.folder, 'account');
-  const file = await writeRace(server, bundle, account);
+  const race = await prepareRace(server, builds, account);
+  const file = join(server.folder, 'race.json');
+  await writeFile(file, JSON.stringify(race));
   const child = join(import.meta.dirname, 'race-child.ts');
   const script = ['sh', '-c', IN_A_POD, 'sh', account, process.execPath, child, file];
   const { status, stdout, stderr } = spawnSync('unshare', [flags, ...script], { encoding: 'utf8' });
   if (status !== 0) throw new Error(`the race ended with ${status}: ${stderr}`);
-  const [empty = [], kubectl = [], reader = [], tick = [], leased = []]: number[][] = JSON.parse(stdout);
+  const times: number[][] = JSON.parse(stdout);
   const scenario = `idle tick of ${SCHEDULES} schedules, start to exit, as a pod`;
-  return [
-    { scenario, subject: 'node -e 0', runs: empty, items: 1 },
-    { scenario, subject: 'kubectl get --raw of the schedules', runs: kubectl, items: 1 },
-    { scenario, subject: 'a process of Node that reads this list, and nothing else', runs: reader, items: 1 },
-    { scenario, subject: 'reconcile', runs: tick, items: 1 },
-    { scenario, subject: 'reconcile under a Lease', runs: leased, items: 1 },
-  ];
+  return race.racers.map(({ subject }, index) => ({ scenario, subject, runs: times[index] ?? [], items: 1 }));
 }
 
 /** Compares a tick with in-cluster credentials on a real API server with kubectl reading one of its lists. */
-export const inClusterSection: Section = {
+export const inClusterSection = (baseline: string | undefined): Section => ({
   name: 'in-cluster',
-  repeatsWithBaseline: true,
-  run: async (say, bundle) => {
+  run: async (say) => {
     const missing = missingReason(readAssets());
     const flags = unshareFlags();
     if (missing !== undefined || flags === undefined) {
       say(`skipped: ${missing ?? 'this user may mount nothing, not even for a process of its own'}`);
       return [];
     }
-    return withServer((server) => measure(server, bundle, flags));
+    return withServer((server) => measure(server, buildsWith(baseline), flags));
   },
-};
+});

@@ -27,8 +27,9 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
  * to the history sections. All three apply to backups, and --size to repository-helm.
- * --baseline alternates another build with this one: in the idle ticks of backups and health, and in the warm diff of a repository.
- * The other sections that start the program run once with each build.
+ * --baseline alternates another build with this one: in start-up, in-cluster and the history sections, in the idle ticks of
+ * backups and health, and in the warm diff of a repository. The other sections that start the program run once
+ * with each build.
  */
 
 const { values, positionals } = parseArgs({
@@ -54,12 +55,12 @@ const SECTIONS: readonly Section[] = [
   reconcileSection,
   snapshotsSection,
   cronJobsSection(Math.ceil(500 * size)),
-  ...historySections({ size, rounds, namespaces }),
+  ...historySections({ size, rounds, namespaces }, baseline),
   backupsSection({ size, rounds, namespaces, baseline }),
   cleanupSection({ size, rounds, namespaces }),
   jobsSection,
-  startUpSection,
-  inClusterSection,
+  startUpSection(baseline),
+  inClusterSection(baseline),
   diffSection,
   actionSection(rounds),
   repositorySection('repository', KUSTOMIZE_APPS, 200, 3, baseline),

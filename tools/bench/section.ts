@@ -25,6 +25,18 @@ export interface Section {
   readonly run: (say: (line: string) => void, bundle: string) => Promise<readonly Measurement[]>;
 }
 
+/** A build of the program, and what the table adds to the names of its subjects. */
+export interface NamedBuild {
+  readonly bundle: string;
+  readonly suffix: string;
+}
+
+/** This build, and the one that `--baseline` names. */
+export function buildsWith(baseline: string | undefined): readonly NamedBuild[] {
+  const current = { bundle: BUNDLE, suffix: '' };
+  return baseline === undefined ? [current] : [current, { bundle: baseline, suffix: ', --baseline' }];
+}
+
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);

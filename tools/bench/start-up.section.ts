@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { peakMemory, race, type TimedCommand } from './race.ts';
-import type { Measurement, Section } from './section.ts';
+import { buildsWith, type Measurement, type Section } from './section.ts';
 
-const RUNS = 25;
+const RUNS = 75;
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
 
 function manifest(index: number): string {
@@ -28,20 +28,21 @@ function node(...args: readonly string[]): TimedCommand {
  * Compares the built program's run time with an empty Node process, with a warm compile cache as in the
  * image.
  */
-export const startUpSection: Section = {
+export const startUpSection = (baseline: string | undefined): Section => ({
   name: 'start-up',
-  repeatsWithBaseline: true,
-  run: async (_, bundle) => {
+  run: async () => {
     const folder = mkdtempSync(join(tmpdir(), 'minutehand-bench-'));
     for (let index = 0; index < 10; index++) writeFileSync(join(folder, `${index}.yaml`), manifest(index));
     const environment = { ...process.env, NODE_COMPILE_CACHE: join(folder, 'cache') };
     const subjects = [
       { subject: 'node -e 0', racer: node('-e', '0') },
-      { subject: 'version', racer: node(bundle, 'version') },
-      {
-        subject: 'plan, ten schedules in a folder',
-        racer: node(bundle, 'plan', '-f', folder, ...NOW),
-      },
+      ...buildsWith(baseline).flatMap(({ bundle, suffix }) => [
+        { subject: `version${suffix}`, racer: node(bundle, 'version') },
+        {
+          subject: `plan, ten schedules in a folder${suffix}`,
+          racer: node(bundle, 'plan', '-f', folder, ...NOW),
+        },
+      ]),
     ];
     const times = race({ racers: subjects.map(({ racer }) => racer), environment, runs: RUNS });
     const measured = subjects.map(
@@ -56,4 +57,4 @@ export const startUpSection: Section = {
     rmSync(folder, { recursive: true });
     return measured;
   },
-};
+});
