@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SCENARIOS, schedules } from './schedules.ts';
-import type { Measurement, Section } from './section.ts';
+import { buildsWith, type Measurement, type Section } from './section.ts';
 
 const RUNS = 7;
 const UNMEASURED = 2;
@@ -46,15 +46,16 @@ function writeTree(folder: string, offset: number): void {
 }
 
 /** Measures a one-week diff of two trees of 2,000 schedules, with a plan of each tree as the baseline. */
-export const diffSection: Section = {
+export const diffSection = (baseline: string | undefined): Section => ({
   name: 'diff',
-  repeatsWithBaseline: true,
-  run: async (_, bundle) => {
+  run: async () => {
     const folder = mkdtempSync(join(tmpdir(), 'minutehand-bench-'));
-    writeTree(join(folder, 'base'), 0);
-    writeTree(join(folder, 'head'), 1);
+    const base = join(folder, 'base');
+    const head = join(folder, 'head');
+    writeTree(base, 0);
+    writeTree(head, 1);
     const environment = { ...process.env, NODE_COMPILE_CACHE: join(folder, 'cache') };
-    const run = (...argv: readonly string[]): number => {
+    const run = (bundle: string, ...argv: readonly string[]): number => {
       const start = performance.now();
       const { status } = spawnSync(process.execPath, [bundle, ...argv, ...NOW], {
         env: environment,
@@ -63,21 +64,24 @@ export const diffSection: Section = {
       if (status !== 0) throw new Error(`${argv.join(' ')} ended with ${status}`);
       return performance.now() - start;
     };
-    const plans: number[] = [];
-    const diffs: number[] = [];
+    const builds = buildsWith(baseline).map((build) => ({
+      ...build,
+      plans: [] as number[],
+      diffs: [] as number[],
+    }));
     for (let turn = 0; turn < RUNS + UNMEASURED; turn++) {
-      const plan = run('plan', '-f', join(folder, 'base')) + run('plan', '-f', join(folder, 'head'));
-      const diff = run('diff', '-f', join(folder, 'head'), '--base', join(folder, 'base'), '--window', '7d');
-      if (turn < UNMEASURED) continue;
-      plans.push(plan);
-      diffs.push(diff);
+      for (const { bundle, plans, diffs } of builds) {
+        plans.push(run(bundle, 'plan', '-f', base) + run(bundle, 'plan', '-f', head));
+        diffs.push(run(bundle, 'diff', '-f', head, '--base', base, '--window', '7d'));
+      }
     }
     rmSync(folder, { recursive: true });
-    const scenario = `two trees of ${COUNT} schedules, every tenth edited, 7 days`;
-    const measured: Measurement[] = [
-      { scenario, subject: 'plan of both trees', runs: plans, items: 1 },
-      { scenario, subject: 'diff', runs: diffs, items: 1 },
-    ];
-    return measured;
+    return builds.flatMap(({ suffix, plans, diffs }): Measurement[] => {
+      const scenario = `two trees of ${COUNT} schedules, every tenth edited, 7 days${suffix}`;
+      return [
+        { scenario, subject: 'plan of both trees', runs: plans.slice(UNMEASURED), items: 1 },
+        { scenario, subject: 'diff', runs: diffs.slice(UNMEASURED), items: 1 },
+      ];
+    });
   },
-};
+});

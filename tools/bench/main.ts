@@ -27,9 +27,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
  * to the history sections. All three apply to backups, and --size to repository-helm.
- * --baseline alternates another build with this one: in start-up, in-cluster and the history sections, in the idle ticks of
- * backups and health, and in the warm diff of a repository. The other sections that start the program run once
- * with each build.
+ * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
  */
 
 const { values, positionals } = parseArgs({
@@ -61,13 +59,13 @@ const SECTIONS: readonly Section[] = [
   jobsSection,
   startUpSection(baseline),
   inClusterSection(baseline),
-  diffSection,
+  diffSection(baseline),
   actionSection(rounds),
   repositorySection('repository', KUSTOMIZE_APPS, 200, 3, baseline),
   repositorySection('repository-large', KUSTOMIZE_APPS, 2000, 1, baseline),
   repositorySection('repository-helm', HELM_RELEASES, Math.ceil(500 * size), 1, baseline),
-  postgresSection(size, rounds),
-  scaleSection,
+  postgresSection(size, rounds, baseline),
+  scaleSection(baseline),
   healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),
 ];
 

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { chmod, mkdir, rm } from 'node:fs/promises';
+import { chmod, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { parse } from 'yaml';
 import { runContainers } from '#test/cluster/backups/container.ts';
 import { locate } from '#test/cluster/backups/services.ts';
 import { podOf } from '#test/system/strategies/pod-of.ts';
@@ -12,9 +13,10 @@ import {
   type Postgres,
   startPostgres,
 } from '#test/system/strategies/postgres-server.ts';
-import { type Measurement, median, type Section } from './section.ts';
+import { buildsWith, type Measurement, median, type NamedBuild, type Section } from './section.ts';
 
 const VERSION = 15;
+const STRATEGY = 'postgres-volume';
 const TABLES = 4;
 /** Each table has about 250 MB with its indexes. */
 const ROWS = 1_000_000;
@@ -72,7 +74,54 @@ async function compare(
   });
 }
 
-async function measure(server: Postgres, rows: number, rounds: number): Promise<readonly Measurement[]> {
+/** The pods of one build's strategy. A restore reads that build's latest backup. */
+interface StrategyPods {
+  readonly subject: string;
+  readonly backUp: () => Promise<void>;
+  readonly restore: (user: string) => Promise<void>;
+}
+
+/** Reads the strategy from the checkout that has the bundle, and gives it a volume of its own. */
+async function podsOf(server: Postgres, { bundle, suffix }: NamedBuild): Promise<StrategyPods> {
+  const manifest = join(bundle, '../../examples/strategies', `${STRATEGY}.yaml`);
+  const { spec } = parse(readFileSync(manifest, 'utf8'));
+  const volume = await mkdtemp(join(server.root, 'volume-'));
+  await chmod(volume, 0o777);
+  const names = { Name: 'db', Namespace: 'shop', Record: '{}' };
+  let uid = '';
+  async function runPod(template: string, PGUSER: string): Promise<void> {
+    const variables = {
+      Parameters: { claim: 'backups', restoreMode: 'exact' },
+      Release: names,
+      BackupJob: { ...names, UID: uid },
+      Backup: { ...names, Artifact: { URI: `pvc://backups/shop/db.${uid.slice(0, 8)}.pgdump` } },
+    };
+    const { PATH: path, ...connection } = server.env;
+    const secrets = { 'db-backup': { ...connection, PGUSER, PGDATABASE: 'shop' } };
+    const pod = podOf(STRATEGY, template, variables, {}, spec);
+    const results = await runContainers(pod, secrets, { backups: volume }, { path });
+    if (results.some(({ exitCode }) => exitCode !== 0)) throw new Error(JSON.stringify(results));
+  }
+  return {
+    subject: `strategy${suffix}`,
+    backUp: async () => {
+      await rm(join(volume, 'shop'), { recursive: true, force: true });
+      uid = randomUUID();
+      await runPod('template', 'postgres');
+    },
+    restore: (user) => runPod('restoreTemplate', user),
+  };
+}
+
+async function measure(
+  server: Postgres,
+  builds: readonly NamedBuild[],
+  rows: number,
+  rounds: number,
+): Promise<readonly Measurement[]> {
+  const strategies = await Promise.all(builds.map((build) => podsOf(server, build)));
+  const eachStrategy = (work: (pods: StrategyPods) => Promise<void>): Subjects =>
+    Object.fromEntries(strategies.map((pods) => [pods.subject, () => work(pods)]));
   await server.sql(`CREATE ROLE app LOGIN PASSWORD '${PASSWORD}'; CREATE DATABASE shop OWNER app`);
   for (let table = 0; table < TABLES; table++)
     await server.sql(
@@ -83,28 +132,6 @@ async function measure(server: Postgres, rows: number, rounds: number): Promise<
       'app',
     );
   const size = await server.sql("SELECT pg_size_pretty(pg_database_size('shop'))");
-  const volume = join(server.root, 'backups');
-  await mkdir(volume);
-  await chmod(volume, 0o777);
-  const names = { Name: 'db', Namespace: 'shop', Record: '{}' };
-  let uid = '';
-  async function pod(template: string, PGUSER: string): Promise<void> {
-    const variables = {
-      Parameters: { claim: 'backups', restoreMode: 'exact' },
-      Release: names,
-      BackupJob: { ...names, UID: uid },
-      Backup: { ...names, Artifact: { URI: `pvc://backups/shop/db.${uid.slice(0, 8)}.pgdump` } },
-    };
-    const { PATH: path, ...connection } = server.env;
-    const secrets = { 'db-backup': { ...connection, PGUSER, PGDATABASE: 'shop' } };
-    const results = await runContainers(
-      podOf('postgres-volume', template, variables, {}),
-      secrets,
-      { backups: volume },
-      { path },
-    );
-    if (results.some(({ exitCode }) => exitCode !== 0)) throw new Error(JSON.stringify(results));
-  }
   const copy = (from: string, to: string) =>
     execa(locate('rclone') ?? '', ['copyto', '--no-check-dest', '--config=/dev/null', from, to], {
       cwd: server.root,
@@ -119,28 +146,24 @@ async function measure(server: Postgres, rows: number, rounds: number): Promise<
         await server.run('pg_dump', ['-Fc', '-f', 'dump', 'shop']);
         await copy('dump', 'backups/plain');
       },
-      strategy: async () => {
-        await rm(join(volume, 'shop'), { recursive: true, force: true });
-        uid = randomUUID();
-        await pod('template', 'postgres');
-      },
+      ...eachStrategy((pods) => pods.backUp()),
     })),
     ...(await compare(server, 'restore into a new database', rounds, {
       'rclone and pg_restore': async () => {
         await server.sql('CREATE DATABASE plain');
         await plainRestore('postgres', '-d', 'plain');
       },
-      strategy: () => pod('restoreTemplate', 'postgres'),
+      ...eachStrategy((pods) => pods.restore('postgres')),
     })),
     ...(await compare(server, 'restore in place', rounds, {
       'rclone and pg_restore': () => plainRestore('app', '--clean', '--single-transaction', '-d', 'shop'),
-      strategy: () => pod('restoreTemplate', 'app'),
+      ...eachStrategy((pods) => pods.restore('app')),
     })),
   ];
 }
 
 /** Targets: at most 1.1 times the CPU time of the plain tools for a backup, and 1.2 for a restore. */
-export const postgresSection = (size: number, rounds: number): Section => ({
+export const postgresSection = (size: number, rounds: number, baseline: string | undefined): Section => ({
   name: 'postgres',
   run: async (say) => {
     if (!findPostgres(VERSION) || !locate('rclone') || !locate('busybox')) {
@@ -149,7 +172,7 @@ export const postgresSection = (size: number, rounds: number): Section => ({
     }
     const server = await startPostgres(VERSION, { settings: ['wal_level=replica'] });
     try {
-      return await measure(server, Math.ceil(ROWS * size), rounds);
+      return await measure(server, buildsWith(baseline), Math.ceil(ROWS * size), rounds);
     } finally {
       await server.stop();
     }

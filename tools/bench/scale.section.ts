@@ -13,7 +13,7 @@ import { startTick, type Ticker, type Usage } from '#test/cluster/support/tick-p
 import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
 import { namespaceOf, populate, type ScaleWorld } from './scale-world.ts';
-import type { Measurement, Section } from './section.ts';
+import { BUNDLE, buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { type Traffic, trafficOf } from './traffic.ts';
 import { withServer } from './with-server.ts';
 
@@ -64,46 +64,71 @@ function sweptAt(world: ScaleWorld, now: Instant): number {
   ).length;
 }
 
-/** Interleaves idle ticks, bare readers and raw downloads. Each tick runs one minute later. */
+/** The idle ticks of one build. */
+interface IdleTicks {
+  readonly ticker: Ticker;
+  readonly suffix: string;
+  readonly runs: number[];
+  readonly unswept: number[];
+  peak: number;
+  lists: number;
+}
+
+/** Interleaves each build's idle ticks, bare readers and raw downloads. Each round runs one minute later. */
 async function idle(
   server: ApiServer,
   sent: SentRequests,
-  ticker: Ticker,
+  kubeconfig: string,
+  builds: readonly NamedBuild[],
   world: ScaleWorld,
 ): Promise<readonly Measurement[]> {
   const path = resourcePath(POLICY, { namespace: '' });
   const downloads: number[] = [];
   const bare: number[] = [];
-  const ticks: number[] = [];
-  const unswept: number[] = [];
-  let peak = 0;
+  const all = builds.map(
+    ({ bundle, suffix }): IdleTicks => ({
+      ticker: { bundle, kubeconfig },
+      suffix,
+      runs: [],
+      unswept: [],
+      peak: 0,
+      lists: 0,
+    }),
+  );
   let swept = 0;
   const from = instant(world.slot - HOUR / 2);
-  await tick(ticker, from);
-  await sent.next();
+  for (const { ticker } of all) await tick(ticker, from);
   for (let run = 1; run <= RUNS; run++) {
-    downloads.push(download(ticker.kubeconfig, path));
+    downloads.push(download(kubeconfig, path));
     const read = readBare(server, path);
     if (read.items !== world.schedules) throw new Error(`a bare reader saw ${read.items} schedules`);
     bare.push(read.milliseconds);
+    await sent.next();
     const now = instant(from + run * 60);
-    const ended = await tick(ticker, now);
-    ticks.push(ended.milliseconds);
-    peak = Math.max(peak, ended.peak);
+    for (const ticks of all) {
+      const ended = await tick(ticks.ticker, now);
+      ticks.runs.push(ended.milliseconds);
+      ticks.peak = Math.max(ticks.peak, ended.peak);
+      ticks.lists += trafficOf(await sent.next(), DEFRAG).lists;
+    }
     swept += sweptAt(world, now);
   }
-  const traffic = trafficOf(await sent.next(), DEFRAG);
   const minutes = Array.from({ length: 120 }, (_, back) => instant(from - back * 60));
-  for (const now of minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS))
-    unswept.push((await tick(ticker, now)).milliseconds);
+  for (const now of minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS)) {
+    for (const { ticker, unswept } of all) unswept.push((await tick(ticker, now)).milliseconds);
+  }
   const scenario = `${world.schedules} schedules, ${world.schedules * world.runsEach} runs over, nothing due`;
   const items = world.schedules;
-  const note = `peak ${peak.toFixed(0)} MB, ${traffic.lists / RUNS} lists a tick, ${swept / RUNS} of ${world.namespaces} namespaces swept`;
   return [
     { scenario, subject: 'kubectl get --raw of the schedules', runs: downloads, items },
     { scenario, subject: 'the pages of a tick read and parsed, and nothing else', runs: bare, items },
-    { scenario, subject: 'tick', runs: ticks, items, note },
-    { scenario, subject: 'tick without sweeps', runs: unswept, items },
+    ...all.flatMap(({ suffix, runs, unswept, peak, lists }) => {
+      const note = `peak ${peak.toFixed(0)} MB, ${lists / RUNS} lists a tick, ${swept / RUNS} of ${world.namespaces} namespaces swept`;
+      return [
+        { scenario, subject: `tick${suffix}`, runs, items, note },
+        { scenario, subject: `tick without sweeps${suffix}`, runs: unswept, items },
+      ];
+    }),
   ];
 }
 
@@ -128,10 +153,9 @@ async function due(sent: SentRequests, ticker: Ticker, world: ScaleWorld): Promi
 }
 
 /** Measures a tick on a real API server, and the share of its cost that comes from run history. */
-export const scaleSection: Section = {
+export const scaleSection = (baseline: string | undefined): Section => ({
   name: 'scale',
-  repeatsWithBaseline: true,
-  run: async (say, bundle) => {
+  run: async (say) => {
     const reason = missingReason(readAssets());
     if (reason !== undefined) {
       say(`left out, since ${reason}: run npm run cluster:setup`);
@@ -140,10 +164,12 @@ export const scaleSection: Section = {
     const world = worldOf(SCHEDULES);
     return withServer(async (server) => {
       await populate(server, world, say);
-      const ticker = { bundle, kubeconfig: await accountOf(server) };
+      const kubeconfig = await accountOf(server);
       const sent = requestsSentTo(server);
       say('the first tick writes the status of every schedule');
-      return [...(await idle(server, sent, ticker, world)), ...(await due(sent, ticker, world))];
+      const idleTicks = await idle(server, sent, kubeconfig, buildsWith(baseline), world);
+      const dueTicks = await due(sent, { bundle: BUNDLE, kubeconfig }, world);
+      return [...idleTicks, ...dueTicks];
     });
   },
-};
+});

@@ -5,14 +5,17 @@ import { renderTemplate } from '#drivers/job/templates/template.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';
 import { shippedStrategy } from '#tools/gen/strategies.ts';
 
-/** Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands. */
+/**
+ * Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands.
+ * `spec` is for another release's version of the strategy.
+ */
 export function podOf(
   strategy: string,
   template: string,
   variables: JsonObject,
   standIns: Record<string, string>,
+  spec = shippedStrategy(strategy),
 ): PodSpec {
-  const spec = shippedStrategy(strategy);
   const parameters = (variables['Parameters'] ?? {}) as Record<string, string>;
   const application = {
     apiVersion: 'apps/v1',
