@@ -33,10 +33,10 @@ resource only with the difference between two of its own manifests. It would suc
 {{- define "minutehand.checkUpdates" -}}
 {{- $release := .root.Release }}
 {{- $failedSince := "" }}
-{{- $goodRevision := 0 }}
+{{- $hasGoodRevision := false }}
 {{- range untilStep (sub $release.Revision 1 | int) 0 -1 }}
 {{- $record := lookup "v1" "Secret" $release.Namespace (printf "sh.helm.release.v1.%s.v%d" $release.Name .) }}
-{{- if ne (dig "metadata" "labels" "status" "" $record) "failed" }}{{ $goodRevision = . }}{{ break }}{{ end }}
+{{- if ne (dig "metadata" "labels" "status" "" $record) "failed" }}{{ $hasGoodRevision = true }}{{ break }}{{ end }}
 {{- $failedSince = $record.metadata.creationTimestamp }}
 {{- end }}
 
@@ -55,7 +55,7 @@ resource only with the difference between two of its own manifests. It would suc
 {{- $isLeftOut := and $isOwned (hasKey $annotations "helm.sh/hook") (not (and $spec $isApplied)) }}
 {{- if or $isLeftOut (and $differs (not (hasKey $annotations "meta.helm.sh/release-name"))) }}
 {{- $outside = append $outside $name }}
-{{- else if and $differs $failedSince $goodRevision }}
+{{- else if and $differs $failedSince $hasGoodRevision }}
 {{- range .metadata.managedFields }}
 {{- if ge .time $failedSince }}{{ $changed = append $changed $name }}{{ break }}{{ end }}
 {{- end }}
