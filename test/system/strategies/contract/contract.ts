@@ -3,18 +3,11 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
-import { matrix } from '#test/support/test-length.ts';
 import { ChartSite, type Setup } from './site.ts';
 
 export type Role = 'the administrator' | "the application's user";
 
-const ROLES: readonly Role[] = ['the administrator', "the application's user"];
-
-/** Classes that share their scripts take turns in the roles. In a long run, each has both. */
-export function rolesOf<Class>(one: Class, classes: readonly Class[]): Role[] {
-  const cells = matrix(classes, ROLES).filter(([row]) => row === one);
-  return cells.map(([, role]) => role);
-}
+export const ROLES: readonly Role[] = ['the administrator', "the application's user"];
 
 /** A server, or a claim, with an application's data. A method can change `setup`, and the next pod uses it. */
 export interface Subject {

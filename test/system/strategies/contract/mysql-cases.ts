@@ -1,9 +1,10 @@
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { suiteResources } from '#test/system/strategies/pods.ts';
-import { describeContract, type Role, rolesOf } from './contract.ts';
+import { describeContract, type Role } from './contract.ts';
 import { mysqlEngine, prepareShop, requireKeys } from './mysql-engine.ts';
 import { type Format, imagePath, PASSWORD, type Server, startServer } from './mysql-server.ts';
+import { rolesOf } from './role-turns.ts';
 import { ChartSite, type Setup } from './site.ts';
 
 export const APP: Role = "the application's user";

@@ -5,8 +5,9 @@ import { startWithRoles, useServer } from '#test/system/strategies/postgres-back
 import { canMount } from '#test/system/strategies/postgres-images.ts';
 import { findPostgres } from '#test/system/strategies/postgres-server.ts';
 import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
-import { describeContract, rolesOf } from './contract.ts';
+import { describeContract } from './contract.ts';
 import { CLOUDNATIVE_PG, cluster, Database, OWNER, PACKAGED, postgres } from './postgres.ts';
+import { rolesOf } from './role-turns.ts';
 import { ChartSite } from './site.ts';
 
 describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {

@@ -7,8 +7,9 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 import { REDIS_7_ALPINE, REDIS_8, VALKEY } from '#test/system/strategies/redis-images.ts';
 import { describeOn, HOST, siteOf, whileCopying } from '#test/system/strategies/redis-site.ts';
-import { describeContract, documentedCommands, type Role, rolesOf } from './contract.ts';
+import { describeContract, documentedCommands, type Role } from './contract.ts';
 import { prepareServer, REDIS, type RedisSubject } from './redis.ts';
+import { rolesOf } from './role-turns.ts';
 import { ChartSite, statefulSet } from './site.ts';
 
 const OK = { ok: true };
