@@ -18,10 +18,12 @@ import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryOptions, profile } from './history.section.ts';
 import { type HistoryWorld, planWorld, SLOT } from './history-worlds.ts';
 import { accountOf } from './scale.section.ts';
-import { BUNDLE, type Measurement, median, type Section } from './section.ts';
+import { BUNDLE, buildsWith, inTurn, type Measurement, median, type Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
 const STRATEGIES = join(POLICIES, '../examples/strategies');
+/** An idle tick is short, so its median needs more samples in each round. */
+const IDLE_TURNS = 4;
 const PLAN_SPEC = {
   applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name: 'orders' },
   backupClassName: 'postgres-s3',
@@ -35,6 +37,8 @@ interface Sample {
   readonly peak: number;
   readonly requests: string;
 }
+
+type ScenarioSample = readonly [scenario: string, sample: Sample];
 
 interface Site {
   readonly server: ApiServer;
@@ -121,20 +125,22 @@ function quietTime({ namespaces }: Site): Instant {
   return now;
 }
 
-/** Runs the ticks of one slot, and then removes what they have created. Returns the sample of each scenario. */
-async function runRound(site: Site, baseline: string | undefined): Promise<ReadonlyMap<string, Sample>> {
+/** Runs the ticks of one slot, and then removes what they have created. */
+async function runRound(site: Site, baseline: string | undefined): Promise<readonly ScenarioSample[]> {
   const { server, world, tick } = site;
   const { schedules, runOf } = world;
-  const samples = new Map<string, Sample>();
+  const samples: ScenarioSample[] = [];
   await seed(server, PLAN, schedules.map(withTests));
   // The API server is still busy with the new Plans during the first tick.
   await tick(quietTime(site), 0);
-  samples.set('idle', await tick(quietTime(site), 0));
-  if (baseline !== undefined) samples.set('idle, --baseline', await tick(quietTime(site), 0, baseline));
-  samples.set('100 Plans are due', await tick(instant(SLOT + 10), schedules.length));
+  for (let turn = 0; turn < IDLE_TURNS; turn++) {
+    for (const { bundle, suffix } of inTurn(buildsWith(baseline), turn))
+      samples.push([`idle${suffix}`, await tick(quietTime(site), 0, bundle)]);
+  }
+  samples.push(['100 Plans are due', await tick(instant(SLOT + 10), schedules.length)]);
   // All Jobs together exceed the size of one etcd transaction.
   for (const job of await allJobs(site)) await seed(server, JOB, [completed(job)]);
-  samples.set('100 Backups are recorded and tested', await tick(instant(SLOT + 30), schedules.length));
+  samples.push(['100 Backups are recorded and tested', await tick(instant(SLOT + 30), schedules.length)]);
   const runs = schedules.map((plan) => runOf(plan, SLOT));
   await unseed(server, JOB, await allJobs(site));
   await unseed(server, BACKUP_JOB, runs);
@@ -155,7 +161,7 @@ async function measure(
   { rounds, baseline }: BackupsOptions,
   say: (line: string) => void,
 ): Promise<readonly Measurement[]> {
-  const all: (readonly [scenario: string, sample: Sample])[] = [];
+  const all: ScenarioSample[] = [];
   for (let round = 0; round < rounds; round++) {
     for (const [scenario, sample] of await runRound(site, baseline)) {
       say(`${scenario}, ${subject}: ${sample.milliseconds.toFixed(0)} ms; ${sample.requests}`);

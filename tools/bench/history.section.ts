@@ -10,7 +10,7 @@ import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryWorld, planWorld, policyWorld, SLOT } from './history-worlds.ts';
 import { accountOf } from './scale.section.ts';
-import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
+import { buildsWith, inTurn, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { trafficOf } from './traffic.ts';
 import { withServer } from './with-server.ts';
 
@@ -80,7 +80,7 @@ async function compare(
   async function measure(subject: string, delay: number, count = rounds): Promise<readonly Measurement[]> {
     const all = builds.map((build) => ({ build, samples: [] as Sample[] }));
     for (let round = 0; round < count; round++) {
-      for (const { build, samples } of all) samples.push(await tick(subject, build, delay));
+      for (const { build, samples } of inTurn(all, round)) samples.push(await tick(subject, build, delay));
     }
     const swept = namespaces.filter((one) => isSweepDue(one, instant(SLOT + delay))).length;
     return all.map(({ build, samples }) => {

@@ -13,12 +13,12 @@ import { startTick, type Ticker, type Usage } from '#test/cluster/support/tick-p
 import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
 import { namespaceOf, populate, type ScaleWorld } from './scale-world.ts';
-import { BUNDLE, buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
+import { BUNDLE, buildsWith, inTurn, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { type Traffic, trafficOf } from './traffic.ts';
 import { withServer } from './with-server.ts';
 
 const HOUR = 3600;
-const RUNS = 5;
+const RUNS = 20;
 
 /** Ten thousand schedules unless `MINUTEHAND_SCALE` names another number. */
 const SCHEDULES = Number(process.env['MINUTEHAND_SCALE'] ?? 10_000);
@@ -105,7 +105,7 @@ async function idle(
     bare.push(read.milliseconds);
     await sent.next();
     const now = instant(from + run * 60);
-    for (const ticks of all) {
+    for (const ticks of inTurn(all, run)) {
       const ended = await tick(ticks.ticker, now);
       ticks.runs.push(ended.milliseconds);
       ticks.peak = Math.max(ticks.peak, ended.peak);
@@ -114,8 +114,10 @@ async function idle(
     swept += sweptAt(world, now);
   }
   const minutes = Array.from({ length: 120 }, (_, back) => instant(from - back * 60));
-  for (const now of minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS)) {
-    for (const { ticker, unswept } of all) unswept.push((await tick(ticker, now)).milliseconds);
+  const unsweptMinutes = minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS);
+  for (const [round, now] of unsweptMinutes.entries()) {
+    for (const { ticker, unswept } of inTurn(all, round))
+      unswept.push((await tick(ticker, now)).milliseconds);
   }
   const scenario = `${world.schedules} schedules, ${world.schedules * world.runsEach} runs over, nothing due`;
   const items = world.schedules;
