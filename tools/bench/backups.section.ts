@@ -17,8 +17,10 @@ import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryOptions, profile } from './history.section.ts';
 import { type HistoryWorld, planWorld, SLOT } from './history-worlds.ts';
+import { type ProcessSample, summarize } from './process-samples.ts';
 import { accountOf } from './scale.section.ts';
-import { BUNDLE, buildsWith, inTurn, type Measurement, median, type Section } from './section.ts';
+import { BUNDLE, buildsWith, type Measurement, type Section } from './section.ts';
+import { takeTurns } from './turns.ts';
 import { withServer } from './with-server.ts';
 
 const STRATEGIES = join(POLICIES, '../examples/strategies');
@@ -31,10 +33,7 @@ const PLAN_SPEC = {
 };
 
 /** One tick: its time, memory and API requests. */
-interface Sample {
-  readonly milliseconds: number;
-  readonly cpu: number;
-  readonly peak: number;
+interface Sample extends ProcessSample {
   readonly requests: string;
 }
 
@@ -133,9 +132,11 @@ async function runRound(site: Site, baseline: string | undefined): Promise<reado
   await seed(server, PLAN, schedules.map(withTests));
   // The API server is still busy with the new Plans during the first tick.
   await tick(quietTime(site), 0);
-  for (let turn = 0; turn < IDLE_TURNS; turn++) {
-    for (const { bundle, suffix } of inTurn(buildsWith(baseline), turn))
-      samples.push([`idle${suffix}`, await tick(quietTime(site), 0, bundle)]);
+  const idle = await takeTurns(buildsWith(baseline), IDLE_TURNS, ({ bundle }) =>
+    tick(quietTime(site), 0, bundle),
+  );
+  for (const [{ suffix }, ticks] of idle) {
+    for (const sample of ticks) samples.push([`idle${suffix}`, sample]);
   }
   samples.push(['100 Plans are due', await tick(instant(SLOT + 10), schedules.length)]);
   // All Jobs together exceed the size of one etcd transaction.
@@ -146,13 +147,6 @@ async function runRound(site: Site, baseline: string | undefined): Promise<reado
   await unseed(server, BACKUP_JOB, runs);
   await unseed(server, BACKUP, runs);
   return samples;
-}
-
-function measurementOf(scenario: string, subject: string, samples: readonly Sample[]): Measurement {
-  const peak = Math.max(...samples.map((one) => one.peak));
-  const cpu = median(samples.map((one) => one.cpu));
-  const note = `peak ${peak.toFixed(0)} MiB, CPU ${cpu.toFixed(0)} ms`;
-  return { scenario, subject, runs: samples.map((one) => one.milliseconds), items: 1, note };
 }
 
 async function measure(
@@ -171,7 +165,7 @@ async function measure(
   const scenarios = Map.groupBy(all, ([scenario]) => scenario);
   return [...scenarios].map(([scenario, group]) => {
     const samples = group.map(([, sample]) => sample);
-    return measurementOf(scenario, subject, samples);
+    return { scenario, subject, items: 1, ...summarize(samples) };
   });
 }
 

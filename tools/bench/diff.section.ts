@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SCENARIOS, schedules } from './schedules.ts';
 import { buildsWith, type Measurement, type Section } from './section.ts';
+import { takeTurns } from './turns.ts';
 
 const RUNS = 7;
 const UNMEASURED = 2;
@@ -64,23 +65,17 @@ export const diffSection = (baseline: string | undefined): Section => ({
       if (status !== 0) throw new Error(`${argv.join(' ')} ended with ${status}`);
       return performance.now() - start;
     };
-    const builds = buildsWith(baseline).map((build) => ({
-      ...build,
-      plans: [] as number[],
-      diffs: [] as number[],
+    const results = await takeTurns(buildsWith(baseline), RUNS + UNMEASURED, ({ bundle }) => ({
+      plans: run(bundle, 'plan', '-f', base) + run(bundle, 'plan', '-f', head),
+      diff: run(bundle, 'diff', '-f', head, '--base', base, '--window', '7d'),
     }));
-    for (let turn = 0; turn < RUNS + UNMEASURED; turn++) {
-      for (const { bundle, plans, diffs } of builds) {
-        plans.push(run(bundle, 'plan', '-f', base) + run(bundle, 'plan', '-f', head));
-        diffs.push(run(bundle, 'diff', '-f', head, '--base', base, '--window', '7d'));
-      }
-    }
     rmSync(folder, { recursive: true });
-    return builds.flatMap(({ suffix, plans, diffs }): Measurement[] => {
+    return results.flatMap(([{ suffix }, samples]): Measurement[] => {
+      const measured = samples.slice(UNMEASURED);
       const scenario = `two trees of ${COUNT} schedules, every tenth edited, 7 days${suffix}`;
       return [
-        { scenario, subject: 'plan of both trees', runs: plans.slice(UNMEASURED), items: 1 },
-        { scenario, subject: 'diff', runs: diffs.slice(UNMEASURED), items: 1 },
+        { scenario, subject: 'plan of both trees', runs: measured.map((one) => one.plans), items: 1 },
+        { scenario, subject: 'diff', runs: measured.map((one) => one.diff), items: 1 },
       ];
     });
   },

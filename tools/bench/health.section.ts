@@ -13,17 +13,21 @@ import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
-import { startTick, type Usage } from '#test/cluster/support/tick-process.ts';
+import { startTick } from '#test/cluster/support/tick-process.ts';
 import { createNamespace, listAll } from '#test/cluster/world/api.ts';
 import { seedHealthyCronJobs, seedHealthyPolicies } from './healthy-worlds.ts';
+import { type ProcessSample, summarize } from './process-samples.ts';
 import { accountOf, download } from './scale.section.ts';
-import { BUNDLE, buildsWith, type Measurement, type Section } from './section.ts';
+import { BUNDLE, buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
+import { takeTurns } from './turns.ts';
 import { withServer } from './with-server.ts';
 
 const RUNS_EACH = 10;
 const CRON_JOBS = 100;
 /** An idle tick is short, so its median needs more samples. */
 const IDLE_ROUNDS = 5;
+/** A round with runs takes two hourly slots per build, and the daily schedules must not become due. */
+const MAX_ROUNDS_WITH_RUNS = 4;
 
 const HOUR = 3600;
 const NAMESPACE = 'minutehand';
@@ -32,12 +36,8 @@ const LEASE_FLAGS = ['--lease', `${NAMESPACE}/minutehand`];
 interface HealthOptions {
   readonly schedules: number;
   readonly rounds: number;
-  /** Another build, whose idle ticks alternate with this one's. */
+  /** Another build, which takes turns with this one. */
   readonly baseline: string | undefined;
-}
-
-interface Sample extends Usage {
-  readonly milliseconds: number;
 }
 
 async function run(
@@ -80,15 +80,24 @@ async function pushingTick(kubeconfig: string, now: Instant, hasHealth: boolean,
 }
 
 /** If `healthy` is given, the tick runs with `--health` and must find that many. */
-async function tick(kubeconfig: string, now: Instant, healthy?: number, bundle = BUNDLE): Promise<Sample> {
+async function tick(
+  kubeconfig: string,
+  now: Instant,
+  healthy?: number,
+  bundle = BUNDLE,
+): Promise<ProcessSample> {
   const { found, ...sample } = await pushingTick(kubeconfig, now, healthy !== undefined, bundle);
   if (found !== healthy) throw new Error(`the tick pushed ${found} healthy schedules, not ${healthy}`);
   return sample;
 }
 
 /** Runs ticks until the run history has every schedule. */
-async function fillHistory(kubeconfig: string, now: Instant, schedules: number): Promise<readonly Sample[]> {
-  const passes: Sample[] = [];
+async function fillHistory(
+  kubeconfig: string,
+  now: Instant,
+  schedules: number,
+): Promise<readonly ProcessSample[]> {
+  const passes: ProcessSample[] = [];
   for (let found = 0; found !== schedules; ) {
     if (passes.length === 10) throw new Error(`after ten ticks, ${found} schedules are healthy`);
     const pass = await pushingTick(kubeconfig, now, true);
@@ -99,68 +108,52 @@ async function fillHistory(kubeconfig: string, now: Instant, schedules: number):
 }
 
 /** With a Lease that has no history, it reads all runs. */
-async function status(kubeconfig: string, now: Instant, healthy: number, config?: string): Promise<Sample> {
-  const sample = await run(kubeconfig, 'status', now, [
-    '-o',
-    'json',
-    ...(config ? ['--config', config] : []),
-  ]);
+async function status(
+  kubeconfig: string,
+  now: Instant,
+  healthy: number,
+  bundle: string,
+  config?: string,
+): Promise<ProcessSample> {
+  const configFlags = config ? ['--config', config] : [];
+  const sample = await run(kubeconfig, 'status', now, ['-o', 'json', ...configFlags], bundle);
   const { counts, history }: StatusDocument = JSON.parse(sample.stdout);
   if (counts.healthy !== healthy || history?.state !== (config ? 'missing' : 'current'))
     throw new Error(`status reported ${JSON.stringify({ counts, history })}`);
   return sample;
 }
 
-function measurement(
-  scenario: string,
-  subject: string,
-  items: number,
-  samples: readonly Sample[],
-): Measurement {
-  const peak = Math.max(...samples.map((sample) => sample.peak));
-  const cpu = samples.map((sample) => sample.cpu).sort((a, b) => a - b)[Math.floor(samples.length / 2)] ?? 0;
-  const runs = samples.map(({ milliseconds }) => milliseconds);
+/** The subjects of a scenario by name. Each one runs with the given bundle. */
+type Subjects = Readonly<Record<string, (bundle: string) => Promise<ProcessSample>>>;
+
+function idleTicks(kubeconfig: string, now: Instant, healthy: number): Subjects {
   return {
-    scenario,
-    subject,
-    items,
-    runs,
-    note: peak > 0 ? `peak ${peak.toFixed(0)} MiB, ${cpu.toFixed(0)} ms CPU` : '',
+    tick: (bundle) => tick(kubeconfig, now, undefined, bundle),
+    'tick --health': (bundle) => tick(kubeconfig, now, healthy, bundle),
   };
 }
 
-type Subjects = Readonly<Record<string, () => Promise<Sample>>>;
-
-/** Both builds run both ticks, because a tick with health is faster when it follows another one with health. */
-function idleTicks(
-  kubeconfig: string,
-  now: Instant,
-  healthy: number,
-  baseline: string | undefined,
-): Subjects {
-  const subjects: Record<string, () => Promise<Sample>> = {};
-  for (const { bundle, suffix } of buildsWith(baseline)) {
-    subjects[`tick${suffix}`] = () => tick(kubeconfig, now, undefined, bundle);
-    subjects[`tick --health${suffix}`] = () => tick(kubeconfig, now, healthy, bundle);
-  }
-  return subjects;
-}
-
-/** Runs the subjects in turn, so that they share the machine's noise. An extra first round warms the caches. */
+/**
+ * A build runs the subjects in their order, because a tick with health is faster when it follows another one with
+ * health. Each build has a scenario of its own. An extra first round warms the caches.
+ */
 async function compare(
   scenario: string,
-  items: number,
-  rounds: number,
+  { schedules, rounds, baseline }: HealthOptions,
   subjects: Subjects,
 ): Promise<readonly Measurement[]> {
-  const all = Object.entries(subjects).map(([subject, take]) => ({ subject, take, samples: [] as Sample[] }));
-  for (let round = 0; round <= rounds; round++) {
-    for (const { take, samples } of all) {
-      const { milliseconds, peak, cpu } = await take();
-      if (round > 0) samples.push({ milliseconds, peak, cpu });
-    }
+  async function runSubjects({ bundle }: NamedBuild): Promise<readonly ProcessSample[]> {
+    const samples: ProcessSample[] = [];
+    for (const take of Object.values(subjects)) samples.push(await take(bundle));
+    return samples;
   }
-  return all.map(({ subject, samples }) => measurement(scenario, subject, items, samples));
+  const results = await takeTurns(buildsWith(baseline), rounds + 1, runSubjects);
+  return results.flatMap(([{ suffix }, [_warmUp, ...measured]]) =>
+    Object.keys(subjects).map((subject, index) => {
+      const samples = measured.flatMap((round) => round[index] ?? []);
+      return { scenario: `${scenario}${suffix}`, subject, items: schedules, ...summarize(samples) };
+    }),
+  );
 }
 
 /** Returns a kubeconfig with the roles of a tick with health. */
@@ -181,11 +174,8 @@ async function historyVersions(server: ApiServer): Promise<string> {
 }
 
 /** Targets: with health, at most 1.5 times the idle tick, 200 MiB and no write, or 3 times after 1,000 runs. */
-async function large(
-  server: ApiServer,
-  { schedules, rounds, baseline }: HealthOptions,
-  say: (line: string) => void,
-) {
+async function large(server: ApiServer, options: HealthOptions, say: (line: string) => void) {
+  const { schedules, rounds } = options;
   const { now, hourly, finish } = await seedHealthyPolicies(server, schedules, RUNS_EACH);
   const kubeconfig = await healthAccount(server);
   const elsewhere = join(server.folder, 'no-history.yaml');
@@ -199,46 +189,40 @@ async function large(
   const namespaces = Array.from({ length: Math.ceil(schedules / 100) }, (_, index) => `team-${index}`);
   const unswept = minutes.find((at) => !namespaces.some((name) => isSweepDue(name, at)));
   if (unswept === undefined) throw new Error('every minute has a sweep');
+  const idleOptions = { ...options, rounds: rounds * IDLE_ROUNDS };
+  const path = resourcePath(POLICY, { namespace: '' });
   const idle = [
-    ...(await compare(
-      `${world}, idle`,
-      schedules,
-      rounds,
-      idleTicks(kubeconfig, unswept, schedules, baseline),
-    )),
-    ...(await compare(`${world}, idle, without sweeps`, schedules, rounds, {
-      'kubectl get --raw of the schedules': async () => ({
-        milliseconds: download(kubeconfig, resourcePath(POLICY, { namespace: '' })),
-        peak: 0,
-        cpu: 0,
-      }),
-      tick: () => tick(kubeconfig, unswept),
+    ...(await compare(`${world}, idle`, idleOptions, idleTicks(kubeconfig, unswept, schedules))),
+    ...(await compare(`${world}, idle, without sweeps`, idleOptions, {
+      'kubectl get --raw of the schedules': async () => ({ milliseconds: download(kubeconfig, path) }),
+      tick: (bundle) => tick(kubeconfig, unswept, undefined, bundle),
     })),
-    ...(await compare(`${world}, status`, schedules, rounds, {
-      'without a history': () => status(kubeconfig, now, schedules, elsewhere),
-      'with a history': () => status(kubeconfig, now, schedules),
+    ...(await compare(`${world}, status`, options, {
+      'without a history': (bundle) => status(kubeconfig, now, schedules, bundle, elsewhere),
+      'with a history': (bundle) => status(kubeconfig, now, schedules, bundle),
     })),
   ];
   if ((await historyVersions(server)) !== versions) throw new Error('an idle tick wrote the history');
   let slot = instant(now - HOUR / 2);
-  const afterRuns = (healthy?: number) => async (): Promise<Sample> => {
+  async function afterRuns(bundle: string, healthy?: number): Promise<ProcessSample> {
     slot = instant(slot + HOUR);
-    await tick(kubeconfig, instant(slot + 10), schedules);
+    await tick(kubeconfig, instant(slot + 10), schedules, bundle);
     await finish(slot);
-    return tick(kubeconfig, instant(slot + 130), healthy);
-  };
-  say(`each of the next rounds starts and finishes ${hourly} runs twice`);
+    return tick(kubeconfig, instant(slot + 130), healthy, bundle);
+  }
+  say(`in each of the next rounds, a build starts and finishes ${hourly} runs twice`);
+  const runOptions = { ...options, rounds: Math.min(rounds, MAX_ROUNDS_WITH_RUNS) };
   return [
-    measurement(
-      `${world}, no history`,
-      `tick --health, ${passes.length} until the history is whole`,
-      schedules,
-      passes,
-    ),
+    {
+      scenario: `${world}, no history`,
+      subject: `tick --health, ${passes.length} until the history is whole`,
+      items: schedules,
+      ...summarize(passes),
+    },
     ...idle,
-    ...(await compare(`${world}, ${hourly} just finished`, schedules, rounds, {
-      tick: afterRuns(),
-      'tick --health': afterRuns(schedules),
+    ...(await compare(`${world}, ${hourly} just finished`, runOptions, {
+      tick: (bundle) => afterRuns(bundle),
+      'tick --health': (bundle) => afterRuns(bundle, schedules),
     })),
   ];
 }
@@ -247,8 +231,8 @@ async function large(
 async function small(server: ApiServer, { rounds, baseline }: HealthOptions) {
   const now = await seedHealthyCronJobs(server, CRON_JOBS);
   const kubeconfig = await healthAccount(server);
-  const subjects = idleTicks(kubeconfig, now, CRON_JOBS, baseline);
-  return compare(`${CRON_JOBS} healthy CronJobs`, CRON_JOBS, rounds * IDLE_ROUNDS, subjects);
+  const options = { schedules: CRON_JOBS, rounds: rounds * IDLE_ROUNDS, baseline };
+  return compare(`${CRON_JOBS} healthy CronJobs`, options, idleTicks(kubeconfig, now, CRON_JOBS));
 }
 
 export const healthSection = (options: HealthOptions): Section => ({

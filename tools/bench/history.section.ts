@@ -9,9 +9,11 @@ import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/w
 import { requestsSentTo } from '#test/cluster/world/sent.ts';
 import { seed, unseed } from './etcd-seed.ts';
 import { type HistoryWorld, planWorld, policyWorld, SLOT } from './history-worlds.ts';
+import { type ProcessSample, summarize } from './process-samples.ts';
 import { accountOf } from './scale.section.ts';
-import { buildsWith, inTurn, type Measurement, type NamedBuild, type Section } from './section.ts';
+import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { trafficOf } from './traffic.ts';
+import { takeTurns } from './turns.ts';
 import { withServer } from './with-server.ts';
 
 export interface HistoryOptions {
@@ -37,11 +39,6 @@ export function profile(entries: readonly AuditEntry[]): string {
     .join(', ');
 }
 
-interface Sample {
-  readonly milliseconds: number;
-  readonly peak: number;
-}
-
 async function compare(
   server: ApiServer,
   builds: readonly NamedBuild[],
@@ -57,7 +54,11 @@ async function compare(
   const sent = requestsSentTo(server);
 
   /** Undoes the previous tick, and runs one `delay` seconds after the slot. */
-  async function tick(subject: string, { bundle, suffix }: NamedBuild, delay: number): Promise<Sample> {
+  async function tick(
+    subject: string,
+    { bundle, suffix }: NamedBuild,
+    delay: number,
+  ): Promise<ProcessSample> {
     const runs = due.map((one) => world.runOf(one, SLOT));
     await unseed(server, runType, runs);
     await seed(server, type, due);
@@ -73,22 +74,19 @@ async function compare(
     say(
       `${subject}${suffix}: ${milliseconds.toFixed(0)} ms, CPU ${usage.cpu.toFixed(0)} ms, ${usage.peak.toFixed(0)} MiB; ${profile(entries)}`,
     );
-    return { milliseconds, peak: usage.peak };
+    return { milliseconds, ...usage };
   }
 
-  /** Runs the builds in turn, so that they share the machine's noise. Each build has a scenario of its own. */
+  /** Each build has a scenario of its own. */
   async function measure(subject: string, delay: number, count = rounds): Promise<readonly Measurement[]> {
-    const all = builds.map((build) => ({ build, samples: [] as Sample[] }));
-    for (let round = 0; round < count; round++) {
-      for (const { build, samples } of inTurn(all, round)) samples.push(await tick(subject, build, delay));
-    }
+    const results = await takeTurns(builds, count, (build) => tick(subject, build, delay));
     const swept = namespaces.filter((one) => isSweepDue(one, instant(SLOT + delay))).length;
-    return all.map(({ build, samples }) => {
-      const peak = Math.max(...samples.map((one) => one.peak));
-      const note = `peak ${peak.toFixed(0)} MiB, ${swept} of ${namespaces.length} namespaces swept`;
-      const runs = samples.map((one) => one.milliseconds);
-      return { scenario: `${scenario}${build.suffix}`, subject, runs, items: due.length, note };
-    });
+    return results.map(([{ suffix }, samples]) => ({
+      scenario: `${scenario}${suffix}`,
+      subject,
+      items: due.length,
+      ...summarize(samples, `${swept} of ${namespaces.length} namespaces swept`),
+    }));
   }
 
   await seed(server, type, schedules);

@@ -14,6 +14,7 @@ import {
   startPostgres,
 } from '#test/system/strategies/postgres-server.ts';
 import { buildsWith, type Measurement, median, type NamedBuild, type Section } from './section.ts';
+import { takeTurns } from './turns.ts';
 
 const VERSION = 15;
 const STRATEGY = 'postgres-volume';
@@ -57,10 +58,8 @@ async function compare(
   rounds: number,
   subjects: Subjects,
 ): Promise<Measurement[]> {
-  const all = Object.entries(subjects).map(([subject, work]) => ({ subject, work, samples: [] as Sample[] }));
-  for (let round = 0; round < rounds; round++)
-    for (const { work, samples } of all) samples.push(await sample(server, work));
-  return all.map(({ subject, samples }) => {
+  const results = await takeTurns(Object.entries(subjects), rounds, ([, work]) => sample(server, work));
+  return results.map(([[subject], samples]) => {
     const seconds = (field: keyof Sample): string =>
       (median(samples.map((one) => one[field])) / 1000).toFixed(1);
     return {

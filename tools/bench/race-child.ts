@@ -4,4 +4,5 @@ import { type Race, race } from './race.ts';
 /* Runs a race in another mount namespace: `node race-child.ts FILE` prints its times as JSON. */
 
 const [file = ''] = process.argv.slice(2);
-console.log(JSON.stringify(race(JSON.parse(readFileSync(file, 'utf8')) as Race)));
+const times = await race(JSON.parse(readFileSync(file, 'utf8')) as Race);
+console.log(JSON.stringify(times));

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { preload, WITH_PEAK } from '#test/support/preload.ts';
+import { takeTurns } from './turns.ts';
 
 /** A command to start repeatedly. */
 export interface TimedCommand {
@@ -19,18 +20,15 @@ const UNMEASURED = 3;
  * Times the processes in turn from start to exit, so that they share the machine's noise. They write to
  * pipes, as containers do. Returns the milliseconds of each run for each process.
  */
-export function race({ racers, environment, runs }: Race): number[][] {
-  const times: number[][] = racers.map(() => []);
-  for (let run = 0; run < runs + UNMEASURED; run++) {
-    for (const [index, { program, args }] of racers.entries()) {
-      const start = performance.now();
-      const { status, stderr } = spawnSync(program, args, { env: { ...environment } });
-      const took = performance.now() - start;
-      if (status !== 0) throw new Error(`${program} ${args.join(' ')} ended with ${status}: ${stderr}`);
-      if (run >= UNMEASURED) times[index]?.push(took);
-    }
-  }
-  return times;
+export async function race({ racers, environment, runs }: Race): Promise<number[][]> {
+  const results = await takeTurns(racers, runs + UNMEASURED, ({ program, args }) => {
+    const start = performance.now();
+    const { status, stderr } = spawnSync(program, args, { env: { ...environment } });
+    const took = performance.now() - start;
+    if (status !== 0) throw new Error(`${program} ${args.join(' ')} ended with ${status}: ${stderr}`);
+    return took;
+  });
+  return results.map(([, times]) => times.slice(UNMEASURED));
 }
 
 const TELL = preload(`${WITH_PEAK}

@@ -12,13 +12,16 @@ import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts
 import { startTick, type Ticker, type Usage } from '#test/cluster/support/tick-process.ts';
 import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
+import { type ProcessSample, summarize } from './process-samples.ts';
 import { namespaceOf, populate, type ScaleWorld } from './scale-world.ts';
-import { BUNDLE, buildsWith, inTurn, type Measurement, type NamedBuild, type Section } from './section.ts';
+import { BUNDLE, buildsWith, type Measurement, median, type NamedBuild, type Section } from './section.ts';
 import { type Traffic, trafficOf } from './traffic.ts';
+import { takeTurns } from './turns.ts';
 import { withServer } from './with-server.ts';
 
 const HOUR = 3600;
-const RUNS = 20;
+/** Each round is one minute later, and all must come before the slot. */
+const RUNS = 28;
 
 /** Ten thousand schedules unless `MINUTEHAND_SCALE` names another number. */
 const SCHEDULES = Number(process.env['MINUTEHAND_SCALE'] ?? 10_000);
@@ -64,17 +67,29 @@ function sweptAt(world: ScaleWorld, now: Instant): number {
   ).length;
 }
 
-/** The idle ticks of one build. */
-interface IdleTicks {
-  readonly ticker: Ticker;
-  readonly suffix: string;
-  readonly runs: number[];
-  readonly unswept: number[];
-  peak: number;
-  lists: number;
+interface IdleSubject {
+  readonly subject: string;
+  readonly take: (round: number) => ProcessSample | Promise<ProcessSample>;
 }
 
-/** Interleaves each build's idle ticks, bare readers and raw downloads. Each round runs one minute later. */
+/** The cost of only reading the schedules. */
+function readers(server: ApiServer, kubeconfig: string, world: ScaleWorld): readonly IdleSubject[] {
+  const path = resourcePath(POLICY, { namespace: '' });
+  function readAndParse(): ProcessSample {
+    const { items, milliseconds } = readBare(server, path);
+    if (items !== world.schedules) throw new Error(`a bare reader saw ${items} schedules`);
+    return { milliseconds };
+  }
+  return [
+    {
+      subject: 'kubectl get --raw of the schedules',
+      take: () => ({ milliseconds: download(kubeconfig, path) }),
+    },
+    { subject: 'the pages of a tick read and parsed, and nothing else', take: readAndParse },
+  ];
+}
+
+/** Compares each build's idle ticks with the readers. Each round runs one minute later, and sweeps other namespaces. */
 async function idle(
   server: ApiServer,
   sent: SentRequests,
@@ -82,56 +97,31 @@ async function idle(
   builds: readonly NamedBuild[],
   world: ScaleWorld,
 ): Promise<readonly Measurement[]> {
-  const path = resourcePath(POLICY, { namespace: '' });
-  const downloads: number[] = [];
-  const bare: number[] = [];
-  const all = builds.map(
-    ({ bundle, suffix }): IdleTicks => ({
-      ticker: { bundle, kubeconfig },
-      suffix,
-      runs: [],
-      unswept: [],
-      peak: 0,
-      lists: 0,
-    }),
-  );
-  let swept = 0;
   const from = instant(world.slot - HOUR / 2);
-  for (const { ticker } of all) await tick(ticker, from);
-  for (let run = 1; run <= RUNS; run++) {
-    downloads.push(download(kubeconfig, path));
-    const read = readBare(server, path);
-    if (read.items !== world.schedules) throw new Error(`a bare reader saw ${read.items} schedules`);
-    bare.push(read.milliseconds);
-    await sent.next();
-    const now = instant(from + run * 60);
-    for (const ticks of inTurn(all, run)) {
-      const ended = await tick(ticks.ticker, now);
-      ticks.runs.push(ended.milliseconds);
-      ticks.peak = Math.max(ticks.peak, ended.peak);
-      ticks.lists += trafficOf(await sent.next(), DEFRAG).lists;
-    }
-    swept += sweptAt(world, now);
+  const earlier = Array.from({ length: 120 }, (_, back) => instant(from - back * 60));
+  const unswept = earlier.find((at) => sweptAt(world, at) === 0);
+  const subjects = [...readers(server, kubeconfig, world)];
+  for (const { bundle, suffix } of builds) {
+    const ticker = { bundle, kubeconfig };
+    await tick(ticker, from);
+    subjects.push({
+      subject: `tick${suffix}`,
+      take: (round) => tick(ticker, instant(from + (round + 1) * 60)),
+    });
+    if (unswept !== undefined)
+      subjects.push({ subject: `tick without sweeps${suffix}`, take: () => tick(ticker, unswept) });
   }
-  const minutes = Array.from({ length: 120 }, (_, back) => instant(from - back * 60));
-  const unsweptMinutes = minutes.filter((at) => sweptAt(world, at) === 0).slice(0, RUNS);
-  for (const [round, now] of unsweptMinutes.entries()) {
-    for (const { ticker, unswept } of inTurn(all, round))
-      unswept.push((await tick(ticker, now)).milliseconds);
-  }
+  await sent.next();
+  const results = await takeTurns(subjects, RUNS, async ({ take }, round) => {
+    const sample = await take(round);
+    const { lists } = trafficOf(await sent.next(), DEFRAG);
+    return { ...sample, lists };
+  });
   const scenario = `${world.schedules} schedules, ${world.schedules * world.runsEach} runs over, nothing due`;
-  const items = world.schedules;
-  return [
-    { scenario, subject: 'kubectl get --raw of the schedules', runs: downloads, items },
-    { scenario, subject: 'the pages of a tick read and parsed, and nothing else', runs: bare, items },
-    ...all.flatMap(({ suffix, runs, unswept, peak, lists }) => {
-      const note = `peak ${peak.toFixed(0)} MB, ${lists / RUNS} lists a tick, ${swept / RUNS} of ${world.namespaces} namespaces swept`;
-      return [
-        { scenario, subject: `tick${suffix}`, runs, items, note },
-        { scenario, subject: `tick without sweeps${suffix}`, runs: unswept, items },
-      ];
-    }),
-  ];
+  return results.map(([{ subject }, samples]) => {
+    const lists = median(samples.map((sample) => sample.lists));
+    return { scenario, subject, items: world.schedules, ...summarize(samples, `${lists} lists`) };
+  });
 }
 
 function told({ lists, creates, statuses, events, others, throttled, runsPerSecond }: Traffic): string {

@@ -37,11 +37,6 @@ export function buildsWith(baseline: string | undefined): readonly NamedBuild[] 
   return baseline === undefined ? [current] : [current, { bundle: baseline, suffix: ', --baseline' }];
 }
 
-/** Reverses every second round. In a fixed order, a server's background work can always slow the same build. */
-export function inTurn<Build>(builds: readonly Build[], round: number): readonly Build[] {
-  return round % 2 === 0 ? builds : builds.toReversed();
-}
-
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);

@@ -44,7 +44,7 @@ export const startUpSection = (baseline: string | undefined): Section => ({
         },
       ]),
     ];
-    const times = race({ racers: subjects.map(({ racer }) => racer), environment, runs: RUNS });
+    const times = await race({ racers: subjects.map(({ racer }) => racer), environment, runs: RUNS });
     const measured = subjects.map(
       ({ subject, racer }, index): Measurement => ({
         scenario: 'start to exit',
