@@ -13,7 +13,7 @@ import type { Race, TimedCommand } from './race.ts';
 import { buildsWith, type Measurement, type NamedBuild, type Section } from './section.ts';
 import { withServer } from './with-server.ts';
 
-const RUNS = 25;
+const RUNS = 200;
 const ROOT = resolve(import.meta.dirname, '..', '..');
 const CONFIG = join(ROOT, 'examples', 'cluster', 'base', 'config.yaml');
 const ACCOUNT = { namespace: 'minutehand', name: 'minutehand-reconcile' };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { peakMemory, race, type TimedCommand } from './race.ts';
 import { buildsWith, type Measurement, type Section } from './section.ts';
 
-const RUNS = 75;
+const RUNS = 200;
 const NOW = ['--now', '2026-06-10T03:00:10Z'];
 
 function manifest(index: number): string {
