@@ -26,7 +26,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
- * to the history sections. All three apply to backups, and --size to repository-helm.
+ * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
  */
 
@@ -61,9 +61,9 @@ const SECTIONS: readonly Section[] = [
   inClusterSection(baseline),
   diffSection(baseline),
   actionSection(rounds),
-  repositorySection('repository', KUSTOMIZE_APPS, 200, 3, baseline),
-  repositorySection('repository-large', KUSTOMIZE_APPS, 2000, 1, baseline),
-  repositorySection('repository-helm', HELM_RELEASES, Math.ceil(500 * size), 1, baseline),
+  repositorySection('repository', KUSTOMIZE_APPS, 200, rounds, baseline),
+  repositorySection('repository-large', KUSTOMIZE_APPS, 2000, rounds, baseline),
+  repositorySection('repository-helm', HELM_RELEASES, Math.ceil(500 * size), rounds, baseline),
   postgresSection(size, rounds, baseline),
   scaleSection(baseline),
   healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type RepositoryWorld, writeFiles } from './repository-worlds.ts';
-import { BUNDLE, type Measurement, type Section } from './section.ts';
+import { buildsWith, type Measurement, type Section } from './section.ts';
+import { takeTurns } from './turns.ts';
 
 const SAMPLE_MILLISECONDS = 200;
 
@@ -56,6 +57,43 @@ async function minutehand(
   return { stdout, peakMiB, cpuMilliseconds: 1000 * seconds.reduce((sum, one) => sum + one, 0) };
 }
 
+const SUBJECTS = ['next, cold', 'diff, cold', 'diff of one app, warm'] as const;
+type Round = Readonly<Record<(typeof SUBJECTS)[number], readonly Run[]>>;
+
+/** Runs every subject. The build's cache directory must be empty. */
+async function runRound(build: Build, world: RepositoryWorld, apps: number): Promise<Round> {
+  const withCache = (name: string): Build => ({ ...build, cache: join(build.cache, name) });
+  function diffOfEdit(cache: 'cold' | 'warm', minute: number): Promise<Run> {
+    writeFiles(build.cwd, world.edit(0, `${minute} 12 * * *`));
+    return minutehand(withCache(cache), cache === 'cold', 'diff', '--base=git:HEAD');
+  }
+  const next = await minutehand(withCache('next'), false, 'next');
+  // The cache is warmed by another change, as by the previous pull request.
+  await diffOfEdit('warm', 15);
+  const cold = await diffOfEdit('cold', 30);
+  const warm = await diffOfEdit('warm', 30);
+  if (JSON.parse(next.stdout).schedules.length !== apps)
+    throw new Error(`next did not list ${apps} schedules`);
+  if (JSON.parse(cold.stdout).schedules.length !== 1) throw new Error('diff did not list one schedule');
+  if (warm.stdout !== cold.stdout) throw new Error('the cache changed the result');
+  // A warm run is short, so its median needs more samples.
+  const warmRuns = [warm];
+  for (const minute of [31, 32, 33, 34]) warmRuns.push(await diffOfEdit('warm', minute));
+  return { 'next, cold': [next], 'diff, cold': [cold], 'diff of one app, warm': warmRuns };
+}
+
+function measurementOf(scenario: string, subject: string, runs: readonly Run[]): Measurement {
+  const peak = Math.max(...runs.map((one) => one.peakMiB));
+  return {
+    scenario,
+    subject,
+    runs: runs.map((one) => one.cpuMilliseconds),
+    clock: 'cpu',
+    items: 1,
+    ...(peak > 0 && { note: `${Math.round(peak)} MiB with child processes` }),
+  };
+}
+
 async function measure(
   directory: string,
   world: RepositoryWorld,
@@ -70,48 +108,16 @@ async function measure(
   // The objects of a clone are packed.
   for (const line of ['init -q', 'add .', `${identity} commit -qm base`, 'repack -adq'])
     spawnSync('git', line.split(' '), { cwd });
-  const runs = { 'next, cold': [] as Run[], 'diff, cold': [] as Run[], 'diff of one app, warm': [] as Run[] };
-  const ofBaseline: Run[] = [];
-  for (let round = 0; round < rounds; round++) {
-    const build = (name: string, bundle = BUNDLE): Build => ({
-      bundle,
-      cwd,
-      cache: join(directory, `${name}-${round}`),
-    });
-    const diff = (name: string, bundle = BUNDLE): Promise<Run> =>
-      minutehand(build(name, bundle), name === 'cold', 'diff', '--base=git:HEAD');
-    const next = await minutehand(build('next'), false, 'next');
-    // The cache is warmed by another change, as by the previous pull request.
-    writeFiles(cwd, world.edit(0, '15 12 * * *'));
-    await diff('warm');
-    if (baseline) await diff('baseline', baseline);
-    writeFiles(cwd, world.edit(0, '30 12 * * *'));
-    const [cold, warm] = [await diff('cold'), await diff('warm')];
-    if (JSON.parse(next.stdout).schedules.length !== apps)
-      throw new Error(`next did not list ${apps} schedules`);
-    if (JSON.parse(cold.stdout).schedules.length !== 1) throw new Error('diff did not list one schedule');
-    if (warm.stdout !== cold.stdout) throw new Error('the cache changed the result');
-    runs['next, cold'].push(next);
-    runs['diff, cold'].push(cold);
-    runs['diff of one app, warm'].push(warm);
-    // A warm run is short, so its median needs more samples.
-    for (const minute of [31, 32, 33, 34]) {
-      writeFiles(cwd, world.edit(0, `${minute} 12 * * *`));
-      runs['diff of one app, warm'].push(await diff('warm'));
-      if (baseline) ofBaseline.push(await diff('baseline', baseline));
-    }
-  }
-  const subjects = { ...runs, ...(baseline && { 'the same, --baseline': ofBaseline }) };
-  return Object.entries(subjects).map(([subject, all]) => ({
-    scenario: `Flux repository of ${apps} ${world.unit}`,
-    subject,
-    runs: all.map((one) => one.cpuMilliseconds),
-    clock: 'cpu',
-    items: 1,
-    ...(all.some((one) => one.peakMiB > 0) && {
-      note: `${Math.round(Math.max(...all.map((one) => one.peakMiB)))} MiB with child processes`,
+  const results = await takeTurns(buildsWith(baseline), rounds, ({ bundle }) => {
+    const cache = mkdtempSync(join(directory, 'cache-'));
+    return runRound({ bundle, cwd, cache }, world, apps);
+  });
+  return results.flatMap(([{ suffix }, samples]) =>
+    SUBJECTS.map((subject) => {
+      const runs = samples.flatMap((round) => round[subject]);
+      return measurementOf(`Flux repository of ${apps} ${world.unit}${suffix}`, subject, runs);
     }),
-  }));
+  );
 }
 
 export function repositorySection(
