@@ -9,7 +9,7 @@ import type { Role } from '#test/cluster/roles/rights.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
-import { startTick, type Ticker, type Usage } from '#test/cluster/support/tick-process.ts';
+import { startTick, type Ticker } from '#test/cluster/support/tick-process.ts';
 import { requestsSentTo, type SentRequests } from '#test/cluster/world/sent.ts';
 import { readBare } from './bare-reader.ts';
 import { type ProcessSample, summarize } from './process-samples.ts';
@@ -38,11 +38,11 @@ export async function accountOf(server: ApiServer, ...more: readonly Role[]): Pr
   return (await makeAccount(server, { namespace: 'ticks', name, roles: [name, ...more] })).kubeconfig;
 }
 
-interface Took extends Usage {
-  readonly milliseconds: number;
-}
-
-async function tick(ticker: Ticker, now: Instant, more: readonly string[] = []): Promise<Took> {
+async function tick(
+  ticker: Ticker,
+  now: Instant,
+  more: readonly string[] = [],
+): Promise<Required<ProcessSample>> {
   const ended = await startTick(ticker, now, more).ended;
   const { code, milliseconds, usage, stdout, stderr } = ended;
   if (code !== 0 || usage === undefined)
@@ -89,7 +89,7 @@ function readers(server: ApiServer, kubeconfig: string, world: ScaleWorld): read
   ];
 }
 
-/** Compares each build's idle ticks with the readers. Each round runs one minute later, and sweeps other namespaces. */
+/** Compares each build's idle ticks with the readers. Each round sweeps other namespaces. */
 async function idle(
   server: ApiServer,
   sent: SentRequests,
