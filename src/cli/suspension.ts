@@ -4,6 +4,7 @@ import type { ExitCode } from '#app/exit-code.ts';
 import { type SuspendOptions, type SuspendResult, setSuspended } from '#app/manual/set-suspended.ts';
 import { setSuspendedMany } from '#app/manual/set-suspended-many.ts';
 import { invalidOptions } from '#app/result.ts';
+import { dryRunText } from '#render/manual/suspension-text.ts';
 import { selectionFlags, writeFlags } from './args/flags.ts';
 import { objectArgument, referencesOf } from './args/object-argument.ts';
 import { callOf, withDefaultState } from './args/options.ts';
@@ -39,10 +40,9 @@ interface Operation extends Pick<SuspendOptions, 'onPreview'> {
   readonly text: (result: SuspendResult) => string;
 }
 
-/** The text of each schedule ends with the same remark about a dry run, which is printed once. */
-function joinTexts(texts: readonly string[]): string {
-  const lines = texts.join('').split('\n');
-  return lines.filter((line, index) => lines.lastIndexOf(line) === index).join('\n');
+function resultsText(results: readonly SuspendResult[], text: Operation['text']): string {
+  const outcomes = results.map(({ document }) => document().outcome);
+  return results.map(text).join('') + dryRunText(outcomes);
 }
 
 export function changeSuspension(
@@ -57,12 +57,9 @@ export function changeSuspension(
   const [first] = names;
   const hasSelector = flags.selector !== undefined;
   if (first !== undefined && names.length === 1 && !hasSelector)
-    return presentResult(io, flags, setSuspended(call, first, suspended), text);
+    return presentResult(io, flags, setSuspended(call, first, suspended), (one) => resultsText([one], text));
   if (first === undefined && !hasSelector) throw invalidOptions('specify KIND/NAME or -l');
   const isSelection = first === undefined || !first.includes('/');
-  // kubectl would keep to the context's namespace, and Minutehand's other commands would not.
-  if (isSelection && call.ref.kind === 'cluster' && flags.namespace === undefined && !flags['all-namespaces'])
-    throw invalidOptions('-l needs -n NAMESPACE, or -A for all namespaces');
   const changing = setSuspendedMany(call, isSelection ? { all: true, kind: first } : names, suspended);
-  return presentResult(io, flags, changing, ({ results }) => joinTexts(results.map(text)));
+  return presentResult(io, flags, changing, ({ results }) => resultsText(results, text));
 }

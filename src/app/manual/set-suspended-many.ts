@@ -39,12 +39,20 @@ interface Failure {
 
 type ScheduleFinder = (evaluation: Evaluation) => readonly ScheduleChanges[];
 
-function scheduleFinder({ ports, options }: Call<SuspendOptions>, which: SuspendSubjects): ScheduleFinder {
+function checkSelection({ ref, options }: Call<SuspendOptions>): void {
+  if (!options.selector) throw invalidOptions('specify KIND/NAME, or select schedules with `selector`');
+  // kubectl would keep to the context's namespace, and Minutehand's other commands would not.
+  if (ref.kind === 'cluster' && options.namespace === undefined && !options.allNamespaces)
+    throw invalidOptions('`selector` needs `namespace` or `allNamespaces`');
+}
+
+function scheduleFinder(call: Call<SuspendOptions>, which: SuspendSubjects): ScheduleFinder {
+  const { ports } = call;
   if (!('all' in which)) {
     const refs = which.map((name) => parseScheduleRef(ports, name));
     return (evaluation) => [...new Set(refs.map((ref) => findSchedule(evaluation, ref)))];
   }
-  if (!options.selector) throw invalidOptions('specify KIND/NAME, or select schedules with `selector`');
+  checkSelection(call);
   const types = which.kind === undefined ? undefined : parseScheduleKind(ports, which.kind);
   return ({ changeSet, diagnostics }) => {
     const found = changeSet.schedules.filter(({ key }) => !types || matchesRef(key, { types, name: '' }));

@@ -11,10 +11,12 @@ import type { TextOptions } from '#render/text/palette.ts';
 /** `client` and `server` are dry runs. `refused` is a dry run of an operation that would be rejected. */
 export type SuspensionOutcome = 'unchanged' | 'done' | 'client' | 'server' | 'refused';
 
-const DRY: Readonly<Record<'client' | 'server' | 'refused', string>> = {
-  client: 'This was a dry run: nothing was written.',
-  server: 'This was a dry run: the server checked it and stored nothing.',
-  refused: 'This was a dry run: nothing was written, and the real operation would be rejected.',
+const DRY: Readonly<Record<SuspensionOutcome, string>> = {
+  unchanged: '',
+  done: '',
+  client: 'This was a dry run: nothing was written.\n',
+  server: 'This was a dry run: the server checked it and stored nothing.\n',
+  refused: 'This was a dry run: nothing was written, and the real operation would be rejected.\n',
 };
 
 const PASSING: Readonly<Record<KindRules['suspendedSlots'], string>> = {
@@ -39,12 +41,12 @@ export function suspendedText(
   if (ignoredBy !== undefined) {
     const isDry = outcome !== 'done' && outcome !== 'unchanged';
     const state = `${isDry ? 'would get' : 'has'} the suspend annotation, but ${ignoredBy} ignores it: runs continue`;
-    return `${what} ${state}.\n${isDry ? `${DRY[outcome]}\n` : ''}`;
+    return `${what} ${state}.\n`;
   }
   if (undoneBy !== undefined && outcome === 'done')
     return `${what} was suspended, but only until ${undoneBy} applies it again.\n`;
   if (outcome === 'unchanged') return `${what} is already suspended: nothing was written.\n`;
-  if (outcome !== 'done') return `${what} would be suspended. ${PASSING[slots]}\n${DRY[outcome]}\n`;
+  if (outcome !== 'done') return `${what} would be suspended. ${PASSING[slots]}\n`;
   return `${what} was suspended: no new runs start until it is resumed, and active runs continue. ${PASSING[slots]}\n`;
 }
 
@@ -58,9 +60,15 @@ export function resumePreviewText(
   return `${head}\n\n${scheduleText(schedule, view, options)}\n\n`;
 }
 
+/** A dry run has no text of its own, because its preview has named the schedule. */
 export function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undoneBy }: Limits = {}): string {
   const what = objectText(key);
   if (outcome === 'unchanged') return `${what} is not suspended: nothing was written.\n`;
-  if (outcome !== 'done') return `${DRY[outcome]}\n`;
+  if (outcome !== 'done') return '';
   return `${what} was resumed${undoneBy === undefined ? '' : `, but only until ${undoneBy} applies it again`}.\n`;
+}
+
+/** Follows the texts of all schedules. It is empty unless the command was a dry run. */
+export function dryRunText(outcomes: readonly SuspensionOutcome[]): string {
+  return [...new Set(outcomes)].map((outcome) => DRY[outcome]).join('');
 }

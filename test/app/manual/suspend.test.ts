@@ -328,7 +328,7 @@ describe('suspend and resume on a cluster', () => {
       ['cj a nope -n shop', 1, 'no CronJob named nope'],
       ['-l app=none -n shop', 1, 'no schedule matches'],
       ['etcddefragpolicies -l app=billing -n shop', 1, 'no schedule matches'],
-      ['-l app=billing', 64, '-l needs -n NAMESPACE, or -A'],
+      ['-l app=billing', 64, 'needs -n NAMESPACE or -A'],
       ['-l app=billing -n shop --dry-run=client', 0, ''],
     ])('suspend %s exits with %i and writes nothing', async (line, code, message) => {
       const result = await inAnyNamespace('suspend', ...line.split(' '));
