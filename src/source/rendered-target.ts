@@ -1,5 +1,5 @@
 import type { Manifest } from '#core/model/manifest.ts';
-import type { UnresolvedInput } from '#core/model/unresolved.ts';
+import type { UnresolvedInput, UnusedDeclaration } from '#core/model/unresolved.ts';
 import type { FieldPath, JsonObject, ObjectKey, Place } from '#core/object/object.ts';
 
 /**
@@ -12,7 +12,7 @@ export interface RenderedTarget {
   readonly unresolved: readonly UnresolvedInput[];
   readonly isGuess?: boolean;
   /** `user` must be one of `manifests`. */
-  findUnused?(user: Manifest, key: ObjectKey): UnusedFile | undefined;
+  findUnused?(user: Manifest, key: ObjectKey): UnusedDeclaration | undefined;
 }
 
 /** An object of one of the kinds in `collect`. Uncertain values contain `unknown-variable-`. */
@@ -20,9 +20,4 @@ export interface CollectedObject {
   readonly key: ObjectKey;
   readonly value: JsonObject;
   readonly placeOf: (path: FieldPath) => Place;
-}
-
-export interface UnusedFile {
-  readonly file: string;
-  readonly reason: 'unlisted' | 'switched-off';
 }

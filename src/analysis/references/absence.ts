@@ -4,6 +4,7 @@
  */
 
 import type { UnrenderedInput } from '#analysis/coverage/unrendered.ts';
+import type { UnusedDeclaration } from '#core/model/unresolved.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { misspelledName } from '#core/text/nearest-name.ts';
 import { createsByDefault, createsStorage, isProvided, takesOver } from './other-creators.ts';
@@ -39,12 +40,6 @@ export interface Peers {
   readonly undeclared: number;
   /** Another user needs the wanted object too. */
   readonly isShared: boolean;
-}
-
-/** A declaration in a file that is not deployed. */
-export interface UnusedDeclaration {
-  readonly file: string;
-  readonly reason: 'unlisted' | 'switched-off';
 }
 
 /** What the manifests show about one reference to an undeclared object. */

@@ -3,11 +3,11 @@
 import { isReferenceTo, type UnrenderedInput } from '#analysis/coverage/unrendered.ts';
 import { fieldOf, type Inventory, isSameObject } from '#analysis/merge/inventory.ts';
 import type { Manifest } from '#core/model/manifest.ts';
-import { leavesOf } from '#core/model/unresolved.ts';
+import { leavesOf, type UnusedDeclaration } from '#core/model/unresolved.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
-import type { Absence, Peers, Purpose, Sibling, UnusedDeclaration } from './absence.ts';
+import type { Absence, Peers, Purpose, Sibling } from './absence.ts';
 import type { Declaration, Declarations } from './declarations.ts';
 import { isProvided } from './other-creators.ts';
 

@@ -104,3 +104,9 @@ export function isTimingLeaf({ label, value }: JsonLeaf): boolean {
     /(?:^|[./])(?:schedule|cron|suspend|paused|time_?zone|jitter)(?:\]\.value)?$/i.test(label)
   );
 }
+
+/** A declaration in a file that is not deployed. */
+export interface UnusedDeclaration {
+  readonly file: string;
+  readonly reason: 'unlisted' | 'switched-off';
+}

@@ -1,12 +1,12 @@
 import type { Diagnostic } from '#core/model/diagnostic.ts';
-import { leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
+import { leavesOf, type UnresolvedInput, type UnusedDeclaration } from '#core/model/unresolved.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyText } from '#core/object/key.ts';
 import type { FieldPath, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
 import { fieldAt, objectAt } from '#core/object/value-at.ts';
 import { readObject } from '#source/objects/read-object.ts';
-import type { CollectedObject, UnusedFile } from '#source/rendered-target.ts';
+import type { CollectedObject } from '#source/rendered-target.ts';
 import { registeredClusters } from './argo-cd/destination.ts';
 import { isOwnChart } from './builders/own-chart.ts';
 import { type Delivery, environmentOf, nameClusters, targetName } from './clusters.ts';
@@ -54,7 +54,7 @@ export interface Target {
   readonly manifests: readonly RenderedObject[];
   readonly locate: (object: RenderedObject, path: FieldPath) => Place | undefined;
   /** Finds the file that declares an object which the user needs, and which its build does not render. */
-  readonly findUnused?: (user: RenderedObject, key: ObjectKey) => UnusedFile | undefined;
+  readonly findUnused?: (user: RenderedObject, key: ObjectKey) => UnusedDeclaration | undefined;
   readonly unresolved: readonly (UnresolvedInput & HasOwnerChain)[];
   readonly diagnostics: readonly Diagnostic[];
 }

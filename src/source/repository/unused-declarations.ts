@@ -1,10 +1,10 @@
 /** Finds the file that declares an object which a build needs and does not render. */
 
 import { posix } from 'node:path';
+import type { UnusedDeclaration } from '#core/model/unresolved.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { scalarTextAt } from '#core/object/value-at.ts';
 import { parseDocuments } from '#source/parse-data.ts';
-import type { UnusedFile } from '#source/rendered-target.ts';
 import { isKustomizationFile } from './builders/kustomization-file.ts';
 import { type Checkout, chartOf, filesBelow, joinPaths } from './checkout.ts';
 import type { RenderedObject } from './rendered-object.ts';
@@ -74,7 +74,7 @@ export function findUnusedDeclaration(
   key: ObjectKey,
   checkout: Checkout,
   isUsed: (file: string) => boolean,
-): UnusedFile | undefined {
+): UnusedDeclaration | undefined {
   const unlisted = findUnlisted(user, key, checkout, isUsed);
   if (unlisted !== undefined) return { file: unlisted, reason: 'unlisted' };
   const template = findSwitchedOff(user, key, checkout);
