@@ -3,7 +3,12 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { JOB } from '#api/resources.ts';
-import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import {
+  STORAGE_CHECK_ANNOTATION,
+  VERIFICATION_ANNOTATION,
+  VERIFY_REQUEST_ANNOTATION,
+} from '#backups/annotations.ts';
+import { BACKUP, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
@@ -26,6 +31,12 @@ import { withServer } from './with-server.ts';
 const STRATEGIES = join(POLICIES, '../examples/strategies');
 /** An idle tick is short, so its median needs more samples in each round. */
 const IDLE_TURNS = 4;
+const PREVIOUS_SLOT = formatInstant(instant(SLOT - 4 * 3600));
+const STRATEGY_REF = {
+  apiGroup: JOB_BACKUP_STRATEGY.group,
+  kind: JOB_BACKUP_STRATEGY.kind,
+  name: 'postgres-s3',
+};
 const PLAN_SPEC = {
   applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name: 'orders' },
   backupClassName: 'postgres-s3',
@@ -90,6 +101,8 @@ async function openSite(server: ApiServer, world: HistoryWorld): Promise<Site> {
       throw new Error(
         `the tick created ${created.length} Jobs and exited with ${code}: ${stderr.slice(0, 2000)}`,
       );
+    const readsJobs = entries.some(({ objectRef }) => objectRef?.resource === 'jobs');
+    if (jobs === 0 && readsJobs) throw new Error(`the tick was not idle: ${profile(entries)}`);
     return { milliseconds, ...usage, requests: profile(entries) };
   }
   return { server, world, namespaces, tick };
@@ -102,6 +115,21 @@ async function allJobs({ server, namespaces }: Site): Promise<readonly KubeObjec
 
 function withTests(plan: KubeObject): KubeObject {
   return { ...plan, metadata: { ...plan.metadata, annotations: { 'minutehand.dev/verify': 'each' } } };
+}
+
+/** Records a passed test, and on the newest Backup a check of the storage. Otherwise the ticks would request both. */
+function withoutOpenWork(backup: KubeObject): KubeObject {
+  const { creationTimestamp: at = '' } = backup.metadata;
+  const times = { requestedAt: at, completedAt: at };
+  const check = { ...times, from: formatInstant(instant(0)), to: at };
+  const annotations = {
+    ...backup.metadata.annotations,
+    [VERIFY_REQUEST_ANNOTATION]: at,
+    [VERIFICATION_ANNOTATION]: JSON.stringify({ ...times, result: 'Passed' }),
+    ...(at === PREVIOUS_SLOT && { [STORAGE_CHECK_ANNOTATION]: JSON.stringify(check) }),
+  };
+  const spec = { ...(backup.spec as JsonObject), strategyRef: STRATEGY_REF };
+  return { ...backup, metadata: { ...backup.metadata, annotations }, spec };
 }
 
 function completed(job: KubeObject): KubeObject {
@@ -186,7 +214,7 @@ async function compare(
   const without = await measure(site, 'without history', options, say);
   let count = 0;
   for (const [type, objects] of world.history()) {
-    await seed(server, type, objects);
+    await seed(server, type, type === BACKUP ? objects.map(withoutOpenWork) : objects);
     count = objects.length;
   }
   return [...without, ...(await measure(site, `with ${count} Backups and BackupJobs`, options, say))];
