@@ -186,6 +186,12 @@ function objectionsTo(backups: readonly ReadyBackup[], history: History): Map<Re
   return objections;
 }
 
+/** The losses of a Plan's application that are neither restored nor accepted. */
+export function unresolvedLosses(plan: KubeObject, input: Input): readonly DataLoss[] {
+  const objects = knownBackupsOf(input.referents, plan.metadata.namespace ?? '', plan.metadata.name);
+  return historyOf(plan, objects, input).losses.filter(({ isOpen, wasRestored }) => isOpen && !wasRestored);
+}
+
 /** The input must have all Backups and RestoreJobs of the Plan's namespace. */
 export function chooseBackup(
   plan: KubeObject,
