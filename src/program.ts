@@ -66,9 +66,13 @@ async function readStdin(): Promise<Uint8Array> {
   return Buffer.concat(chunks);
 }
 
-async function confirm(question: string): Promise<boolean> {
-  process.stderr.write(`${escapeText(question)} [y/N] `);
-  for await (const line of process.stdin) return /^y(es)?$/i.test(String(line).trim());
+async function confirm(question: string, byDefault = false): Promise<boolean> {
+  process.stderr.write(`${escapeText(question)} ${byDefault ? '[Y/n]' : '[y/N]'} `);
+  // The input stays open for the next question.
+  for await (const line of process.stdin.iterator({ destroyOnReturn: false })) {
+    const answer = String(line).trim();
+    return byDefault ? !/^no?$/i.test(answer) : /^y(es)?$/i.test(answer);
+  }
   return false;
 }
 

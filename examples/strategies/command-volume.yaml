@@ -437,6 +437,7 @@ spec:
       began=$(date +%s)
       run_command "$script" >partial </dev/null || status=$?
       cat errors >&2
+      if [ -n "$script" ] && [ "$status" = "$NO_DATABASE_STATUS" ]; then mark_no_database; fi
       if [ "$status" != 0 ]; then report_failure dump "$script" "$status"; fi
       rm -rf scratch
 
@@ -961,12 +962,15 @@ spec:
       
       selects_all() { [ "${DATABASES:-*}" = '*' ]; }
 
+      sees_all() { may SELECT || may 'SHOW DATABASES'; }
+
       select_databases() {
         local name
         sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
+        if [ ! -s visible ] && sees_all; then mark_no_database; fi
         if selects_all; then
           cp visible selected
-          if ! may SELECT && ! may 'SHOW DATABASES'; then
+          if ! sees_all; then
             record uncertain "The user $DB_USER cannot see whether the server has other databases." \
               "Name those to back up in the Plan's parameter databases, or back up as root."
           fi
@@ -2457,10 +2461,14 @@ spec:
       failure_writer=print_failure
       failure_length=600
       failure_ending=
+      failure_status=1
+
+      NO_DATABASE_STATUS=66
+      mark_no_database() { failure_status=$NO_DATABASE_STATUS; }
 
       fail() { # TEXT...
         "$failure_writer" "$*"
-        exit 1
+        exit "$failure_status"
       }
 
       print_failure() { printf '%s\n' "$1" >&2; } # TEXT
@@ -2847,6 +2855,7 @@ spec:
     sqlite/copy.sh: |
       
       require_readable() {
+        case $(LC_ALL=C stat "$file" 2>&1 >/dev/null) in *'No such file or directory') mark_no_database ;; esac
         [ -f "$file" ] ||
           fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH." \
             "The path starts at the root of the claim, not of the application's container."
@@ -3193,7 +3202,7 @@ spec:
       }
 
       previous_record() {
-        local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+        local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
         grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
       }
@@ -3701,7 +3710,7 @@ spec:
       time_in() { plain_field takenAt "$1" | tr -dc 0-9 | cut -c 1-14; } # JSON
 
       run_pattern() { # PLAN
-        printf '^%s-([0-9]{8}|[0-9]{10}-manual)\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
+        printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
       }
 
       complete_artifacts() {

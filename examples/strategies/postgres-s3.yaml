@@ -1408,6 +1408,7 @@ spec:
         select_databases >"$tmp/names"
         mapfile -d '' names <"$tmp/names"
         if [ ${#names[@]} = 0 ]; then
+          mark_if_server_is_empty
           fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
         fi
         for name in "${names[@]}"; do
@@ -2324,12 +2325,13 @@ spec:
       }
     postgres/selection.sh: |
       
+      PROVIDER_DATABASES='rdsadmin|cloudsqladmin|azure_maintenance|azure_sys'
       GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
 
       find_databases() { # DATABASE to connect to
         local database=$1
         sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
-          >"$tmp/found" <<'SQL'
+          -v provider="$PROVIDER_DATABASES" >"$tmp/found" <<'SQL'
       SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
         regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
 
@@ -2345,8 +2347,7 @@ spec:
         ELSE 'denied ' END || datname
       FROM pg_database
       WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
-        AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|'
-          'rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+        AND datname !~ ('^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|' || :'provider' || ')$'))
       ORDER BY datname;
       SQL
       }
@@ -2360,6 +2361,19 @@ spec:
         [ "${tables:-0}" != 0 ]
       }
 
+      mark_if_server_is_empty() {
+        local found
+        is_plain "${PGDATABASE:-unset}" || return 0
+        found=$(sql postgres 2>&3 <<<"SELECT EXISTS (SELECT FROM pg_stat_user_tables) OR EXISTS (
+          SELECT FROM pg_database WHERE datname !~ '^(postgres|template[01]|$PROVIDER_DATABASES)\$')") || return 0
+        if [ "$found" = f ]; then mark_no_database; fi
+      }
+
+      fail_for_login_database() {
+        if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
+        fail "$(cause)"
+      }
+
       record_excluded() { # NAME
         local name=$1
         if [ "$name" != postgres ]; then record excluded "database $name"; fi
@@ -2367,7 +2381,7 @@ spec:
 
       record_other_databases() {
         local entry name text others=()
-        find_databases "$PGDATABASE"
+        find_databases "$PGDATABASE" || fail_for_login_database
         while IFS= read -rd '' -u4 entry; do
           name=${entry#* }
           if [[ $entry = connected* ]]; then continue; fi
@@ -2391,7 +2405,10 @@ spec:
         fi
         forget_errors
         missing=$(tr -d '\0' <"$tmp/missing")
-        if [ -n "$missing" ]; then fail "The server has no database $missing. Correct $ANNOTATION.databases."; fi
+        if [ -n "$missing" ]; then
+          mark_if_server_is_empty
+          fail "The server has no database $missing. Correct $ANNOTATION.databases."
+        fi
         while IFS= read -rd '' -u4 entry; do
           name=${entry#* }
           if [[ $entry = excluded* ]]; then
@@ -3577,10 +3594,14 @@ spec:
       failure_writer=print_failure
       failure_length=600
       failure_ending=
+      failure_status=1
+
+      NO_DATABASE_STATUS=66
+      mark_no_database() { failure_status=$NO_DATABASE_STATUS; }
 
       fail() { # TEXT...
         "$failure_writer" "$*"
-        exit 1
+        exit "$failure_status"
       }
 
       print_failure() { printf '%s\n' "$1" >&2; } # TEXT
@@ -3911,7 +3932,7 @@ spec:
       }
 
       previous_record() {
-        local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+        local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
         grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
       }
@@ -4419,7 +4440,7 @@ spec:
       time_in() { plain_field takenAt "$1" | tr -dc 0-9 | cut -c 1-14; } # JSON
 
       run_pattern() { # PLAN
-        printf '^%s-([0-9]{8}|[0-9]{10}-manual)\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
+        printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
       }
 
       complete_artifacts() {

@@ -2125,10 +2125,14 @@ spec:
       failure_writer=print_failure
       failure_length=600
       failure_ending=
+      failure_status=1
+
+      NO_DATABASE_STATUS=66
+      mark_no_database() { failure_status=$NO_DATABASE_STATUS; }
 
       fail() { # TEXT...
         "$failure_writer" "$*"
-        exit 1
+        exit "$failure_status"
       }
 
       print_failure() { printf '%s\n' "$1" >&2; } # TEXT
@@ -2459,7 +2463,7 @@ spec:
       }
 
       previous_record() {
-        local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+        local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
         plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
         grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
       }
@@ -2967,7 +2971,7 @@ spec:
       time_in() { plain_field takenAt "$1" | tr -dc 0-9 | cut -c 1-14; } # JSON
 
       run_pattern() { # PLAN
-        printf '^%s-([0-9]{8}|[0-9]{10}-manual)\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
+        printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
       }
 
       complete_artifacts() {

@@ -128,8 +128,8 @@ export interface Ports extends Registry {
   };
   /** Shows a notice at once, instead of with the result. */
   readonly announce?: (notice: Notice) => void;
-  /** Asks a question that needs a yes. Set only if a person can answer. */
-  readonly confirm?: (question: string) => Promise<boolean>;
+  /** Asks for yes or no. An empty answer means `byDefault`, or else no. Set only if a person can answer. */
+  readonly confirm?: (question: string, byDefault?: boolean) => Promise<boolean>;
   /** Parses the arguments of an installed tick, as the tick would. Only the command line has the parser. */
   readonly parseTickArguments?: (args: readonly string[]) => Promise<TickArguments>;
   /** Milliseconds since the epoch. */

@@ -4,6 +4,8 @@ import { nearestName } from '#core/text/nearest-name.ts';
 export const RECORD_ANNOTATION = 'minutehand.dev/record';
 /** On a BackupJob that `backfill` created. No other BackupJob supersedes it. */
 export const BACKFILL_ANNOTATION = 'minutehand.dev/backfill';
+/** On the BackupJob of an undo Backup: the Backup that is restored next, and so must not expire. */
+export const CHOSEN_BACKUP_ANNOTATION = 'minutehand.dev/chosen-backup';
 /** Releases a held RestoreJob. The value is its uid, so that a copy of the object is not confirmed. */
 export const CONFIRM_ANNOTATION = 'minutehand.dev/confirm-restore';
 

@@ -47,6 +47,10 @@ export function annotatedParameters(object: KubeObject | undefined): Parameters 
   return withPrefix(object?.metadata.annotations ?? {}, ANNOTATION);
 }
 
+export function parameterAnnotations(parameters: Parameters): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(parameters).map(([name, value]) => [ANNOTATION + name, value]));
+}
+
 function namesIn({ spec }: KubeObject, field: 'overridableParameters' | 'planParameters'): readonly string[] {
   const names = memberAt(spec, field);
   return Array.isArray(names) ? names.map(String).filter((name) => name !== JOB_PARAMETER) : [];

@@ -86,5 +86,5 @@ export function backupsOfPlan(
 
 /** The Plan that the name of a BackupJob or Backup suggests, for when the object is not at hand. */
 export function planOfRunName(name: string): string {
-  return name.replace(/-\d+(-manual)?$/, '');
+  return name.replace(/-\d+(-manual|-undo)?$/, '');
 }

@@ -8,6 +8,8 @@ export const JOB_STARTING = 'JobStarting';
 export const JOB_REJECTED = 'JobCreateRejected';
 export const BACKUP_REJECTED = 'BackupCreateRejected';
 export const SUPERSEDED = 'Superseded';
+/** The target of a restore has nothing to back up first. */
+export const NO_DATABASE = 'NoDatabase';
 export const QUEUED = 'Queued';
 export const QUEUE_BLOCKED = 'QueueBlocked';
 

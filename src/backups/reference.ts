@@ -33,6 +33,11 @@ export function applicationOf({ apiGroup, kind, name }: TypedReference): Applica
   return { apiGroup: applicationGroup({ apiGroup, kind }), kind, name };
 }
 
+/** A Service stands for a database outside the cluster, which the loss of the cluster does not affect. */
+export function isService({ kind }: Pick<TypedReference, 'kind'>): boolean {
+  return kind === 'Service';
+}
+
 /** Adds the API group to the name of a kind or an object, unless it is the core group. */
 export function ofGroup(subject: string, apiGroup: string | undefined): string {
   return apiGroup ? `${subject} of ${apiGroup}` : subject;

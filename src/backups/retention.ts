@@ -8,7 +8,7 @@ import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { plural } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { intendedName, PINNED_ANNOTATION } from './annotations.ts';
+import { CHOSEN_BACKUP_ANNOTATION, intendedName, PINNED_ANNOTATION } from './annotations.ts';
 import { isBeingChecked, isLost } from './artifact-state.ts';
 import { isJobBackup, isMarkedDeleting } from './backup-status.ts';
 import { storageKey } from './check-schedule.ts';
@@ -56,6 +56,7 @@ export function backupsInUse(referents: Referents, namespace: string): ReadonlyS
   return new Set([
     ...restores.objects.map(backupNameOf),
     ...backups.objects.map(({ metadata }) => metadata.name),
+    ...backups.objects.flatMap(({ metadata }) => metadata.annotations?.[CHOSEN_BACKUP_ANNOTATION] ?? []),
   ]);
 }
 

@@ -13,6 +13,7 @@ command/dump.sh: |
   began=$(date +%s)
   run_command "$script" >partial </dev/null || status=$?
   cat errors >&2
+  if [ -n "$script" ] && [ "$status" = "$NO_DATABASE_STATUS" ]; then mark_no_database; fi
   if [ "$status" != 0 ]; then report_failure dump "$script" "$status"; fi
   rm -rf scratch
 
@@ -537,12 +538,15 @@ mysql/databases.sh: |
   
   selects_all() { [ "${DATABASES:-*}" = '*' ]; }
 
+  sees_all() { may SELECT || may 'SHOW DATABASES'; }
+
   select_databases() {
     local name
     sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
+    if [ ! -s visible ] && sees_all; then mark_no_database; fi
     if selects_all; then
       cp visible selected
-      if ! may SELECT && ! may 'SHOW DATABASES'; then
+      if ! sees_all; then
         record uncertain "The user $DB_USER cannot see whether the server has other databases." \
           "Name those to back up in the Plan's parameter databases, or back up as root."
       fi
@@ -2865,6 +2869,7 @@ postgres/pack.sh: |
     select_databases >"$tmp/names"
     mapfile -d '' names <"$tmp/names"
     if [ ${#names[@]} = 0 ]; then
+      mark_if_server_is_empty
       fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
     fi
     for name in "${names[@]}"; do
@@ -3781,12 +3786,13 @@ postgres/scratch.sh: |
   }
 postgres/selection.sh: |
   
+  PROVIDER_DATABASES='rdsadmin|cloudsqladmin|azure_maintenance|azure_sys'
   GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
 
   find_databases() { # DATABASE to connect to
     local database=$1
     sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
-      >"$tmp/found" <<'SQL'
+      -v provider="$PROVIDER_DATABASES" >"$tmp/found" <<'SQL'
   SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
     regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
 
@@ -3802,8 +3808,7 @@ postgres/selection.sh: |
     ELSE 'denied ' END || datname
   FROM pg_database
   WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
-    AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|'
-      'rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+    AND datname !~ ('^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|' || :'provider' || ')$'))
   ORDER BY datname;
   SQL
   }
@@ -3817,6 +3822,19 @@ postgres/selection.sh: |
     [ "${tables:-0}" != 0 ]
   }
 
+  mark_if_server_is_empty() {
+    local found
+    is_plain "${PGDATABASE:-unset}" || return 0
+    found=$(sql postgres 2>&3 <<<"SELECT EXISTS (SELECT FROM pg_stat_user_tables) OR EXISTS (
+      SELECT FROM pg_database WHERE datname !~ '^(postgres|template[01]|$PROVIDER_DATABASES)\$')") || return 0
+    if [ "$found" = f ]; then mark_no_database; fi
+  }
+
+  fail_for_login_database() {
+    if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
+    fail "$(cause)"
+  }
+
   record_excluded() { # NAME
     local name=$1
     if [ "$name" != postgres ]; then record excluded "database $name"; fi
@@ -3824,7 +3842,7 @@ postgres/selection.sh: |
 
   record_other_databases() {
     local entry name text others=()
-    find_databases "$PGDATABASE"
+    find_databases "$PGDATABASE" || fail_for_login_database
     while IFS= read -rd '' -u4 entry; do
       name=${entry#* }
       if [[ $entry = connected* ]]; then continue; fi
@@ -3848,7 +3866,10 @@ postgres/selection.sh: |
     fi
     forget_errors
     missing=$(tr -d '\0' <"$tmp/missing")
-    if [ -n "$missing" ]; then fail "The server has no database $missing. Correct $ANNOTATION.databases."; fi
+    if [ -n "$missing" ]; then
+      mark_if_server_is_empty
+      fail "The server has no database $missing. Correct $ANNOTATION.databases."
+    fi
     while IFS= read -rd '' -u4 entry; do
       name=${entry#* }
       if [[ $entry = excluded* ]]; then
@@ -6635,10 +6656,14 @@ shared/fail.sh: |
   failure_writer=print_failure
   failure_length=600
   failure_ending=
+  failure_status=1
+
+  NO_DATABASE_STATUS=66
+  mark_no_database() { failure_status=$NO_DATABASE_STATUS; }
 
   fail() { # TEXT...
     "$failure_writer" "$*"
-    exit 1
+    exit "$failure_status"
   }
 
   print_failure() { printf '%s\n' "$1" >&2; } # TEXT
@@ -7025,6 +7050,7 @@ sqlite/common.sh: |
 sqlite/copy.sh: |
   
   require_readable() {
+    case $(LC_ALL=C stat "$file" 2>&1 >/dev/null) in *'No such file or directory') mark_no_database ;; esac
     [ -f "$file" ] ||
       fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH." \
         "The path starts at the root of the claim, not of the application's container."
@@ -7371,7 +7397,7 @@ storage/artifact-write.sh: |
   }
 
   previous_record() {
-    local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+    local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
     plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
     grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
   }
@@ -7879,7 +7905,7 @@ storage/survey.sh: |
   time_in() { plain_field takenAt "$1" | tr -dc 0-9 | cut -c 1-14; } # JSON
 
   run_pattern() { # PLAN
-    printf '^%s-([0-9]{8}|[0-9]{10}-manual)\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
+    printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
   }
 
   complete_artifacts() {

@@ -89,8 +89,12 @@ const names = z.union(
 );
 
 const restoreSubjects = z.union(
-  [strings, strict({ all: z.literal(true) }, { backups: strings })],
-  'must be a list of plan/NAME and backup/NAME, or { all: true, backups }',
+  [
+    strings,
+    strict({ all: z.literal(true) }, { backups: strings }),
+    strict({ lost: z.literal(true) }, { backups: strings }),
+  ],
+  'must be a list of plan/NAME and backup/NAME, { all: true, backups } or { lost: true, backups }',
 );
 
 const common = {
@@ -174,7 +178,7 @@ export const SIGNATURES = {
   restore: [named, restore],
   restoreMany: [
     { store, names: restoreSubjects },
-    { ...restore, before: date, writer: string },
+    { ...restore, before: date, writer: string, backupFirst: boolean },
   ],
   verify: [named, { ...write, waitSeconds: number, parameters }],
   importBackups: [

@@ -10,6 +10,7 @@ import { Contents, shortcomingsOf } from '#backups/contents.ts';
 import { formatOf } from '#backups/formats.ts';
 import { MAX_BACKUP_JOB_NAME } from '#backups/name-limits.ts';
 import { applicationOf, LocalReference, TypedReference } from '#backups/reference.ts';
+import { undoName } from '#backups/undo-backup.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
@@ -76,11 +77,12 @@ function inferredRecord(
   { plan, planObject, applicationRef, extension }: Destination,
 ): StoredRecord | undefined {
   const [, name = '', digits, manual] =
-    /^(.+-(\d{8,10})(-manual)?)(\.[0-9a-f]{8})?$/.exec(file.slice(0, -extension.length)) ?? [];
+    /^(.+-(\d{8,10})(-manual|-undo)?)(\.[0-9a-f]{8})?$/.exec(file.slice(0, -extension.length)) ?? [];
   const checksum = checksumOf(file, files);
   if (digits?.length !== (manual ? 10 : 8) || checksum === undefined) return undefined;
   const at = instant(Number(digits) * (manual ? 1 : 60));
-  if (name !== (manual ? manualName(plan, at, MAX_BACKUP_JOB_NAME) : `${plan}-${digits}`)) return undefined;
+  const names = [`${plan}-${digits}`, manualName(plan, at, MAX_BACKUP_JOB_NAME), undoName(plan, at)];
+  if (!names.includes(name)) return undefined;
   const backup = {
     name,
     namespace: planObject.metadata.namespace ?? '',

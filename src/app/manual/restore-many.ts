@@ -1,34 +1,19 @@
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { type Optional, toInstant } from '#app/options.ts';
-import {
-  invalidOptions,
-  MinutehandError,
-  notice,
-  type ResultStatus,
-  type UseCaseResult,
-} from '#app/result.ts';
-import { orderPhase } from '#backups/order-phase.ts';
+import { invalidOptions, notice, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { ChoiceFilter } from '#backups/restore-choice.ts';
-import { restoreOutcomeOf } from '#backups/restore-outcome.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { textMember } from '#core/object/value-at.ts';
-import { judgedSummaryOf, type RestoreDocument, type RestoreRow, summaryOf } from './restore/document.ts';
+import { findTargetPlan } from './restore/backup-first.ts';
+import type { RestoreDocument, RestoreRow } from './restore/document.ts';
+import { checkRestoreOptions, type RestoreOptions, withRestoreSession } from './restore/request.ts';
+import { parseSubjects, type RestoreSubjects, type Subjects, selectBackups } from './restore/select.ts';
 import {
-  checkRestoreOptions,
-  prepareRestore,
-  type RestoreOptions,
-  type RestoreRequest,
-  withRestoreSession,
-} from './restore/request.ts';
-import {
-  parseSubjects,
-  type RestoreSubjects,
-  type Selected,
-  type Subjects,
-  selectBackups,
-} from './restore/select.ts';
-import { assertMayStart, assertStillReady, awaitRestore, createRestoreJob } from './restore/submit.ts';
+  checkSelection,
+  followRestore,
+  planUndo,
+  type Restore,
+  startRestore,
+  takeUndoBackup,
+} from './restore/steps.ts';
 import { announceNotices } from './wait.ts';
 
 export type RestoreManyOptions = RestoreOptions &
@@ -37,28 +22,26 @@ export type RestoreManyOptions = RestoreOptions &
     before: Date;
     /** Chooses among the Backups of the cluster with this ID. */
     writer: string;
+    /** Backs up each target with its own Plan, and restores only those for which that succeeds. */
+    backupFirst: boolean;
   }>;
 
 /** The person who runs the command. The library has none. */
 export interface Reviewer {
   readonly show: (rows: readonly RestoreRow[]) => void;
+  /** Asks whether to back up first. Undefined if that is already decided. */
+  readonly offerBackup: (() => Promise<boolean>) | undefined;
   readonly approve: (count: number) => Promise<boolean>;
 }
 
-interface Restore {
-  readonly row: RestoreRow;
-  /** Undefined once the restore cannot go on. */
-  readonly request?: RestoreRequest;
-}
-
 function checkSubjects({ plans, backups }: Subjects, options: RestoreManyOptions): void {
-  if (plans === 'all' && options.namespace === undefined && !options.allNamespaces)
-    throw invalidOptions('restoring all Plans needs `namespace` or `allNamespaces`');
+  if (typeof plans === 'string' && options.namespace === undefined && !options.allNamespaces)
+    throw invalidOptions(`restoring ${plans} Plans needs \`namespace\` or \`allNamespaces\``);
   if (options.namespace !== undefined && options.allNamespaces)
     throw invalidOptions('use either `namespace` or `allNamespaces`');
-  const planCount = plans === 'all' ? Infinity : plans.length;
+  const planCount = typeof plans === 'string' ? Infinity : plans.length;
   const count = planCount + backups.length;
-  if (count === 0) throw invalidOptions('specify plan/NAME, backup/NAME or `all`');
+  if (count === 0) throw invalidOptions('specify plan/NAME, backup/NAME, `lost` or `all`');
   if (count > 1 && (options.target ?? options.name) !== undefined)
     throw invalidOptions('`target` and `name` need a single Plan or Backup');
   if (planCount === 0 && (options.before ?? options.writer) !== undefined)
@@ -74,106 +57,68 @@ function filterOf({ before, writer, parameters = {} }: RestoreManyOptions): Choi
   return { before: before && toInstant(before), writer, database };
 }
 
-/** Ends one restore with an error, and lets the others go on. */
-function ended({ notices }: Session, row: RestoreRow, message: string): Restore {
-  const subject =
-    row.plan === null ? `Backup ${row.namespace}/${row.backup?.name}` : `Plan ${row.namespace}/${row.plan}`;
-  notices.push(notice(`${subject}: ${message}`, 'error'));
-  return { row: { ...row, state: row.restoreJob === undefined ? 'refused' : 'failed', message } };
+async function inTurn<T>(
+  items: readonly T[],
+  step: (item: T) => Promise<Restore>,
+): Promise<readonly Restore[]> {
+  const restores: Restore[] = [];
+  for (const item of items) restores.push(await step(item));
+  return restores;
 }
 
-async function attempt(session: Session, row: RestoreRow, step: () => Promise<Restore>): Promise<Restore> {
-  try {
-    return await step();
-  } catch (error) {
-    if (!(error instanceof MinutehandError)) throw error;
-    return ended(session, row, [error.message, ...error.details].join('; '));
-  }
+function rowsOf(restores: readonly Restore[]): readonly RestoreRow[] {
+  return restores.map(({ row }) => row);
 }
 
-async function prepare(session: Session, selected: Selected, options: RestoreOptions): Promise<Restore> {
-  const { namespace, plan = null, backup, problem } = selected;
-  const row: RestoreRow = {
-    state: backup ? 'planned' : 'undecided',
-    namespace,
-    plan,
-    backup: backup ? summaryOf(backup) : null,
-    candidates: selected.candidates.map(judgedSummaryOf),
-    passedOver: selected.passedOver.map(judgedSummaryOf),
-  };
-  if (problem !== undefined) return ended(session, row, problem);
-  if (backup === undefined) return { row };
-  return attempt(session, row, async () => {
-    const request = await prepareRestore(session, backup, options);
-    await assertMayStart(session, request, options);
-    return { request, row: { ...row, target: request.target, overwrites: request.overwrites } };
-  });
+function countPlanned(restores: readonly Restore[]): number {
+  return restores.filter(({ row }) => row.state === 'planned').length;
 }
 
-async function create(
+async function canBackUpAny(session: Session, restores: readonly Restore[]): Promise<boolean> {
+  if (session.ref.kind !== 'cluster') return false;
+  for (const { request } of restores)
+    if (request && typeof (await findTargetPlan(session, request)) !== 'string') return true;
+  return false;
+}
+
+/** Returns the restores to run, or undefined if the person declines. */
+async function review(
   session: Session,
-  { row, request }: Restore,
-  options: RestoreOptions,
-): Promise<Restore> {
-  if (request === undefined) return { row };
-  if (session.ports.isStopped()) return ended(session, row, 'the command was interrupted');
-  return attempt(session, row, async () => {
-    // While the person was reading, retention may have deleted the Backup, or a backup may have started.
-    await assertStillReady(session, request);
-    await assertMayStart(session, request, options);
-    await createRestoreJob(session, request);
-    if (options.dryRun !== undefined) return { row, request };
-    return { request, row: { ...row, state: 'created', restoreJob: request.job.metadata.name } };
-  });
-}
-
-function withResult(row: RestoreRow, job: KubeObject): RestoreRow {
-  const state = orderPhase(job);
-  if (state !== 'succeeded' && state !== 'failed') return row;
-  const result = omitUndefined({
-    outcome: restoreOutcomeOf(job),
-    message: textMember(job.status, 'message'),
-  });
-  return { ...row, state, ...result };
-}
-
-async function follow(
-  session: Session,
-  { row, request }: Restore,
-  options: RestoreOptions,
-): Promise<Restore> {
-  if (request === undefined) return { row };
-  return attempt(session, row, async () => {
-    const job = await awaitRestore(session, request, options);
-    return { row: withResult(row, job) };
-  });
-}
-
-async function mayProceed(
-  session: Session,
-  rows: readonly RestoreRow[],
-  reviewer?: Reviewer,
-): Promise<boolean> {
-  reviewer?.show(rows);
-  if (rows.some(({ state }) => state === 'undecided')) {
-    const advice =
-      'add one candidate to the command as backup/NAME, or narrow the choice with `before` or `writer`';
-    session.notices.push(notice(`nothing was restored, because you must choose: ${advice}`, 'error'));
-    return false;
-  }
-  const count = rows.filter(({ state }) => state === 'planned').length;
-  if (count === 0) return false;
-  if (reviewer === undefined || session.options.dryRun !== undefined) return true;
+  restores: readonly Restore[],
+  { offerBackup, approve }: Reviewer,
+): Promise<readonly Restore[] | undefined> {
   announceNotices(session);
-  return reviewer.approve(count);
+  const wantsBackup = offerBackup && (await canBackUpAny(session, restores)) && (await offerBackup());
+  const final = wantsBackup ? await inTurn(restores, (one) => planUndo(session, one)) : restores;
+  announceNotices(session);
+  return (await approve(countPlanned(final))) ? final : undefined;
 }
 
-function statusOf(rows: readonly RestoreRow[], { dryRun, waitSeconds }: RestoreOptions): ResultStatus {
-  if (rows.every(({ state }) => state === 'refused')) return 'failed';
+/** The undo Backups run at the same time, and each restore starts as soon as its own is taken. */
+async function startAll(
+  session: Session,
+  restores: readonly Restore[],
+  options: RestoreOptions,
+): Promise<readonly Restore[]> {
+  if (countPlanned(restores) === 0) return restores;
+  if (options.dryRun !== 'client') await prepareStore(session);
+  const start = (one: Restore): Promise<Restore> => startRestore(session, one, options);
+  if (!restores.some(({ undoPlan }) => undoPlan)) return inTurn(restores, start);
+  return Promise.all(restores.map((one) => takeUndoBackup(session, one, options).then(start)));
+}
+
+function statusOf(all: readonly RestoreRow[], { dryRun, waitSeconds }: RestoreOptions): ResultStatus {
+  const rows = all.filter(({ state }) => state !== 'skipped');
   const afterWrite = waitSeconds === undefined ? 'created' : 'succeeded';
   const goal = dryRun === undefined ? afterWrite : 'planned';
-  return rows.every(({ state }) => state === goal) ? 'complete' : 'partial';
+  if (rows.every(({ state }) => state === goal)) return 'complete';
+  return rows.every(({ state }) => state === 'refused') ? 'failed' : 'partial';
 }
+
+const MUST_CHOOSE =
+  'nothing was restored, because you must choose: add one candidate to the command as backup/NAME, or narrow the choice with `before` or `writer`';
+const VOLUME_WARNING =
+  'Minutehand cannot see whether a volume has survived; if one has, the restore overwrites its newer data';
 
 /** Chooses a Backup for each Plan, and creates the RestoreJobs. It creates none while any choice is open. */
 export async function restoreMany(
@@ -182,32 +127,37 @@ export async function restoreMany(
   reviewer?: Reviewer,
 ): Promise<UseCaseResult<RestoreDocument>> {
   const { options } = call;
+  const dryRun = options.dryRun !== undefined;
   const subjects = parseSubjects(which);
   checkSubjects(subjects, options);
   checkRestoreOptions(call);
+  if (options.backupFirst && call.ref.kind !== 'cluster' && !dryRun)
+    throw invalidOptions('`backupFirst` waits for a backup, so it needs a cluster');
   const filter = filterOf(options);
+  const result = (status: ResultStatus, restores: readonly Restore[]): UseCaseResult<RestoreDocument> => ({
+    status,
+    diagnostics: [],
+    document: () => ({ formatVersion: 1, dryRun, restores: rowsOf(restores) }),
+  });
   return withRestoreSession(call, async (session) => {
-    const result = (
-      status: ResultStatus,
-      restores: readonly RestoreRow[],
-    ): UseCaseResult<RestoreDocument> => ({
-      status,
-      diagnostics: [],
-      document: () => ({ formatVersion: 1, dryRun: options.dryRun !== undefined, restores }),
-    });
+    const { notices } = session;
     if ((filter.before ?? 0) > session.now)
-      session.notices.push(notice('`before` is in the future, so it leaves out no Backup', 'warning'));
-    const prepared: Restore[] = [];
-    for (const selected of await selectBackups(session, subjects, filter))
-      prepared.push(await prepare(session, selected, options));
-    const preview = prepared.map(({ row }) => row);
-    if (!(await mayProceed(session, preview, reviewer))) return result('failed', preview);
+      notices.push(notice('`before` is in the future, so it leaves out no Backup', 'warning'));
+    const selected = await selectBackups(session, subjects, filter);
+    const checked = await inTurn(selected, (one) => checkSelection(session, one, options));
+    const prepared = options.backupFirst ? await inTurn(checked, (one) => planUndo(session, one)) : checked;
+    reviewer?.show(rowsOf(prepared));
+    if (prepared.some(({ row }) => row.state === 'undecided')) {
+      notices.push(notice(MUST_CHOOSE, 'error'));
+      return result('failed', prepared);
+    }
+    const hasWork = countPlanned(prepared) > 0;
+    if (hasWork && subjects.plans === 'lost') notices.push(notice(VOLUME_WARNING, 'warning'));
+    const approved = reviewer && hasWork && !dryRun ? await review(session, prepared, reviewer) : prepared;
+    if (approved === undefined) return result('failed', prepared);
 
-    if (options.dryRun !== 'client') await prepareStore(session);
-    const created: Restore[] = [];
-    for (const restore of prepared) created.push(await create(session, restore, options));
-    const followed = await Promise.all(created.map((restore) => follow(session, restore, options)));
-    const rows = followed.map(({ row }) => row);
-    return result(statusOf(rows, options), rows);
+    const started = await startAll(session, approved, options);
+    const followed = await Promise.all(started.map((one) => followRestore(session, one, options)));
+    return result(statusOf(rowsOf(followed), options), followed);
   });
 }

@@ -24,7 +24,9 @@ import { printNotice } from '#cli/output/stderr.ts';
 import { plural } from '#core/text/plural.ts';
 
 const FLAGS = {
-  all: switchFlag('Restore the applications of all Plans; needs -n or -A'),
+  lost: switchFlag('Restore the applications that still need it after import backups; needs -n or -A'),
+  all: switchFlag('Restore the applications of all Plans, even healthy ones; needs -n or -A'),
+  'backup-first': switchFlag('Back up each target first, and print the command that undoes the restore'),
   before: optionalFlag(readInstant, 'RFC3339', 'Choose among the Backups that were taken before this time'),
   writer: optionalFlag(
     readText,
@@ -41,7 +43,7 @@ const FLAGS = {
   ...inputFlags,
   ...clusterFlags,
   namespace: { ...selectionFlags.namespace, brief: 'Namespace of the Plans or Backups' },
-  'all-namespaces': switchFlag('With --all, restore the Plans of all namespaces'),
+  'all-namespaces': switchFlag('With --lost or --all, restore the Plans of all namespaces'),
   ...sessionFlags,
   ...outputFlags,
 } as const;
@@ -59,11 +61,17 @@ The command shows what it chose and what it overwrites, and asks before it creat
 The next tick starts them. Stop the application's writers first.
 
 If a choice is doubtful, such as after a collapse in size, the command lists the candidates and
-restores nothing. Add one of them as backup/NAME, also together with --all.`,
+restores nothing. Add one of them as backup/NAME, also together with --lost or --all.
+
+--lost takes the Plans whose Backups were imported after a rebuild, and are neither restored nor
+accepted. It never takes a Service, and it cannot see whether a volume has survived.
+
+--backup-first waits for the backup as long as --wait says, or else for an hour. It skips an
+application whose backup fails, or that has no Plan. At a terminal, the command offers it.`,
   examples: {
     'Restore the newest good Backup': 'restore plan/db -n shop --wait 30m',
     'Go back to before a bad release': 'restore plan/db -n shop --before 2026-11-29T12:00:00Z',
-    'Restore everything after minutehand import backups': 'restore --all -A --yes',
+    'Recover after minutehand import backups': 'restore --lost -A --backup-first',
     'Restore into another application': 'restore backup/sessions-1 --target Redis/sessions-staging',
   },
   exitCodes: {
@@ -80,27 +88,32 @@ restores nothing. Add one of them as backup/NAME, also together with --all.`,
       name: flags.name,
       before: toDate(flags.before),
       writer: flags.writer,
+      backupFirst: flags['backup-first'],
       parameters: Object.fromEntries(flags.parameter ?? []),
       despiteRunning: flags['despite-running'],
       waitSeconds: flags.wait,
     });
     const restoring = restoreMany(call, subjectsOf(flags, args), reviewerOf(io, flags));
     return presentResult(io, flags, restoring, ({ document }) =>
-      restoreResultText(document().restores, flags),
+      restoreResultText(document().restores, flags, target),
     );
   },
 });
 
-function subjectsOf({ all }: Flags, args: readonly string[]): RestoreSubjects {
+function subjectsOf({ all, lost }: Flags, args: readonly string[]): RestoreSubjects {
   const references = referencesOf(args);
-  if (!all) return references;
+  if (all && lost) throw invalidOptions('use either --lost or --all');
+  if (!all && !lost) return references;
   const { plans, backups } = parseSubjects(references);
-  if (plans.length > 0) throw invalidOptions('plan/NAME cannot be used with --all');
-  return { all, backups };
+  if (plans.length > 0) throw invalidOptions(`plan/NAME cannot be used with ${all ? '--all' : '--lost'}`);
+  return all ? { all, backups } : { lost: true, backups };
 }
 
-function reviewerOf(io: Io, { output, yes }: Flags): Reviewer {
+function reviewerOf(io: Io, { output, yes, 'backup-first': backupFirst }: Flags): Reviewer {
+  const ask = yes || backupFirst ? undefined : io.confirm;
   return {
+    offerBackup:
+      ask && (() => ask('Back up the current data first, so that you can undo the restore?', true)),
     show(rows) {
       if (output === 'text') io.stdout.write(restorePreviewText(rows));
       else if (!yes && io.confirm) io.stderr.write(restorePreviewText(rows));

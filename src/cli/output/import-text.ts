@@ -1,5 +1,7 @@
 import type { ImportDocument, ImportRow, WriterRow } from '#app/import/import-document.ts';
 import { muchLargerRow, rowsToRestore } from '#app/import/rows-to-restore.ts';
+import { isService } from '#backups/reference.ts';
+import { isUndoName } from '#backups/undo-backup.ts';
 import { clashingBackups, NO_WRITER, writerText } from '#backups/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { plural } from '#core/text/plural.ts';
@@ -67,7 +69,7 @@ function expiringLines({ expiring, dryRun }: ImportDocument): readonly string[] 
 }
 
 /**
- * One command restores all Plans. A Backup without a Plan must be named, so its application's newest is offered.
+ * One command restores all lost Plans. A Backup without a Plan must be named, so its application's newest is offered.
  * @param rows of one namespace
  */
 function restoreCommands(rows: readonly ImportRow[], flags: CommonFlags, writer?: string): readonly string[] {
@@ -81,11 +83,23 @@ function restoreCommands(rows: readonly ImportRow[], flags: CommonFlags, writer?
       ...[larger, row].map(({ name }) => `#  ${command([`backup/${name}`])}`),
     ];
   };
-  const newest = rowsToRestore(rows);
-  const plans = newest.flatMap(({ plan }) => (plan ? `plan/${plan}` : [])).sort();
+  const ofWriter = writer ? ['--writer', writer] : [];
+  const serviceCommands = (row: ImportRow): readonly string[] => {
+    const lines = row.plan
+      ? [command([`plan/${row.plan}`, '--backup-first', ...ofWriter])]
+      : backupCommands(row);
+    return [
+      `# The database behind Service ${escapeText(row.application?.name ?? '')} has probably survived. Only if it has lost data:`,
+      ...lines.map((line) => `#  ${line}`),
+    ];
+  };
+  const { hosted = [], inCluster = [] } = Object.groupBy(rowsToRestore(rows), ({ application }) =>
+    application && isService(application) ? 'hosted' : 'inCluster',
+  );
   return [
-    ...(plans.length > 0 ? [command([...plans, ...(writer ? ['--writer', writer] : [])])] : []),
-    ...newest.filter(({ plan }) => !plan).flatMap(backupCommands),
+    ...(inCluster.some(({ plan }) => plan) ? [command(['--lost', '--backup-first', ...ofWriter])] : []),
+    ...inCluster.filter(({ plan }) => !plan).flatMap(backupCommands),
+    ...hosted.flatMap(serviceCommands),
   ];
 }
 
@@ -114,9 +128,9 @@ function namespaceAdvice(
 type ImportFlags = CommonFlags & { readonly writer?: string | undefined; readonly own?: boolean | undefined };
 
 function advice({ artifacts, writers }: ImportDocument, flags: ImportFlags): readonly string[] {
-  const restorable = artifacts.filter(
-    ({ state, imported }) => state === 'imported' || (state === 'exists' && imported),
-  );
+  const restorable = artifacts
+    .filter(({ state, imported }) => state === 'imported' || (state === 'exists' && imported))
+    .filter(({ name = '' }) => !isUndoName(name));
   const commands = [...Map.groupBy(restorable, ({ namespace }) => namespace).values()].flatMap((rows) =>
     namespaceAdvice(rows, writers, flags),
   );

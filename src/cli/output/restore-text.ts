@@ -1,6 +1,9 @@
 import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/manual/restore/document.ts';
+import { isService } from '#backups/reference.ts';
 import { writerText } from '#backups/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
+import { listed } from '#core/text/plural.ts';
+import { distanceText } from '#core/text/span-text.ts';
 import { sizeText } from '#render/explain/backups-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { followUp } from './follow-up.ts';
@@ -8,9 +11,10 @@ import { followUp } from './follow-up.ts';
 /** The number of Backups that are listed for each reason. The JSON output has all. */
 const SHOWN_PER_REASON = 3;
 
-function backupText({ name, takenAt, sizeBytes, writer, writerName }: BackupSummary): string {
+function backupText({ name, takenAt, ageSeconds, sizeBytes, writer, writerName }: BackupSummary): string {
   const facts = [
     takenAt,
+    ageSeconds !== null && distanceText(-ageSeconds),
     sizeBytes !== null && sizeText(sizeBytes),
     writer && `writer ${writerText(writer, writerName)}`,
   ];
@@ -33,13 +37,23 @@ function field(label: string, values: readonly string[]): readonly string[] {
   return values.map((value, index) => `  ${(index === 0 ? `${label}:` : '').padEnd(13)}${value}`);
 }
 
+/** Marks an application that the user has not named, and that may not need a restore. */
+function cautions({ showsLoss, target }: RestoreRow): readonly string[] {
+  if (showsLoss === undefined) return [];
+  if (!showsLoss) return ['it shows no loss, and the restore discards everything written since the Backup'];
+  return target && isService(target) ? ['the database behind a Service has probably survived a rebuild'] : [];
+}
+
 function previewLines(row: RestoreRow): readonly string[] {
-  const { namespace, plan, backup, overwrites, state } = row;
+  const { namespace, plan, backup, overwrites, state, undo, message } = row;
   const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
+  if (state === 'skipped') return [`${title} is skipped: ${message}`, ''];
   return [
     state === 'refused' ? `${title} cannot be restored` : title,
     ...field('Chosen', backup ? [backupText(backup)] : []),
     ...field('Overwrites', overwrites ? [overwrites] : []),
+    ...field('Warning', cautions(row)),
+    ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : []),
     ...field('Choose from', row.candidates.map(judgedText)),
     ...field('Passed over', passedOverLines(row.passedOver)),
     '',
@@ -55,7 +69,13 @@ export function restorePreviewText(rows: readonly RestoreRow[]): string {
   return linesText(rows.flatMap(previewLines));
 }
 
-type Flags = CommonFlags & { readonly wait?: number | undefined };
+type ParameterList = readonly (readonly [name: string, value: string])[];
+type Flags = CommonFlags & {
+  readonly wait?: number | undefined;
+  readonly name?: string | undefined;
+  readonly parameter?: ParameterList | undefined;
+  readonly 'despite-running'?: boolean;
+};
 
 function resultLines(
   { restoreJob, namespace, state, outcome, message }: RestoreRow,
@@ -72,7 +92,49 @@ function resultLines(
   return [`${name} ${progress}. To follow it: ${explain}`];
 }
 
-export function restoreResultText(rows: readonly RestoreRow[], flags: Flags): string {
-  if (flags['dry-run'] !== undefined) return 'This was a dry run; nothing was restored.\n';
-  return linesText(rows.flatMap((row) => resultLines(row, flags)));
+function restoreWords(backup: string | undefined, parameters: ParameterList): readonly string[] {
+  return ['restore', `backup/${backup}`, ...parameters.flatMap((pair) => ['--parameter', pair.join('=')])];
+}
+
+function undoLines({ undo, namespace, restoreJob, outcome }: RestoreRow, flags: Flags): readonly string[] {
+  if (undo === undefined || restoreJob === undefined || outcome === 'unchanged') return [];
+  if (undo.state === 'not-needed') return ['The target had no database, so it needed no backup.'];
+  const { backup, restores = [], lacking = [] } = undo;
+  // An application takes one restore at a time.
+  const wait = restores.length > 1 ? ['--wait=1h'] : [];
+  const commands = restores.map((one) => [...restoreWords(backup, Object.entries(one)), ...wait]);
+  const lines = commands.map((words) => `To undo it: ${followUp(words, { ...flags, namespace })}`);
+  if (lacking.length === 0) return lines;
+  return [...lines, `Backup ${backup} has no database ${listed(lacking)}, so an undo leaves that in place.`];
+}
+
+function withoutBackupLines(
+  row: RestoreRow,
+  flags: Flags,
+  typedTarget: string | undefined,
+): readonly string[] {
+  const { undo, backup, namespace, target } = row;
+  if (undo?.state !== 'failed') return [];
+  const words = [
+    ...restoreWords(backup?.name, flags.parameter ?? []),
+    ...(typedTarget ? ['--target', typedTarget] : []),
+    ...(flags.name ? ['--name', flags.name] : []),
+    ...(flags['despite-running'] ? ['--despite-running'] : []),
+  ];
+  return [
+    `${target?.kind} ${namespace}/${target?.name} was not restored, because it could not be backed up.`,
+    `To restore it without an undo: ${followUp(words, { ...flags, namespace })}`,
+  ];
+}
+
+/** @param target the value of --target */
+export function restoreResultText(rows: readonly RestoreRow[], flags: Flags, target?: string): string {
+  if (rows.every(({ state }) => state === 'skipped')) return 'There is nothing to restore.\n';
+  const lines = rows.flatMap((row) => [
+    ...resultLines(row, flags),
+    ...undoLines(row, flags),
+    ...withoutBackupLines(row, flags, target),
+  ]);
+  if (flags['dry-run'] !== undefined) lines.push('This was a dry run; nothing was restored.');
+  return linesText(lines);
 }

@@ -25,8 +25,10 @@ const FLAG_BY_OPTION = new Map([
     .split(' ')
     .map((name) => [name, `--${name}`] as const),
   ['allNamespaces', '-A'],
+  ['backupFirst', '--backup-first'],
   ['despiteRunning', '--despite-running'],
   ['fromNamespace', '--from-namespace'],
+  ['lost', '--lost'],
   ['namespace', '-n NAMESPACE'],
   ['planMaxAgeSeconds', '--plan-max-age'],
   ['pods', '--pod'],

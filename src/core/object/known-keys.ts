@@ -61,6 +61,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'full-name',
   'manual',
   'backfill',
+  'chosen-backup',
   'record',
   'pinned-strategy',
   'checked-backups',

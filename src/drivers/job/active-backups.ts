@@ -15,6 +15,7 @@ import {
 } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
+import { isUndoBackup } from '#backups/undo-backup.ts';
 import { verificationOf } from '#backups/verification.ts';
 import type { DriverInput, OrderPlan } from '#core/kind/driver.ts';
 import { preconditionOf } from '#core/model/change.ts';
@@ -43,24 +44,29 @@ export function hasUnfinishedTask(backup: KubeObject): boolean {
   );
 }
 
+/** An undo Backup may hold an empty or damaged database, so its test would raise a false alarm. */
+function withoutUndo(backups: readonly ReadyBackup[]): readonly ReadyBackup[] {
+  return backups.filter((one) => !isUndoBackup(one));
+}
+
 /**
  * The Backups from which a Plan's next test is scheduled, newest first. The active ones give the same result as all.
  * Another Backup that the tick happened to read would look like the newest.
  */
 export function backupsForTests(plan: KubeObject, { referents, now }: DriverInput): readonly ReadyBackup[] {
   const all = backupsOfPlan(plan, referents, now);
-  if (all !== undefined) return all;
+  if (all !== undefined) return withoutUndo(all);
   const { namespace = '', name } = plan.metadata;
   const active = knownBackupsOf(referents, namespace, name).filter(isActive);
   const own = active.filter((one) => isOfSameApplication(one, plan));
-  return readyBackups(own, referents, now);
+  return withoutUndo(readyBackups(own, referents, now));
 }
 
 /** The newest Backup of a Plan, and the one with its latest test. */
 function latestBackups({ plan, ready, backups }: BackupGroup, input: DriverInput): readonly KubeObject[] {
   if (plan === undefined) return [];
   const active = backups.filter(isActive);
-  const candidates = ready.length > 0 ? ready : readyBackups(active, input.referents, input.now);
+  const candidates = withoutUndo(ready.length > 0 ? ready : readyBackups(active, input.referents, input.now));
   const lastRequest = latestOf(candidates.map(({ verification }) => verification?.requestedAt));
   const tested = candidates.find(
     ({ verification }) => verification && verification.requestedAt === lastRequest,

@@ -1,6 +1,6 @@
 import { longNameFindings, metadataFindings } from '#api/metadata-findings.ts';
 import { orderPhase } from '#backups/order-phase.ts';
-import { readyReasonOf, SUPERSEDED } from '#backups/ready-reasons.ts';
+import { NO_DATABASE, readyReasonOf, SUPERSEDED } from '#backups/ready-reasons.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { phaseText } from '#core/kind/run-fields.ts';
@@ -18,8 +18,9 @@ export function planFinished(order: Order, input: DriverInput): OrderPlan | unde
   switch (phase) {
     case 'succeeded':
     case 'failed': {
-      if (readyReasonOf(object) === SUPERSEDED)
-        return orderPlan(order, 'finished', { reason: SUPERSEDED, detail: textMember(status, 'message') });
+      const ready = readyReasonOf(object);
+      if (ready === SUPERSEDED || ready === NO_DATABASE)
+        return orderPlan(order, 'finished', { reason: ready, detail: textMember(status, 'message') });
       const reason = phase === 'failed' ? sort.failed : sort.completed;
       const work = orderPlan(order, 'finished', {
         outcome: phase,

@@ -4,6 +4,7 @@ import type { BackupJobSpec } from '#backups/backup-class.ts';
 import { JOB_REJECTED, readyReasonOf } from '#backups/ready-reasons.ts';
 import { BACKUP } from '#backups/resources.ts';
 import type { RestoreOutcome } from '#backups/restore-outcome.ts';
+import { isUndoName } from '#backups/undo-backup.ts';
 import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
@@ -13,6 +14,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { formatIfSet } from '#core/time/instant.ts';
 import { usesActiveLabel } from './active-backups.ts';
 import { createBackupSteps, planTakenBackup, stateOfBackup } from './backup.ts';
+import { foundNoDatabase, planEmptyTarget } from './empty-target.ts';
 import { currentCause, failureCause } from './job-cause.ts';
 import { isTerminating, jobEnd, type PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
@@ -240,6 +242,8 @@ export function planRunning(running: RunningOrder, input: OrderInput): OrderPlan
         warnings: reportedLines('warning', knownPods(running, input), job),
       });
     case 'failed':
+      if (backup && isUndoName(order.name) && foundNoDatabase(knownPods(running, input), job))
+        return planEmptyTarget(order);
       return planFailure(order, failureText(running, input, end.restoreOutcome), {
         ...end,
         at: jobEnd(job, 'Failed') ?? order.now,

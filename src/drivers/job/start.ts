@@ -13,6 +13,7 @@ import { type Application, referenceText, type TypedReference } from '#backups/r
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import { type DestinationConflict, restoreDestination } from '#backups/restore-destination.ts';
 import { statedVersionProblem } from '#backups/target/server.ts';
+import { isUndoBackup } from '#backups/undo-backup.ts';
 import { writerIdOf } from '#backups/writers.ts';
 import type {
   DriverInput,
@@ -190,7 +191,7 @@ function withParameters(start: StartableOrder, strategy: KubeObject, input: Driv
 function previousBackup({ object, namespace, now }: Order, referents: Referents): KubeObject | undefined {
   const name = planNameOf(object);
   const backups = name === undefined ? [] : knownBackupsOf(referents, namespace, name);
-  return readyBackups(backups, referents, now)[0]?.object;
+  return readyBackups(backups, referents, now).find((one) => !isUndoBackup(one))?.object;
 }
 
 function backupOrigin({ object, namespace }: Order, { referents, settings }: DriverInput): BackupOrigin {

@@ -11,6 +11,7 @@ import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
 import { applicationOf } from '#backups/reference.ts';
 import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/resources.ts';
 import { expiredBackups } from '#backups/retention.ts';
+import { isUndoBackup } from '#backups/undo-backup.ts';
 import type { OpenContext, RetentionForecast } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -77,7 +78,7 @@ export function forecastRetention(
       : { apiGroup: JOB_BACKUP_STRATEGY.group };
   const existing = backupsIn(referents, namespace)?.byPlan.get(name) ?? [];
   // The forecast assumes that the size and contents stay the same, and that scheduled tests pass.
-  const [newest] = readyBackups(existing, referents, context.now);
+  const newest = readyBackups(existing, referents, context.now).find((one) => !isUndoBackup(one));
   const sizeBytes = newest?.sizeBytes ?? null;
   const sameContents = newest?.contents && { [CONTENTS_ANNOTATION]: JSON.stringify(newest.contents) };
   const dataBytes = newest?.object.metadata.annotations?.[DATA_BYTES_ANNOTATION];

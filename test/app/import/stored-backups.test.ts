@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { storedBackups } from '#app/import/stored-backups.ts';
 import { recordedParameters } from '#backups/parameters.ts';
+import { isUndoName, undoName } from '#backups/undo-backup.ts';
 import { instant } from '#core/time/instant.ts';
 
 const applicationRef = { apiGroup: 'apps', kind: 'Deployment', name: 'wiki' };
@@ -44,5 +45,22 @@ test.each([
     ]);
     const [stored] = storedBackups(files, classes.map(destinationOf), instant(1_800_000_000));
     expect(stored.backup ? recordedParameters(stored.backup).image : stored.state).toBe(result);
+  },
+);
+
+test.each(['db', 'long'.repeat(12).slice(1)])(
+  'an undo Backup of the Plan %s is recognised without its record',
+  (plan) => {
+    const now = instant(1_800_000_000);
+    const file = `${undoName(plan, now)}.0123abcd.dump`;
+    const files = new Map([
+      [file, { sizeBytes: 4 }],
+      [`${file}.sha256`, { sizeBytes: 64, text: '0'.repeat(64) }],
+    ]);
+    const destination = { ...destinationOf('sqlite'), plan, planObject: { metadata: { namespace: 'shop' } } };
+    const [{ backup, stem }] = storedBackups(files, [destination], now);
+    expect(backup.spec.planRef.name).toBe(plan);
+    expect(backup.metadata.name.length).toBeLessThanOrEqual(56);
+    expect([backup.metadata.name, stem].map(isUndoName)).toEqual([true, true]);
   },
 );

@@ -30,11 +30,11 @@ test('after a rebuild, restore shows its choice, the Backups that it passed over
   const { code, stdout } = await restore('plan/db --yes');
   expect(stdout).toMatchInlineSnapshot(`
     "Plan shop/db
-      Chosen:      backup/db-30065940 (2027-03-02T03:00:00Z, 390.6 KiB)
+      Chosen:      backup/db-30065940 (2027-03-02T03:00:00Z, 8 d 9 h ago, 390.6 KiB)
       Overwrites:  the database orders in StatefulSet db of apps
-      Passed over: backup/db-30071700 (2027-03-06T03:00:00Z, 9.8 KiB) was taken after a rebuild and before any restore
-                   backup/db-30070260 (2027-03-05T03:00:00Z, 9.8 KiB) was taken after a rebuild and before any restore
-                   backup/db-30068820 (2027-03-04T03:00:00Z, 9.8 KiB) was taken after a rebuild and before any restore
+      Passed over: backup/db-30071700 (2027-03-06T03:00:00Z, 4 d 9 h ago, 9.8 KiB) was taken after a rebuild and before any restore
+                   backup/db-30070260 (2027-03-05T03:00:00Z, 5 d 9 h ago, 9.8 KiB) was taken after a rebuild and before any restore
+                   backup/db-30068820 (2027-03-04T03:00:00Z, 6 d 9 h ago, 9.8 KiB) was taken after a rebuild and before any restore
                    and 1 more for this reason
 
     RestoreJob shop/db-30065940-restore-1804680000 was created. To follow it: minutehand explain restorejob/db-30065940-restore-1804680000 -f all.json -n shop --state state
@@ -88,7 +88,7 @@ test.each([
   async (_title, plans) => {
     const { restore, restored } = await site(...plans(), plan('wiki').nights(1));
     const { code, stdout } = await restore('--all -A --yes');
-    expect(stdout).toMatch(/Choose from: backup\/db-30064500 .*\n +backup\/\w+-30065940 /);
+    expect(stdout).toMatch(/Choose from: backup\/db-30064500 .*9 d 9 h ago.*\n +backup\/\w+-30065940 /);
     expect([code, restored()]).toEqual([1, []]);
     await restore('--all -A --yes backup/db-30064500');
     expect(restored()).toEqual(['db-30064500', 'wiki-30064500']);
@@ -115,7 +115,11 @@ test.each([
 });
 
 test.each([
-  ['--yes', 64, 'specify plan/NAME, backup/NAME or --all'],
+  ['--yes', 64, 'specify plan/NAME, backup/NAME, --lost or --all'],
+  ['--lost', 64, 'needs -n NAMESPACE or -A'],
+  ['--lost --all -A', 64, 'use either --lost or --all'],
+  ['--lost -A plan/db', 64, 'plan/NAME cannot be used with --lost'],
+  ['plan/db --backup-first --yes', 64, '--backup-first waits for a backup, so it needs a cluster'],
   ['db', 64, '"db" cannot be restored: use plan/NAME or backup/NAME'],
   ['--all', 64, 'needs -n NAMESPACE or -A'],
   ['--all -A -n shop', 64, 'use either -n NAMESPACE or -A'],
@@ -142,4 +146,63 @@ test("the library's restoreMany creates the RestoreJob without asking", async ()
   const { data } = await createMinutehand({ cwd }).restoreMany(store, { all: true }, options);
   expect(data.restores).toMatchObject([{ state: 'created', plan: 'db', target: { name: 'db' } }]);
   expect(restored()).toEqual(['db-30064500']);
+});
+
+const lost = (name = 'db') => plan(name).nights(2).rebuild();
+
+test.each([
+  ['is healthy', plan('db').nights(2), 'none of its Backups was imported'],
+  ['has shrunk', plan('db').nights(1).nights(1, EMPTY), 'none of its Backups was imported'],
+  ['is new', plan('db'), 'it has no Backup'],
+  ['was restored', lost().restore(1), 'already restored'],
+  ['has accepted its loss', lost().accept(), 'accepted'],
+  ['is being restored', lost().restore(1, 'Running'), 'is already restoring it'],
+])('restore --lost lists a Plan that %s as skipped, and restores a lost one', async (_title, db, reason) => {
+  const { restore, restored } = await site(db, lost('wiki'));
+  const { code, stdout, stderr } = await restore('--lost -A --yes');
+  expect(stdout).toMatch(new RegExp(`Plan shop/db is skipped: .*${reason}`));
+  expect(stderr).toContain('cannot see whether a volume has survived');
+  expect([code, restored()]).toEqual([0, ['wiki-30065940']]);
+});
+
+test.each([
+  ['--lost -A', lost(), 'db-30065940'],
+  ['--lost -n shop --despite-running', lost().own().nights(1, EMPTY), 'db-30065940'],
+  ['--lost -n shop', lost().restore(1, 'Failed'), 'db-30065940'],
+  ['--lost -A backup/db-30064500', lost(), 'db-30064500'],
+])('restore %s restores once, and has nothing to do when it is repeated', async (line, db, backup) => {
+  const { restore, restored } = await site(db);
+  await restore(`${line} --yes`);
+  expect(await restore(line)).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('nothing to restore'),
+  });
+  expect(restored()).toEqual([backup]);
+});
+
+test.each([
+  ['hosted-database', { invoices: 'skipped' }, /invoices\n +Warning: .*has probably survived/],
+  ['healthy-applications', { tills: 'planned', visits: 'skipped' }, /visits.*\n +Warning: +it shows no loss/],
+])(
+  'in the cluster %s, --lost gives %j, and --all warns about the skipped Plan',
+  async (name, states, warning) => {
+    const flags = `-A -f test/fixtures/restore/${name}.yaml --now 2027-03-10T16:00:00Z --dry-run=client`;
+    const state = await temporaryFolder();
+    const restore = (line) => runMinutehand([...`restore ${line} ${flags}`.split(' '), '--state', state]);
+    const { restores } = JSON.parse((await restore('--lost --backup-first -o json')).stdout);
+    expect(Object.fromEntries(restores.map((one) => [one.plan, one.state]))).toEqual(states);
+    const { code, stdout } = await restore('--all');
+    expect([code, stdout, stdout.match(/Warning/g).length]).toEqual([0, expect.stringMatching(warning), 1]);
+  },
+);
+
+test("the library's restoreMany takes { lost: true } and backupFirst", async () => {
+  const { cwd } = await site(lost(), plan('wiki').nights(1));
+  const store = directoryStore(files('all.json'), 'state');
+  const options = { namespace: 'shop', now: new Date(NOW), backupFirst: true, dryRun: 'client' };
+  const { data } = await createMinutehand({ cwd }).restoreMany(store, { lost: true }, options);
+  expect(data.restores).toMatchObject([
+    { showsLoss: true, undo: { state: 'planned', plan: 'db' } },
+    { state: 'skipped' },
+  ]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { importText } from '#cli/output/import-text.ts';
 
-function commandsFor(sizes: readonly number[]): string[] {
+function commandsFor(sizes: readonly number[], fields = {}): string[] {
   const application = { apiGroup: 'apps', kind: 'StatefulSet', name: 'db' };
   const artifacts = sizes.map((sizeBytes, index) => ({
     state: 'imported',
@@ -11,6 +11,7 @@ function commandsFor(sizes: readonly number[]): string[] {
     takenAt: `2027-03-0${index + 1}T03:00:00Z`,
     application,
     sizeBytes,
+    ...fields,
   }));
   const text = importText({ artifacts, writers: [], expiring: null, complete: true, dryRun: false }, {});
   return text.match(/(# +)?minutehand restore \S+/g);
@@ -25,4 +26,15 @@ test('if the newest Backup without a Plan is much smaller, the import offers bot
     '#  minutehand restore backup/manual-1',
     '#  minutehand restore backup/manual-2',
   ]);
+});
+
+const SERVICE = { application: { group: '', kind: 'Service', name: 'db' } };
+
+test.each([
+  [{ plan: 'db' }, ['minutehand restore --lost']],
+  [{ ...SERVICE, plan: 'db' }, ['#  minutehand restore plan/db']],
+  [SERVICE, ['#  minutehand restore backup/manual-0']],
+  [{ name: 'db-1800000000-undo' }, null],
+])('for a Backup with %j, the import suggests %j', (fields, commands) => {
+  expect(commandsFor([9000], fields)).toEqual(commands);
 });

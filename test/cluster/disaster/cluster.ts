@@ -1,5 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
+import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { parameterAnnotations } from '#backups/parameters.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { databaseWorkload, guideCommands } from '#test/cluster/backups/guide.ts';
 import { runJobs } from '#test/cluster/backups/kubelet.ts';
@@ -15,7 +18,7 @@ const DAY = 86_400;
 const FIRST_SLOT = (Math.floor(Date.now() / 3_600_000) + 12) * 3600;
 
 const APPLICATIONS = [
-  ['orders', 'postgres-17', 'POSTGRES_PASSWORD'],
+  ['orders', 'postgres-17', 'POSTGRES_PASSWORD', { databases: 'app' }],
   ['sessions', 'redis-7', 'REDIS_PASSWORD'],
   ['wiki', 'mariadb', 'MARIADB_ROOT_PASSWORD'],
 ];
@@ -25,18 +28,40 @@ export function nightOf(time: string): number {
   return Math.floor((Date.parse(time) / 1000 - FIRST_SLOT) / DAY) + 1;
 }
 
-function plan(name: string, backupClassName: string) {
+function plan(
+  name: string,
+  backupClassName: string,
+  parameters = {},
+  type = { apiGroup: 'apps', kind: 'StatefulSet' },
+) {
   return {
     apiVersion: 'backups.cozystack.io/v1alpha1',
     kind: 'Plan',
-    metadata: { name, annotations: { 'minutehand.dev/retention': 'daily=3' } },
+    metadata: {
+      name,
+      annotations: { 'minutehand.dev/retention': 'daily=3', ...parameterAnnotations(parameters) },
+    },
     spec: {
-      applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name },
+      applicationRef: { ...type, name },
       backupClassName,
       schedule: { cron: `0 ${(FIRST_SLOT % DAY) / 3600} * * *` },
     },
   };
 }
+
+export const HOSTED = [
+  {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'invoices' },
+    spec: { type: 'ExternalName', externalName: 'localhost', ports: [{ port: 5432 }] },
+  },
+  plan('invoices', 'postgres', { databases: 'invoices', serverVersion: '17' }, { kind: 'Service' }),
+];
+export const UNHARMED = [
+  databaseWorkload('visits', 'POSTGRES_PASSWORD', 'visits-login'),
+  plan('visits', 'postgres-17', { databases: 'visits' }),
+];
 
 /** Starts an API server with the chart and three nightly Plans. Ticks reach each night with `--now`. */
 export async function startCluster(bucket: string, secrets) {
@@ -55,9 +80,9 @@ export async function startCluster(bucket: string, secrets) {
       metadata: { name },
       stringData,
     })),
-    ...APPLICATIONS.flatMap(([name, className, variable]) => [
+    ...APPLICATIONS.flatMap(([name, className, variable, parameters]) => [
       databaseWorkload(name, variable, `${name}-login`),
-      plan(name, className),
+      plan(name, className, parameters),
     ]),
   ];
   const list = { apiVersion: 'v1', kind: 'List', items: objects };
@@ -74,17 +99,30 @@ export async function startCluster(bucket: string, secrets) {
     return runMinutehand([...argv, ...time], { clock, env: { PATH, SINK_URL: sink.url } });
   }
 
-  /** Runs ticks with the chart's account, and their pods, until a tick starts no Job. */
-  async function work() {
+  /** Runs ticks with the chart's account, and their pods, until a tick starts no Job. Only with `failures` may a pod fail. */
+  async function work(failures = undefined) {
     for (let round = 0; round < 10; round++) {
       const { code, stdout, stderr } = await minutehand(`reconcile --full --config ${config}`, account);
       expect(code, stdout + stderr).toBe(0);
       const isIdle = (await items('jobs')).every(({ status }) => status.conditions);
-      expect(await runJobs(server, 'shop', secrets, formatInstant(now + 20))).toEqual([]);
+      const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20));
+      if (failures) failures.push(...failed);
+      else expect(failed).toEqual([]);
       now += 60;
       if (isIdle) return;
     }
     expect.fail('the ticks keep starting Jobs');
+  }
+
+  /** Runs a command that waits, and the ticks that it waits for. */
+  async function complete(line: string) {
+    const running = minutehand(line);
+    const failures = [];
+    while (!(await Promise.race([running, setTimeout(1000)])))
+      if ((await items('backupjobs,restorejobs')).some(isOpenOrder)) await work(failures);
+    const { code, stdout, stderr } = await running;
+    expect(code, stdout + stderr).toBe(0);
+    return { stdout, failures };
   }
 
   /** Records the last tick as the CronJob controller would, and returns the health of the Plans. */
@@ -97,6 +135,8 @@ export async function startCluster(bucket: string, secrets) {
   return {
     minutehand,
     work,
+    complete,
+    apply: (more) => kubectl('apply -f -', { ...list, items: more }),
     items,
     status,
     lose: () => server.stop(),

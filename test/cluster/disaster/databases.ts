@@ -1,15 +1,25 @@
 import { PATH, startServices } from '#test/cluster/backups/services.ts';
 import { PASSWORD, startServer } from '#test/system/strategies/contract/mysql-server.ts';
 
-/** Starts S3 storage, and the servers of three applications. */
+/** A hosted database, and an application that loses nothing. */
+export const SURVIVORS = ['invoices', 'visits'];
+
+/** Starts S3 storage, and the servers of three applications. The survivors share the PostgreSQL server. */
 export async function startDatabases(resources) {
   const services = await startServices(resources.start);
   const mariadb = await startServer('mariadb', PATH, resources);
   const login = (port) => ({ host: '127.0.0.1', port, admin: PASSWORD });
   const secrets = {
-    'backup-s3': services.quickS3,
+    'backup-s3': services.secrets['backup-s3'],
     'backup-encryption': { PASSPHRASE: 'kept outside the cluster' },
     'orders-login': login(services.secrets['orders-backup'].PGPORT),
+    'visits-login': login(services.secrets['orders-backup'].PGPORT),
+    invoices: {
+      host: '127.0.0.1',
+      port: services.secrets['orders-backup'].PGPORT,
+      username: 'postgres',
+      password: PASSWORD,
+    },
     'wiki-login': login(mariadb.port),
     'sessions-login': login(services.secrets['sessions-backup'].REDIS_PORT),
   };
@@ -38,5 +48,21 @@ export async function startDatabases(resources) {
     wiki: await mariadb.state(),
     sessions: await services.redis('eval', ALL_KEYS, '0'),
   });
-  return { secrets, bucket: services.bucket, fill, state, stop: services.stop };
+
+  for (const name of SURVIVORS) {
+    await services.sql(`CREATE DATABASE ${name}`);
+    await services.sql('CREATE TABLE entries (note text)', name);
+  }
+  const inSurvivors = (text: string) => Promise.all(SURVIVORS.map((name) => services.sql(text, name)));
+  const quickSecrets = { ...secrets, 'backup-s3': services.quickS3 };
+  return {
+    secrets,
+    quickSecrets,
+    inSurvivors,
+    wiki: mariadb.sql,
+    bucket: services.bucket,
+    fill,
+    state,
+    stop: services.stop,
+  };
 }

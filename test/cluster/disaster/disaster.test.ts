@@ -5,20 +5,24 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { MISSING } from '#test/cluster/backups/services.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
-import { nightOf, PLANS, startCluster } from './cluster.ts';
-import { startDatabases } from './databases.ts';
+import { HOSTED, nightOf, PLANS, startCluster, UNHARMED } from './cluster.ts';
+import { SURVIVORS, startDatabases } from './databases.ts';
 
 const COPY = { recursive: true, preserveTimestamps: true };
+const GUIDE = readFileSync('docs/backups/disaster-recovery.md', 'utf8');
+const [, IMPORT, RESTORE] = /minutehand (import .*)\n +minutehand (restore .*)/.exec(GUIDE);
 const forEachPlan = (value) => Object.fromEntries(PLANS.map((name) => [name, value]));
 
 function nightsByPlan(backups) {
   const nightsOf = (name) =>
-    backups.filter(({ plan }) => plan === name).map(({ takenAt }) => nightOf(takenAt));
+    backups
+      .filter((one) => one.plan === name && !one.name.endsWith('-undo'))
+      .map(({ takenAt }) => nightOf(takenAt));
   return Object.fromEntries(PLANS.map((name) => [name, nightsOf(name).sort()]));
 }
 
 async function reasons(cluster) {
-  const schedules = await cluster.status();
+  const schedules = (await cluster.status()).filter(({ name }) => PLANS.includes(name));
   return Object.fromEntries(schedules.map(({ name, reason }) => [name, reason]));
 }
 
@@ -43,13 +47,14 @@ async function define() {
     });
   }
 
-  const newCluster = () => startCluster('backups/production', databases.secrets);
+  const newCluster = (secrets = databases.secrets) => startCluster('backups/production', secrets);
 
   /** Runs three good nights and loses the cluster. Returns the last data, and a copy of the bucket. */
   async function runProduction() {
     const production = await newCluster();
     for (const night of [1, 2, 3]) {
       await databases.fill(`night ${night}`, 5 + night);
+      if (night === 3) await production.apply(HOSTED);
       await production.night(night);
     }
     expect(await reasons(production)).toEqual(forEachPlan('Succeeded'));
@@ -59,6 +64,38 @@ async function define() {
     return { original: await databases.state(), copy };
   }
   let disaster: ReturnType<typeof runProduction>;
+
+  /** Runs the guide's restore with a wiki server that has no database, and then repeats the guide's commands. */
+  async function recoverTwice(cluster, original) {
+    await databases.wiki('DROP DATABASE app');
+    const { stdout, failures } = await cluster.complete(`${RESTORE} --yes`);
+    expect(failures).toEqual([expect.stringContaining('The server has no database')]);
+    expect(stdout.match(/\w+(?= is skipped)/g)).toEqual(SURVIVORS);
+    expect(stdout.match(/\w+(?=-\d+-undo)/g)).toEqual(['orders', 'sessions']);
+    expect(await databases.state()).toEqual(original);
+
+    await databases.wiki("INSERT INTO app.pages (body) VALUES ('after the recovery')");
+    const current = await databases.state();
+    await cluster.complete(IMPORT);
+    expect((await cluster.complete(`${RESTORE} --yes`)).stdout).toContain('nothing to restore');
+    expect(await databases.state()).toEqual(current);
+    expect(await databases.inSurvivors('TABLE entries')).toEqual(['in no Backup', 'in no Backup']);
+    expect(JSON.stringify(cluster.alerts())).not.toContain('-undo');
+  }
+
+  /** Restores the wiki's oldest Backup by mistake, and runs the printed undo command. */
+  async function undoWrongRestore(cluster) {
+    await databases.wiki('CREATE TABLE app.drafts AS SELECT * FROM app.pages');
+    const [before, alerts] = [await databases.state(), cluster.alerts()];
+    const wrong = stored().find(({ plan, takenAt }) => plan === 'wiki' && nightOf(takenAt) === 2);
+    const { stdout } = await cluster.complete(
+      `restore backup/${wrong.name} -n shop --backup-first --yes --wait 1h`,
+    );
+    expect((await databases.state()).wiki).not.toEqual(before.wiki);
+    const [, undo] = /To undo it: minutehand (.*) --kubeconfig/.exec(stdout);
+    await cluster.complete(`${undo} --yes --wait 1h`);
+    expect([await databases.state(), cluster.alerts()]).toEqual([before, alerts]);
+  }
 
   test.each([
     { title: 'as the only writer', hasStaging: false },
@@ -71,8 +108,11 @@ async function define() {
       const { original, copy } = await disaster;
       await rm(directory(), { recursive: true });
       await cp(copy, directory(), COPY);
+      // The second story is only about the writers, so it has no survivors and saves most starts of rclone.
+      if (hasStaging) for (const file of globSync(join(directory(), 'shop/invoices-*'))) await rm(file);
+      const secrets = hasStaging ? databases.quickSecrets : databases.secrets;
       const [{ writer }] = stored();
-      const staging = hasStaging ? await newCluster() : undefined;
+      const staging = hasStaging ? await newCluster(secrets) : undefined;
 
       // Staging has three quarters of the data, and its dumps end seven seconds later.
       const stagingNight = async (night) => {
@@ -82,7 +122,7 @@ async function define() {
       };
       await stagingNight(3);
       const stagingWriter = stored().find((one) => one.writer !== writer)?.writer;
-      const rebuilt = await newCluster();
+      const rebuilt = await newCluster(secrets);
       await rebuilt.night(4);
       const alerts = rebuilt.alerts();
       for (const name of PLANS)
@@ -95,26 +135,31 @@ async function define() {
         );
       await rebuilt.night(5);
       await stagingNight(5);
+      if (!hasStaging) await rebuilt.apply([...HOSTED, ...UNHARMED]);
       await rebuilt.night(6);
+      await databases.inSurvivors("TRUNCATE entries; INSERT INTO entries VALUES ('in no Backup')");
       expect(await reasons(rebuilt)).toEqual(forEachPlan('EarlierBackups'));
-      const early = await rebuilt.minutehand('restore --all -A --yes');
+      const early = await rebuilt.minutehand(`${RESTORE} --yes`);
       expect(early).toMatchObject({ code: 1, stderr: expect.stringContaining('minutehand import backups') });
 
-      const imported = await rebuilt.minutehand('import backups');
-      expect(imported).toMatchObject({ code: 0, stdout: expect.stringContaining('minutehand restore') });
+      const imported = await rebuilt.minutehand(IMPORT);
+      expect(imported).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining('minutehand restore --lost --backup-first'),
+      });
       if (hasStaging) {
         for (const { warnings } of await rebuilt.status()) expect(warnings.join()).toContain(stagingWriter);
-        const { restores } = await rebuilt.json('restore --all -A --yes');
+        const { restores } = await rebuilt.json(`${RESTORE} --yes`);
         const offered = restores.map(({ candidates }) => candidates.map((one) => one.writer));
         expect(offered).toEqual(PLANS.map(() => [stagingWriter, writer, expect.any(String)]));
         expect((await rebuilt.minutehand('import backups --own')).code).toBe(3);
       }
       expect(await rebuilt.items('restorejobs')).toEqual([]);
       const ofProduction = hasStaging ? ` --writer ${writer}` : '';
-      const restored = await rebuilt.minutehand(`restore --all -A --yes${ofProduction}`);
-      expect(restored.code, restored.stdout + restored.stderr).toBe(0);
-      await rebuilt.work();
-      expect(await databases.state()).toEqual(original);
+      if (hasStaging) {
+        await rebuilt.complete(`${RESTORE} --yes${ofProduction}`);
+        expect(await databases.state()).toEqual(original);
+      } else await recoverTwice(rebuilt, original);
 
       // Without the empty Backups, daily=3 would keep the nights 2, 3 and 7.
       await rebuilt.night(7);
@@ -128,6 +173,7 @@ async function define() {
       );
       expect(nightsByPlan(own)).toEqual(forEachPlan([2, 3, 5, 6, 7]));
       expect(nightsByPlan(other)).toEqual(forEachPlan(hasStaging ? [3, 5] : []));
+      if (!hasStaging) await undoWrongRestore(rebuilt);
       expect(await reasons(rebuilt)).toEqual(forEachPlan('Succeeded'));
     },
     1_200_000,

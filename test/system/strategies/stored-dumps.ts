@@ -35,7 +35,7 @@ export function podsOf({ strategy, parameters, secrets, directory, claims, image
       image,
     );
     const { exitCode, message, output } = results.find(({ name }) => !name.endsWith('load')) ?? results[0];
-    return { ok: exitCode === 0, message, output };
+    return { ok: exitCode === 0, exitCode, message, output };
   }
   return {
     backUp: (own = {}) => run('template', own),

@@ -17,6 +17,7 @@ status=0
 began=$(date +%s)
 run_command "$script" >partial </dev/null || status=$?
 cat errors >&2
+if [ -n "$script" ] && [ "$status" = "$NO_DATABASE_STATUS" ]; then mark_no_database; fi
 if [ "$status" != 0 ]; then report_failure dump "$script" "$status"; fi
 rm -rf scratch
 

@@ -6,13 +6,16 @@
 
 selects_all() { [ "${DATABASES:-*}" = '*' ]; }
 
+sees_all() { may SELECT || may 'SHOW DATABASES'; }
+
 select_databases() {
   local name
   # The server lists every directory of its volume, such as lost+found.
   sql 'SHOW DATABASES' | sed -E '/^(mysql|sys|(information|performance)_schema|lost\+found|#mysql50#.*)$/d' >visible
+  if [ ! -s visible ] && sees_all; then mark_no_database; fi
   if selects_all; then
     cp visible selected
-    if ! may SELECT && ! may 'SHOW DATABASES'; then
+    if ! sees_all; then
       record uncertain "The user $DB_USER cannot see whether the server has other databases." \
         "Name those to back up in the Plan's parameter databases, or back up as root."
     fi

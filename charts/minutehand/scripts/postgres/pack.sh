@@ -22,6 +22,7 @@ dump_all() { # SCRIPT
   select_databases >"$tmp/names"
   mapfile -d '' names <"$tmp/names"
   if [ ${#names[@]} = 0 ]; then
+    mark_if_server_is_empty
     fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
   fi
   for name in "${names[@]}"; do

@@ -3,6 +3,7 @@
 #
 # Reads DATABASES, EXCLUDE_DATABASES, PGDATABASE and SECRET. Leaves lines in the Backup's contents.
 
+PROVIDER_DATABASES='rdsadmin|cloudsqladmin|azure_maintenance|azure_sys'
 GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.excludeDatabases."
 
 # Writes "KIND NAME" and a zero byte to $tmp/found for each database, and the Plan's unknown names to $tmp/missing.
@@ -11,7 +12,7 @@ GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.
 find_databases() { # DATABASE to connect to
   local database=$1
   sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
-    >"$tmp/found" <<'SQL'
+    -v provider="$PROVIDER_DATABASES" >"$tmp/found" <<'SQL'
 SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
   regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
 
@@ -27,8 +28,7 @@ SELECT CASE
   ELSE 'denied ' END || datname
 FROM pg_database
 WHERE datname = ANY(:'wanted'::text[]) OR (datallowconn AND NOT datistemplate AND datconnlimit <> -2
-  AND datname !~ '^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|'
-    'rdsadmin|cloudsqladmin|azure_maintenance|azure_sys)$')
+  AND datname !~ ('^(undo_.*_[0-9_]{19}[0-9a-f]{8}|minutehand_new_\w+|' || :'provider' || ')$'))
 ORDER BY datname;
 SQL
 }
@@ -43,6 +43,20 @@ is_in_use() { # NAME
   [ "${tables:-0}" != 0 ]
 }
 
+# Precedes a failure for a missing database.
+mark_if_server_is_empty() {
+  local found
+  is_plain "${PGDATABASE:-unset}" || return 0
+  found=$(sql postgres 2>&3 <<<"SELECT EXISTS (SELECT FROM pg_stat_user_tables) OR EXISTS (
+    SELECT FROM pg_database WHERE datname !~ '^(postgres|template[01]|$PROVIDER_DATABASES)\$')") || return 0
+  if [ "$found" = f ]; then mark_no_database; fi
+}
+
+fail_for_login_database() {
+  if grep -aq 'database .* does not exist' "$tmp/errors"; then mark_if_server_is_empty; fi
+  fail "$(cause)"
+}
+
 record_excluded() { # NAME
   local name=$1
   if [ "$name" != postgres ]; then record excluded "database $name"; fi
@@ -51,7 +65,7 @@ record_excluded() { # NAME
 # Records the databases beside the Secret's. They are left out on purpose only if the Secret was made for backups.
 record_other_databases() {
   local entry name text others=()
-  find_databases "$PGDATABASE"
+  find_databases "$PGDATABASE" || fail_for_login_database
   while IFS= read -rd '' -u4 entry; do
     name=${entry#* }
     if [[ $entry = connected* ]]; then continue; fi
@@ -77,7 +91,10 @@ select_databases() {
   fi
   forget_errors
   missing=$(tr -d '\0' <"$tmp/missing")
-  if [ -n "$missing" ]; then fail "The server has no database $missing. Correct $ANNOTATION.databases."; fi
+  if [ -n "$missing" ]; then
+    mark_if_server_is_empty
+    fail "The server has no database $missing. Correct $ANNOTATION.databases."
+  fi
   while IFS= read -rd '' -u4 entry; do
     name=${entry#* }
     if [[ $entry = excluded* ]]; then

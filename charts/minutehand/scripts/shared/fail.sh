@@ -7,15 +7,21 @@
 #   failure_writer  the function that gets the message of `fail`
 #   failure_length  the length to which publish_failure cuts the message
 #   failure_ending  a text that publish_failure adds after the cut
+#   failure_status  the exit status of `fail`
 log=${TERMINATION_LOG:-/dev/termination-log}
 failure_writer=print_failure
 failure_length=600
 failure_ending=
+failure_status=1
+
+# A dump exits with this status only if it has confirmed that there is no database. A restore then needs no undo Backup.
+NO_DATABASE_STATUS=66
+mark_no_database() { failure_status=$NO_DATABASE_STATUS; }
 
 # Joins its arguments with spaces.
 fail() { # TEXT...
   "$failure_writer" "$*"
-  exit 1
+  exit "$failure_status"
 }
 
 # For a script that the strategy `command` runs. That strategy makes the termination message from the error output.

@@ -5,6 +5,8 @@
 # Leaves: ./copy
 
 require_readable() {
+  # A file in a directory that this user cannot enter gives another error.
+  case $(LC_ALL=C stat "$file" 2>&1 >/dev/null) in *'No such file or directory') mark_no_database ;; esac
   [ -f "$file" ] ||
     fail "The Plan's parameters dataClaim and path name no file that user $(id -u) can see: $PLAN_PATH." \
       "The path starts at the root of the claim, not of the application's container."

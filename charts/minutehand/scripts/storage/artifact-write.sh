@@ -29,9 +29,9 @@ print_recorded_facts() {
   printf %s "${text%,\"takenAt\":*}"
 }
 
-# Prints the name of the Plan's newest record. A file's name is PLAN-SLOT[-manual].UID.EXTENSION.
+# Prints the name of the Plan's newest record. A file's name is PLAN-SLOT[-manual|-undo].UID.EXTENSION.
 previous_record() {
-  local run='-[0-9]+(-manual)?\.[0-9a-f]{8}' plan
+  local run='-[0-9]+(-manual|-undo)?\.[0-9a-f]{8}' plan
   plan=$(echo "$name" | sed -E "s/$run\\.[a-z]+\$//")
   grep -E "/$plan$run\\.${name##*.}\\.json\$" listing | sort -n | sed -n '$s|.*/||p'
 }

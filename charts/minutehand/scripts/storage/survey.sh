@@ -19,7 +19,7 @@ time_in() { plain_field takenAt "$1" | tr -dc 0-9 | cut -c 1-14; } # JSON
 
 # Prints a pattern for the start of a Plan's file names.
 run_pattern() { # PLAN
-  printf '^%s-([0-9]{8}|[0-9]{10}-manual)\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
+  printf '^%s-([0-9]{8}|[0-9]{10}-(manual|undo))\\.' "$(printf %s "$1" | sed 's/\./\\./g')"
 }
 
 # Prints the other complete artifacts, oldest first. An artifact of 0.2.0 has no uid, and ends with its checksum file.

@@ -1,11 +1,13 @@
+import type { Parameters } from '#backups/parameters.ts';
 import type { JudgedBackup } from '#backups/restore-choice.ts';
 import type { RestoreOutcome } from '#backups/restore-outcome.ts';
 import type { RestorePoint } from '#backups/restore-point.ts';
-import { formatOrNull } from '#core/time/instant.ts';
+import { formatOrNull, type Instant } from '#core/time/instant.ts';
 
 export interface BackupSummary {
   readonly name: string;
   readonly takenAt: string | null;
+  readonly ageSeconds: number | null;
   readonly sizeBytes: number | null;
   /** The cluster that wrote the Backup. */
   readonly writer: string | null;
@@ -16,13 +18,26 @@ export interface JudgedSummary extends BackupSummary {
   readonly reason: string;
 }
 
+/** The backup of the target before its restore. */
+export interface Undo {
+  /** `not-needed`: the target had no database. `failed`: the target was not backed up, and so is not restored. */
+  readonly state: 'planned' | 'taken' | 'not-needed' | 'failed';
+  /** The target's Plan. */
+  readonly plan?: string;
+  readonly backup?: string;
+  /** To undo the restore, restore `backup` once with each of these sets of parameters. */
+  readonly restores?: readonly Parameters[];
+  /** The restored databases that `backup` lacks. An undo leaves them in place. */
+  readonly lacking?: readonly string[];
+}
+
 /** The restore of one application. */
 export interface RestoreRow {
   /**
-   * No RestoreJob exists in the states `planned`, `undecided` and `refused`. One that is `created` was not awaited, or
-   * has not finished in time.
+   * No RestoreJob exists in the states `planned`, `undecided`, `skipped` and `refused`. One that is `created` was not
+   * awaited, or has not finished in time.
    */
-  readonly state: 'planned' | 'undecided' | 'refused' | 'created' | 'succeeded' | 'failed';
+  readonly state: 'planned' | 'undecided' | 'skipped' | 'refused' | 'created' | 'succeeded' | 'failed';
   readonly namespace: string;
   readonly plan: string | null;
   readonly backup: BackupSummary | null;
@@ -33,6 +48,9 @@ export interface RestoreRow {
   readonly target?: { readonly apiGroup: string; readonly kind: string; readonly name: string };
   /** The databases or the file, and their application. */
   readonly overwrites?: string;
+  /** With `all` or `lost`: whether the Backups show a loss that is neither restored nor accepted. */
+  readonly showsLoss?: boolean;
+  readonly undo?: Undo;
   readonly restoreJob?: string;
   readonly outcome?: RestoreOutcome;
   readonly message?: string;
@@ -44,16 +62,20 @@ export interface RestoreDocument {
   readonly restores: readonly RestoreRow[];
 }
 
-export function summaryOf({ key, takenAt, sizeBytes, writer, writerName }: RestorePoint): BackupSummary {
+export function summaryOf(
+  { key, takenAt, sizeBytes, writer, writerName }: RestorePoint,
+  now: Instant,
+): BackupSummary {
   return {
     name: key.name,
     takenAt: formatOrNull(takenAt),
+    ageSeconds: takenAt === undefined ? null : now - takenAt,
     sizeBytes: sizeBytes ?? null,
     writer: writer ?? null,
     writerName: writerName ?? null,
   };
 }
 
-export function judgedSummaryOf({ backup, reason }: JudgedBackup): JudgedSummary {
-  return { ...summaryOf(backup), reason };
+export function judgedSummaryOf({ backup, reason }: JudgedBackup, now: Instant): JudgedSummary {
+  return { ...summaryOf(backup, now), reason };
 }

@@ -12,23 +12,34 @@ import {
 } from '#app/query/object-ref.ts';
 import { didYouMean, invalidOptions, MinutehandError } from '#app/result.ts';
 import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
-import { knownBackupsOf } from '#backups/plan-backups.ts';
+import { isOfSameApplication, knownBackupsOf } from '#backups/plan-backups.ts';
 import { applicationIn } from '#backups/reference.ts';
 import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
-import { type ChoiceFilter, chooseBackup, type RestoreChoice } from '#backups/restore-choice.ts';
+import {
+  type ChoiceFilter,
+  chooseBackup,
+  type RestoreChoice,
+  unresolvedLosses,
+} from '#backups/restore-choice.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { compareText, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { type Skip, whyNotLost } from './lost.ts';
 
-/** References of the form `plan/NAME` or `backup/NAME`, or all Plans. A named Backup replaces the choice for its Plan. */
+/**
+ * References of the form `plan/NAME` or `backup/NAME`, or all Plans, or those that still need a restore after a rebuild.
+ * A named Backup replaces the choice for its Plan.
+ */
 export type RestoreSubjects =
   | readonly string[]
-  | { readonly all: true; readonly backups?: readonly string[] | undefined };
+  | { readonly all: true; readonly backups?: readonly string[] | undefined }
+  | { readonly lost: true; readonly backups?: readonly string[] | undefined };
 
 export interface Subjects {
-  readonly plans: readonly string[] | 'all';
+  readonly plans: readonly string[] | 'all' | 'lost';
   readonly backups: readonly string[];
 }
 
@@ -37,10 +48,13 @@ export interface Selected extends RestoreChoice {
   readonly plan: string | undefined;
   /** Why no Backup can be chosen. */
   readonly problem?: string;
+  readonly skip?: Skip;
+  readonly showsLoss?: boolean;
 }
 
 export function parseSubjects(given: RestoreSubjects): Subjects {
   if ('all' in given) return { plans: 'all', backups: [...new Set(given.backups)] };
+  if ('lost' in given) return { plans: 'lost', backups: [...new Set(given.backups)] };
   const plans = new Set<string>();
   const backups = new Set<string>();
   for (const text of given) {
@@ -73,12 +87,12 @@ function planNamed(session: Session, plans: readonly KubeObject[], name: string)
 }
 
 async function findPlans(session: Session, names: Subjects['plans']): Promise<readonly KubeObject[]> {
-  if (names !== 'all' && names.length === 0) return [];
+  if (typeof names !== 'string' && names.length === 0) return [];
   const listing = await session.store.list(PLAN);
   if (listing.state === 'unreadable')
     throw new MinutehandError('Unavailable', `plans could not be read: ${listing.reason}`);
   const plans = objectsIn(listing).filter((one) => isSelected(one, session.selection));
-  if (names !== 'all') return names.map((name) => planNamed(session, plans, name));
+  if (typeof names !== 'string') return names.map((name) => planNamed(session, plans, name));
   if (hasGaps(listing))
     throw new MinutehandError(
       'Unavailable',
@@ -103,6 +117,14 @@ function noBackupText(
   return `it has no Backup${ofWriter}${withDatabase}${fromBefore}; to look for more in the storage, run minutehand import backups -n ${namespace}`;
 }
 
+function readProblem(referents: Referents, namespace: string): string | undefined {
+  for (const type of [BACKUP, RESTORE_JOB]) {
+    const listed = referents.inNamespace(type, namespace);
+    if (listed.state !== 'read') return `${type.plural} could not be read: ${listed.reason}`;
+  }
+  return undefined;
+}
+
 function selectForPlan(
   plan: KubeObject,
   { settings, now }: Session,
@@ -111,11 +133,8 @@ function selectForPlan(
 ): Selected {
   const { namespace = '', name } = plan.metadata;
   const subject = { namespace, plan: name };
-  for (const type of [BACKUP, RESTORE_JOB]) {
-    const listed = referents.inNamespace(type, namespace);
-    if (listed.state !== 'read')
-      return { ...subject, ...NO_CHOICE, problem: `${type.plural} could not be read: ${listed.reason}` };
-  }
+  const unread = readProblem(referents, namespace);
+  if (unread !== undefined) return { ...subject, ...NO_CHOICE, problem: unread };
   if (unknownEarlierBackups(plan, knownBackupsOf(referents, namespace, name))) {
     const problem = `its storage has earlier Backups that this cluster does not know; first run minutehand import backups -n ${namespace}`;
     return { ...subject, ...NO_CHOICE, problem };
@@ -123,6 +142,29 @@ function selectForPlan(
   const choice = chooseBackup(plan, { referents, settings, now }, filter);
   if (choice.backup !== undefined || choice.candidates.length > 0) return { ...subject, ...choice };
   return { ...subject, ...choice, problem: noBackupText(choice, namespace, filter) };
+}
+
+/** Marks a selection of `all`, or skips one of `lost`. That includes a named Backup, so that a repeat is harmless. */
+function withLoss(
+  selected: Selected,
+  plans: readonly KubeObject[],
+  scope: Subjects['plans'],
+  input: Omit<DriverInput, 'observed'>,
+): Selected {
+  if (typeof scope !== 'string') return selected;
+  const { namespace, plan: name, backup } = selected;
+  const plan = plans
+    .filter(({ metadata }) => (metadata.namespace ?? '') === namespace && metadata.name === name)
+    .find((one) => backup === undefined || isOfSameApplication(one, backup.object));
+  const problem = plan
+    ? readProblem(input.referents, namespace)
+    : `Backup ${backup?.key.name} has no Plan; restore it without \`lost\``;
+  if (problem !== undefined && scope === 'lost') return { ...selected, problem };
+  if (problem !== undefined || plan === undefined) return selected;
+  const skip = scope === 'lost' ? whyNotLost(plan, input) : undefined;
+  if (skip) return { namespace, plan: name, ...NO_CHOICE, skip };
+  if (selected.problem !== undefined) return selected;
+  return { ...selected, showsLoss: unresolvedLosses(plan, input).length > 0 };
 }
 
 function applicationId(object: KubeObject): string {
@@ -158,8 +200,10 @@ export async function selectBackups(
   }
   const allPlans = await findPlans(session, subjects.plans);
   const plans = allPlans.filter((plan) => !settled.has(applicationId(plan)));
-  const types = plans.length === 0 ? [] : [BACKUP, RESTORE_JOB];
-  const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(plans.map(keyOf))));
+  const types = allPlans.length === 0 ? [] : [BACKUP, RESTORE_JOB];
+  const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));
   const chosen = plans.map((plan) => selectForPlan(plan, session, referents, filter));
-  return withOnePerApplication([...named, ...chosen]);
+  const input = { referents, settings: session.settings, now: session.now };
+  const judged = [...named, ...chosen].map((one) => withLoss(one, allPlans, subjects.plans, input));
+  return withOnePerApplication(judged);
 }

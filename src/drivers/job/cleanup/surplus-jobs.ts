@@ -15,7 +15,7 @@ import { MODE_LABEL } from '#drivers/job/resources.ts';
 
 const KEEP_SECONDS = { succeeded: 3600, failed: 3 * 86_400 };
 /** A Plan's runs end with their slot in minutes, or with the time of a manual request. */
-const RUN_SUFFIX = /-(\d{8}|\d+-manual)$/;
+const RUN_SUFFIX = /-(\d{8}|\d+-manual|\d+-undo)$/;
 
 export function modeOf({ metadata }: KubeObject): string | undefined {
   return metadata.labels?.[MODE_LABEL];

@@ -197,8 +197,8 @@ describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
   );
 
   test.each([
-    ['other.db', /name no file/],
-    ['db', /name no file/],
+    ['other.db', /exited with 66: .*name no file/],
+    ['db', /exited with 1: .*name no file/],
     ['../other/x', /must not contain '..'/],
   ])('the path %s fails the backup with %s', async (path, message) => {
     const { site } = await given(({ setup }) => Object.assign(setup.parameters, { path }));

@@ -1,0 +1,171 @@
+/** Backs up the target of a restore, so that the restore can be undone. */
+
+import { lookUp, objectsIn } from '#app/load/list.ts';
+import type { Session } from '#app/load/session.ts';
+import { awaitObjects } from '#app/manual/wait.ts';
+import { notice, rejected } from '#app/result.ts';
+import { CHOSEN_BACKUP_ANNOTATION } from '#backups/annotations.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { type Parameters, parameterAnnotations, recordedParameters } from '#backups/parameters.ts';
+import { isOfSameApplication } from '#backups/plan-backups.ts';
+import { isQueueReason, NO_DATABASE, readyReasonOf } from '#backups/ready-reasons.ts';
+import { applicationIn } from '#backups/reference.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
+import { undoName } from '#backups/undo-backup.ts';
+import { locationParameters, undoScope } from '#backups/undo-scope.ts';
+import { preconditionOf } from '#core/model/change.ts';
+import { sameValue } from '#core/object/canonical.ts';
+import { compareText, keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { controllerReference } from '#core/object/owner.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { textAt, textMember } from '#core/object/value-at.ts';
+import { runAnnotations } from '#core/run/marks.ts';
+import { listed } from '#core/text/plural.ts';
+import type { Instant } from '#core/time/instant.ts';
+import type { Undo } from './document.ts';
+import type { RestoreOptions, RestoreRequest } from './request.ts';
+
+const DEFAULT_WAIT_SECONDS = 3600;
+
+function isOfTarget(object: KubeObject, { backup, target }: RestoreRequest): boolean {
+  const { namespace = '', deletionTimestamp } = object.metadata;
+  return namespace === backup.key.namespace && !deletionTimestamp && sameValue(applicationIn(object), target);
+}
+
+/** Finds a Plan of the target, preferably the Backup's. Returns the reason if there is none. */
+export async function findTargetPlan(
+  { store }: Session,
+  request: RestoreRequest,
+): Promise<KubeObject | string> {
+  const { backup, target } = request;
+  const listing = await store.list(PLAN, { namespaces: [backup.key.namespace] });
+  if (listing.state === 'unreadable') return `plans could not be read: ${listing.reason}`;
+  const plans = objectsIn(listing)
+    .filter((one) => isOfTarget(one, request))
+    .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
+  const own = plans.find(({ metadata }) => metadata.name === backup.plan);
+  return own ?? plans[0] ?? `${target.kind} ${target.name} has no Plan, so it cannot be backed up first`;
+}
+
+/** Without its Plan, a Backup is restored to the place that it has recorded. */
+function parametersOf({ backup }: RestoreRequest, plan: KubeObject, overrides: Parameters = {}): Parameters {
+  const usesRecord = plan.metadata.name !== backup.plan && isOfSameApplication(plan, backup.object);
+  return { ...(usesRecord && locationParameters(recordedParameters(backup.object))), ...overrides };
+}
+
+function undoJob(
+  plan: KubeObject,
+  { backup, target }: RestoreRequest,
+  parameters: Parameters,
+  now: Instant,
+): KubeObject {
+  const { name } = plan.metadata;
+  return {
+    apiVersion: apiVersionOf(BACKUP_JOB),
+    kind: BACKUP_JOB.kind,
+    metadata: {
+      name: undoName(name, now),
+      namespace: backup.key.namespace,
+      annotations: {
+        ...runAnnotations(plan, undefined),
+        ...parameterAnnotations(locationParameters(parameters)),
+        [CHOSEN_BACKUP_ANNOTATION]: backup.key.name,
+      },
+      // The Plan does not control it, so that its result neither raises nor ends an alert.
+      ownerReferences: [{ ...controllerReference(plan), controller: false }],
+    },
+    spec: {
+      planRef: { name },
+      applicationRef: { ...target },
+      backupClassName: textMember(plan.spec, 'backupClassName') ?? '',
+    },
+  };
+}
+
+/** Shows the progress even if the user does not wait for the restore. */
+function awaitBackupJobs(
+  session: Session,
+  jobs: readonly KubeObject[],
+  { waitSeconds }: RestoreOptions,
+): Promise<readonly KubeObject[]> {
+  const options = { ...session.options, waitSeconds: waitSeconds || DEFAULT_WAIT_SECONDS };
+  return awaitObjects({ ...session, options }, BACKUP_JOB, jobs, options.waitSeconds, isOpenOrder);
+}
+
+/** A slot may have come during the undo Backup, and its backup would block the restore. */
+async function awaitOtherBackups(
+  session: Session,
+  request: RestoreRequest,
+  options: RestoreOptions,
+): Promise<void> {
+  const listing = await session.store.list(BACKUP_JOB, {
+    namespaces: [request.backup.key.namespace],
+    reduce: (page) => page.filter(isOpenOrder),
+  });
+  const others = objectsIn(listing).filter(
+    (one) => isOfTarget(one, request) && !isQueueReason(readyReasonOf(one)),
+  );
+  await awaitBackupJobs(session, others, options);
+}
+
+/** Throws unless the BackupJob has left a Ready Backup. */
+async function backupOf(session: Session, job: KubeObject): Promise<RestorePoint> {
+  const { name, namespace } = keyOf(job);
+  if (isOpenOrder(job)) {
+    const cause = session.ports.isStopped() ? 'the command was interrupted' : 'the time of --wait is up';
+    throw rejected(
+      `${cause}, and BackupJob ${name} is not finished; wait for it, or run kubectl delete backupjob ${name} -n ${namespace}`,
+    );
+  }
+  if (orderPhase(job) === 'failed')
+    throw rejected(`BackupJob ${name} failed: ${textMember(job.status, 'message') ?? 'it gives no cause'}`);
+  const read = await lookUp(session, {
+    type: BACKUP,
+    namespace,
+    name: textAt(job.status, 'backupRef', 'name') ?? name,
+  });
+  const backup = read.state === 'found' ? restorePointOf(read.object) : undefined;
+  if (backup?.phase !== 'Ready') throw rejected(`BackupJob ${name} succeeded, but no Ready Backup was found`);
+  return backup;
+}
+
+function describeUndo(
+  { notices }: Session,
+  source: RestorePoint,
+  undo: RestorePoint,
+  parameters: Parameters,
+): Undo {
+  const { name } = undo.key;
+  const { restores, lacking, excluded } = undoScope(source, undo, parameters);
+  if (excluded.length > 0)
+    throw rejected(`Backup ${name} leaves out ${listed(excluded)}, which the restore would overwrite`);
+  const { missing = [], stale = [] } = undo.contents ?? {};
+  for (const gap of [...missing, ...stale]) notices.push(notice(`Backup ${name}: ${gap}`, 'warning'));
+  return { state: 'taken', backup: name, restores, lacking };
+}
+
+/** Takes the undo Backup, and throws if the restore could not be undone with it. */
+export async function backUpTarget(
+  session: Session,
+  request: RestoreRequest,
+  plan: KubeObject,
+  options: RestoreOptions,
+): Promise<Undo> {
+  const { store, now } = session;
+  const parameters = parametersOf(request, plan, options.parameters);
+  const created = undoJob(plan, request, parameters, now);
+  const written = options.dryRun === 'client' ? undefined : await store.create(BACKUP_JOB, created);
+  if (written?.ok === false) throw rejected(`the BackupJob was not created: ${written.failure.message}`);
+  if (options.dryRun !== undefined) return { state: 'planned' };
+
+  const [job = created] = await awaitBackupJobs(session, [created], options);
+  const isEmpty = readyReasonOf(job) === NO_DATABASE;
+  // Its failed Job would otherwise stay for days, and raise the cluster's own alerts.
+  if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));
+  const backup = isEmpty ? undefined : await backupOf(session, job);
+  if (!options.despiteRunning) await awaitOtherBackups(session, request, options);
+  return backup ? describeUndo(session, request.backup, backup, parameters) : { state: 'not-needed' };
+}

@@ -1,0 +1,40 @@
+/** Decides which Plans `restore --lost` leaves alone. */
+
+import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
+import { openRestoresInto } from '#backups/open-restores.ts';
+import { isRecovered } from '#backups/origin.ts';
+import { knownBackupsOf } from '#backups/plan-backups.ts';
+import { applicationIn, isService } from '#backups/reference.ts';
+import { unresolvedLosses } from '#backups/restore-choice.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
+import { objectsIfRead } from '#core/model/observed.ts';
+import type { KubeObject } from '#core/object/object.ts';
+
+export interface Skip {
+  readonly reason: string;
+  /** The RestoreJob that is already restoring the lost application. */
+  readonly running?: KubeObject;
+}
+
+/** The input must have all Backups and RestoreJobs of the Plan's namespace. */
+export function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Skip | undefined {
+  const { namespace = '', name } = plan.metadata;
+  const application = applicationIn(plan);
+  if (isService(application))
+    return {
+      reason: `the database behind Service ${application.name} has probably survived; if it has not, restore plan/${name}`,
+    };
+  const backups = knownBackupsOf(input.referents, namespace, name);
+  // A forgotten import is an error, which the choice of the Backup reports.
+  if (unknownEarlierBackups(plan, backups)) return undefined;
+  if (backups.length === 0) return { reason: 'it has no Backup; minutehand import backups looks for some' };
+  if (!backups.map(restorePointOf).some(isRecovered))
+    return { reason: 'none of its Backups was imported after a rebuild' };
+  const isLost = unresolvedLosses(plan, input).some(
+    ({ kind, last }) => kind === 'rebuild' && isRecovered(last),
+  );
+  if (!isLost) return { reason: 'it was already restored, or its loss was accepted' };
+  const [running] = objectsIfRead(openRestoresInto(input.referents, namespace, application));
+  return running && { reason: `RestoreJob ${running.metadata.name} is already restoring it`, running };
+}

@@ -1,0 +1,159 @@
+/** The steps of one application's restore. An error ends that restore, and lets the others go on. */
+
+import type { Session } from '#app/load/session.ts';
+import { awaitObjects } from '#app/manual/wait.ts';
+import { MinutehandError, notice, rejected } from '#app/result.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { RESTORE_JOB } from '#backups/resources.ts';
+import { restoreOutcomeOf } from '#backups/restore-outcome.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { textMember } from '#core/object/value-at.ts';
+import { backUpTarget, findTargetPlan } from './backup-first.ts';
+import { judgedSummaryOf, type RestoreRow, summaryOf } from './document.ts';
+import { prepareRestore, type RestoreOptions, type RestoreRequest } from './request.ts';
+import type { Selected } from './select.ts';
+import { assertMayStart, assertStillReady, awaitRestore, createRestoreJob } from './submit.ts';
+
+export interface Restore {
+  readonly row: RestoreRow;
+  /** Undefined once the restore cannot go on. */
+  readonly request?: RestoreRequest;
+  /** The Plan with which the target is backed up first. */
+  readonly undoPlan?: KubeObject;
+  /** The RestoreJob of an earlier command. */
+  readonly running?: KubeObject | undefined;
+}
+
+function ended({ notices }: Session, row: RestoreRow, message: string): Restore {
+  const subject =
+    row.plan === null ? `Backup ${row.namespace}/${row.backup?.name}` : `Plan ${row.namespace}/${row.plan}`;
+  notices.push(notice(`${subject}: ${message}`, 'error'));
+  return { row: { ...row, state: row.restoreJob === undefined ? 'refused' : 'failed', message } };
+}
+
+/** @param row the row to report if the step fails */
+async function attempt(session: Session, row: RestoreRow, step: () => Promise<Restore>): Promise<Restore> {
+  try {
+    return await step();
+  } catch (error) {
+    if (!(error instanceof MinutehandError)) throw error;
+    return ended(session, row, [error.message, ...error.details].join('; '));
+  }
+}
+
+export async function checkSelection(
+  session: Session,
+  selected: Selected,
+  options: RestoreOptions,
+): Promise<Restore> {
+  const { namespace, plan = null, backup, problem, skip, showsLoss } = selected;
+  const { now } = session;
+  const row: RestoreRow = {
+    state: backup ? 'planned' : 'undecided',
+    namespace,
+    plan,
+    backup: backup ? summaryOf(backup, now) : null,
+    candidates: selected.candidates.map((one) => judgedSummaryOf(one, now)),
+    passedOver: selected.passedOver.map((one) => judgedSummaryOf(one, now)),
+    ...omitUndefined({ showsLoss }),
+  };
+  if (skip) return { row: { ...row, state: 'skipped', message: skip.reason }, running: skip.running };
+  if (problem !== undefined) return ended(session, row, problem);
+  if (backup === undefined) return { row };
+  return attempt(session, row, async () => {
+    const request = await prepareRestore(session, backup, options);
+    await assertMayStart(session, request, options);
+    return { request, row: { ...row, target: request.target, overwrites: request.overwrites } };
+  });
+}
+
+export async function planUndo(session: Session, restore: Restore): Promise<Restore> {
+  const { row, request } = restore;
+  if (request === undefined) return restore;
+  const undoPlan = await findTargetPlan(session, request);
+  if (typeof undoPlan === 'string') return ended(session, { ...row, undo: { state: 'failed' } }, undoPlan);
+  return { request, undoPlan, row: { ...row, undo: { state: 'planned', plan: undoPlan.metadata.name } } };
+}
+
+/** During a question or a backup, retention may have deleted the Backup, or other work may have started. */
+async function checkAgain(session: Session, restore: Restore, options: RestoreOptions): Promise<Restore> {
+  const { row, request } = restore;
+  if (request === undefined) return restore;
+  return attempt(session, row, async () => {
+    if (session.ports.isStopped()) throw rejected('the command was interrupted');
+    await assertStillReady(session, request);
+    await assertMayStart(session, request, options);
+    return restore;
+  });
+}
+
+export async function takeUndoBackup(
+  session: Session,
+  restore: Restore,
+  options: RestoreOptions,
+): Promise<Restore> {
+  const checked = await checkAgain(session, restore, options);
+  const { row, request, undoPlan } = checked;
+  if (request === undefined || undoPlan === undefined) return checked;
+  return attempt(session, { ...row, undo: { ...row.undo, state: 'failed' } }, async () => {
+    const undo = await backUpTarget(session, request, undoPlan, options);
+    return { request, row: { ...row, undo: { ...row.undo, ...undo } } };
+  });
+}
+
+export async function startRestore(
+  session: Session,
+  restore: Restore,
+  options: RestoreOptions,
+): Promise<Restore> {
+  const checked = await checkAgain(session, restore, options);
+  const { row, request } = checked;
+  if (request === undefined) return checked;
+  return attempt(session, row, async () => {
+    await createRestoreJob(session, request);
+    if (options.dryRun !== undefined) return checked;
+    return { request, row: { ...row, state: 'created', restoreJob: request.job.metadata.name } };
+  });
+}
+
+function withResult(row: RestoreRow, job: KubeObject): RestoreRow {
+  const state = orderPhase(job);
+  if (state !== 'succeeded' && state !== 'failed') return row;
+  const result = omitUndefined({
+    outcome: restoreOutcomeOf(job),
+    message: textMember(job.status, 'message'),
+  });
+  return { ...row, state, ...result };
+}
+
+/** A repeated command that waits must not succeed before the data is back. */
+function followEarlier(
+  session: Session,
+  skipped: RestoreRow,
+  running: KubeObject,
+  seconds: number,
+): Promise<Restore> {
+  const { message: _reason, ...rest } = skipped;
+  const row: RestoreRow = { ...rest, state: 'created', restoreJob: running.metadata.name };
+  return attempt(session, row, async () => {
+    const [job = running] = await awaitObjects(session, RESTORE_JOB, [running], seconds, isOpenOrder);
+    return { row: withResult(row, job) };
+  });
+}
+
+export async function followRestore(
+  session: Session,
+  restore: Restore,
+  options: RestoreOptions,
+): Promise<Restore> {
+  const { row, request, running } = restore;
+  if (running && options.waitSeconds !== undefined)
+    return followEarlier(session, row, running, options.waitSeconds);
+  if (request === undefined) return restore;
+  return attempt(session, row, async () => {
+    const job = await awaitRestore(session, request, options);
+    return { row: withResult(row, job) };
+  });
+}

@@ -1,0 +1,189 @@
+import { setTimeout } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { isOpenOrder } from '#backups/open-restores.ts';
+import { nameOf } from '#test/drivers/job/support/site.ts';
+import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/drivers/job/support/storage-site.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+
+const FIRST = 'plan/nightly --backup-first --yes';
+
+class Site extends StorageCluster {
+  /** How the next dumps end. */
+  dump = { exitCode: 0, contents: { databases: ['orders', "o'wiki"] } };
+
+  protected override async runPod(job) {
+    if (modeOf(job) !== 'backup') return super.runPod(job);
+    const { exitCode, contents } = this.dump;
+    const report = JSON.stringify({ sizeBytes: 100, checksum: 'sha256:0', contents });
+    return [{ name: 'dump', exitCode, message: exitCode === 0 ? report : 'The dump has stopped.' }];
+  }
+
+  /** Runs `restore`, and calls `step` while an order is open. */
+  async command(line: string, io = {}, step = () => this.runPods().then(() => this.tick())) {
+    const argv = `restore ${line} -n shop --config config.yaml`.split(' ');
+    const running = runMinutehand(argv, {
+      clock: () => this.now * 1000,
+      readText: async () => 'jobDriver: manage',
+      openCluster: async () => ({ ok: true, store: { ...this.store, diagnostics: () => [] } }),
+      ...io,
+    });
+    while (!(await Promise.race([running, setTimeout(20)])))
+      if ([...this.all('BackupJob'), ...this.all('RestoreJob')].some(isOpenOrder)) await step();
+    return running;
+  }
+
+  undoJobs() {
+    return this.all('BackupJob').filter((one) => nameOf(one).endsWith('-undo'));
+  }
+
+  restoredBackups() {
+    return this.all('RestoreJob').map(({ spec }) => spec.backupRef.name);
+  }
+
+  addStaging() {
+    this.put({ ...this.first('Redis'), metadata: { name: 'staging', namespace: 'shop' } });
+  }
+}
+
+const withBackup = (annotations = {}) => new Site(annotations, SHIPPED).backUp();
+
+test.concurrent.each([{}, { suspend: 'true' }, { 'concurrency-policy': 'Forbid' }, { verify: 'each' }])(
+  'with the Plan annotations %j, the target is backed up and then restored, and its undo Backup is not tested',
+  async (annotations) => {
+    const site = await withBackup(annotations);
+    const [before, undo] = [site.ran.length, `nightly-${site.now}-undo`];
+    const { code, stdout, stderr } = await site.command(FIRST);
+    expect(code, stderr).toBe(0);
+    expect(stdout).toContain(`To undo it: minutehand restore backup/${undo} -n shop`);
+    await site.work();
+    expect(site.ran.slice(before).filter((mode) => mode !== 'check')).toEqual(['backup', 'restore']);
+    expect(site.restoredBackups()).toEqual(['nightly-1-manual']);
+  },
+);
+
+test.concurrent('a Backup that expires while the target is backed up is still restored', async () => {
+  const site = await (await withBackup()).backUp(2);
+  site.annotate(site.first('Plan'), { retention: 'daily=1' });
+  const { code, stderr } = await site.command('backup/nightly-1-manual --backup-first --yes --wait 5m');
+  expect(code, stderr).toBe(0);
+  await site.work();
+  expect(site.backups().map(nameOf)).not.toContain('nightly-2-manual');
+});
+
+test.concurrent('a backup that begins during the undo Backup delays the restore', async () => {
+  const site = await withBackup();
+  let hasBegun = false;
+  const { code, stderr } = await site.command(FIRST, {}, async () => {
+    await site.work();
+    if (hasBegun) return;
+    hasBegun = true;
+    site.requestBackup();
+    // The command reads the undo Backup's result meanwhile.
+    await setTimeout(1500);
+  });
+  expect([code, site.restoredBackups()], stderr).toEqual([0, ['nightly-1-manual']]);
+});
+
+test.concurrent("with --target and parameters, the target's Plan backs up the same server, and the undo names the same database", async () => {
+  const site = await withBackup();
+  site.addStaging();
+  const { status: _status, ...plan } = site.first('Plan');
+  const spec = { ...plan.spec, applicationRef: { kind: 'Redis', name: 'staging' } };
+  site.put({ ...plan, metadata: { name: 'stage', namespace: 'shop' }, spec });
+  const undo = `stage-${site.now}-undo`;
+  const { stdout } = await site.command(
+    `${FIRST} --target Redis/staging --parameter database=o'wiki --parameter port=6432`,
+  );
+  expect(stdout).toContain(
+    String.raw`restore backup/${undo} --parameter port=6432 --parameter 'database=o'\''wiki' -n shop`,
+  );
+  expect(site.undoJobs()).toMatchObject([{ spec: { applicationRef: { name: 'staging' } } }]);
+  const job = site.all('Job').find((one) => nameOf(one) === `${undo}-backup`);
+  expect(Object.values(variablesOf(job))).toContain('6432');
+});
+
+test.concurrent.each([
+  ['a failed dump', { exitCode: 1 }, '', 'The dump has stopped'],
+  [
+    'a database that the Plan excludes',
+    { exitCode: 0, contents: { databases: ['other'], excluded: ['database orders'] } },
+    ' --parameter database=orders',
+    'leaves out orders',
+  ],
+  ['a target without a Plan', {}, ' --target Redis/staging', 'Redis staging has no Plan'],
+])('%s skips the application, and the printed command restores it', async (_title, dump, flags, cause) => {
+  const site = Object.assign(await withBackup(), { dump });
+  site.addStaging();
+  const { code, stdout, stderr } = await site.command(FIRST + flags);
+  expect([code, stderr, site.restoredBackups()]).toEqual([1, expect.stringContaining(cause), []]);
+  const printed = /without an undo: minutehand restore (.*) -n shop/.exec(stdout)[1];
+  expect(printed).toBe(`backup/nightly-1-manual${flags}`);
+  expect((await site.command(`${printed} --yes`)).code).toBe(0);
+  await site.work();
+  expect(site.first('Plan').status?.lastFailureTime).toBeUndefined();
+});
+
+test.concurrent('a server without databases is restored without an undo Backup, but fails an ordinary backup', async () => {
+  const site = Object.assign(await withBackup(), { dump: { exitCode: 66 } });
+  const { code, stdout } = await site.command(`${FIRST} --wait 5m -o json`);
+  expect(JSON.parse(stdout).restores).toMatchObject([{ state: 'succeeded', undo: { state: 'not-needed' } }]);
+  expect([code, site.undoJobs()]).toEqual([0, []]);
+  await site.backUp();
+  expect(site.all('BackupJob').at(-1).status.conditions).toMatchObject([{ reason: 'BackupFailed' }]);
+});
+
+test.concurrent.each([
+  ['an interruption', '', true],
+  ['a timeout', ' --wait 1s', false],
+])('%s during the backup restores nothing', async (_title, flags, stops) => {
+  const site = await withBackup();
+  const isStopped = () => stops && site.undoJobs().length > 0;
+  const { code, stderr } = await site.command(FIRST + flags, { isStopped }, async () => {});
+  await site.work();
+  expect([code, stderr, site.restoredBackups()]).toEqual([1, expect.stringContaining('is not finished'), []]);
+});
+
+test.concurrent.each([
+  ['plan/nightly', ['default', true], 1, 1],
+  ['plan/nightly', [false, true], 0, 1],
+  ['plan/nightly', ['default', 'default'], 0, 0],
+  ['plan/nightly --backup-first', [true], 1, 1],
+  ['plan/nightly --target Redis/staging', [true], 0, 1],
+  ['plan/nightly --yes', [], 0, 1],
+  ['plan/nightly --backup-first --dry-run=client', [], 0, 0],
+])(
+  'at a terminal, restore %s with the answers %j makes %i backups and %i restores',
+  async (line, answers, backups, restores) => {
+    const site = await withBackup();
+    site.addStaging();
+    let asked = 0;
+    async function confirm(_question, byDefault = false) {
+      const answer = answers[asked++];
+      return answer === 'default' ? byDefault : answer;
+    }
+    await site.command(line, { confirm });
+    expect([asked, site.undoJobs().length, site.restoredBackups().length]).toEqual([
+      answers.length,
+      backups,
+      restores,
+    ]);
+  },
+);
+
+test.concurrent('restore --lost --wait during its first restore waits for that one, and starts nothing', async () => {
+  const site = await withBackup();
+  site.annotate(site.first('Backup'), { recovered: '2026-01-01T00:00:00Z' });
+  await site.command('--lost --yes', {}, async () => {});
+  let isWaiting = false;
+  const isStopped = () => {
+    isWaiting = true;
+    return false;
+  };
+  const { code, stdout } = await site.command(
+    '--lost --yes --backup-first --wait 5m',
+    { isStopped },
+    async () => isWaiting && site.work(),
+  );
+  expect(stdout).toMatch(/is already restoring it.* succeeded/s);
+  expect([code, site.undoJobs(), site.restoredBackups()]).toEqual([0, [], ['nightly-1-manual']]);
+});
