@@ -1,31 +1,38 @@
-import type { DriverInput } from '#core/kind/driver.ts';
+/** Says what was lost, and how to restore or accept it. */
+
 import type { Finding } from '#core/kind/kind.ts';
 import { listed } from '#core/text/plural.ts';
+import { sizeText } from '#core/text/size-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { type DataLoss, dataLosses, lossContext } from './data-losses.ts';
+import type { DataLoss } from './data-losses.ts';
 import { isRecovered } from './origin.ts';
 import type { ReadyBackup } from './plan-backups.ts';
-import type { PlanSettings } from './plan-settings.ts';
+import type { Judgement } from './verdict.ts';
 
 const CODES = { size: 'BackupShrank', database: 'BackupLostDatabase', rebuild: 'BackupNotRestored' } as const;
 
+/** The losses that have followed one Backup. */
+export interface LossReport {
+  readonly last: ReadyBackup;
+  readonly losses: readonly DataLoss[];
+  /** A warning while the data is missing, and a note while retention still waits for the user. */
+  readonly finding: Finding;
+}
+
 /** @param databases all that were lost after the same Backup */
-function lossText({ kind, last, affected, isOpen }: DataLoss, databases: readonly string[]): string {
+function lossText({ kind, last, first }: DataLoss, databases: readonly string[]): string {
   const { name } = last.key;
-  if (kind === 'rebuild')
-    return `Backup ${name} is from before this Plan was set up here and has not been restored, so the application may be empty`;
-  const noun = databases.length === 1 ? 'database' : 'databases';
-  const lacked = `has the ${noun} ${listed(databases)}, which ${isOpen ? 'all later ones lack' : 'the next one lacks'}`;
-  if (kind === 'database') return `Backup ${name} ${lacked}`;
-  const largest = affected.reduce((most, { sizeBytes = 0 }) => Math.max(most, sizeBytes), 0);
-  const shrank = `Backup ${name} has ${last.sizeBytes} bytes, and ${isOpen ? 'no later one has' : 'the next one has no'} more than ${largest}`;
-  return databases.length === 0 ? shrank : `${shrank}; it ${lacked}`;
+  if (kind === 'rebuild') return `the application may be empty: the imported Backup ${name} is not restored`;
+  const vanished = `the ${databases.length === 1 ? 'database' : 'databases'} ${listed(databases, 3)} vanished`;
+  const shrank = `the data shrank from ${sizeText(last.sizeBytes)} to ${sizeText(first?.sizeBytes)}`;
+  const changes = [databases.length > 0 && vanished, kind === 'size' && shrank];
+  return `${changes.filter(Boolean).join(' and ')} after Backup ${name}`;
 }
 
 /** Restoring the whole Backup for one lost database would also set the others back. */
 function restoreCommand({ kind, last }: DataLoss, databases: readonly string[]): string {
-  const { plan, key, contents } = last;
-  if (kind === 'rebuild') return `minutehand restore plan/${plan} -n ${key.namespace}`;
+  const { key, contents } = last;
+  if (kind === 'rebuild') return `minutehand restore --lost -n ${key.namespace} --backup-first`;
   const command = `minutehand restore backup/${key.name} -n ${key.namespace}`;
   if (databases.length === 0 || databases.length === contents?.databases?.length) return command;
   const isOneShellWord = /^[\w.-]+$/.test(databases.join(' '));
@@ -33,47 +40,48 @@ function restoreCommand({ kind, last }: DataLoss, databases: readonly string[]):
 }
 
 function adviceFor(loss: DataLoss, databases: readonly string[]): string {
-  const { last, isOpen, wasRestored } = loss;
-  const { plan, key, takenAt } = last;
+  const { kind, last, isOpen, wasRestored } = loss;
+  const { plan, key, takenAt, application } = last;
   if (wasRestored)
     return `it has been restored, so take a new backup: minutehand run plan/${plan} -n ${key.namespace}`;
-  const accept = `accept the change: kubectl annotate plans.backups.cozystack.io ${plan} -n ${key.namespace} --field-manager=flux-client-side-apply --overwrite minutehand.dev/accept-size=${formatInstant(takenAt)}`;
-  if (!isOpen) return `to let it expire, ${accept}`;
+  // An annotation that is only in the cluster would be gone after a rebuild.
+  const accept = `accept that with this Plan annotation in Git: minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
+  if (!isOpen) return `to let the Backup expire, ${accept}`;
+  if (kind === 'rebuild' && application.kind === 'Service')
+    return `a database behind a Service has probably survived; if it has, ${accept}`;
   return `run ${restoreCommand(loss, databases)}, or ${accept}`;
 }
 
-function isReported({ kind, last, isOpen, kept }: DataLoss, { retention }: PlanSettings): boolean {
+function isReported(
+  { kind, last, isOpen, isSevere, wasRestored }: DataLoss,
+  { verdicts }: Judgement,
+): boolean {
   // An upgrade raises no alarm about an import of an earlier release.
   if (kind === 'rebuild') return isOpen && isRecovered(last);
-  return isOpen || (kept.length > 0 && retention !== undefined);
+  if (isOpen) return true;
+  return (
+    isSevere && !wasRestored && verdicts.some((one) => one.backup === last && one.keptFor.includes('loss'))
+  );
 }
 
-/**
- * Returns one finding for each Backup that is kept because of a loss: a warning while the data is missing, and a note
- * afterwards.
- * @param backups of one Plan and application, newest first
- */
-export function lossFindings(
-  backups: readonly ReadyBackup[],
-  settings: PlanSettings,
-  input: Pick<DriverInput, 'referents' | 'now'>,
-): ReadonlyMap<ReadyBackup, Finding> {
-  const losses = dataLosses(backups, lossContext(backups, settings, input));
-  const reported = losses.filter((loss) => isReported(loss, settings));
-  const findings = new Map<ReadyBackup, Finding>();
-  for (const [backup, all] of Map.groupBy(reported, ({ last }) => last)) {
+/** Returns one report for each Backup that needs the user's decision, newest first. */
+export function lossReports(judgement: Judgement): readonly LossReport[] {
+  const reported = judgement.losses.filter((loss) => isReported(loss, judgement));
+  const byBackup = Map.groupBy(reported, ({ last }) => last);
+  const reports = Array.from(byBackup, ([last, all]): LossReport => {
     const open = all.filter(({ isOpen }) => isOpen);
-    const shown = open.length > 0 ? open : all;
-    const first = shown[0] as DataLoss;
-    const databases = shown.flatMap(({ database }) => database ?? []);
-    findings.set(backup, {
-      code: CODES[first.kind],
-      severity: first.isOpen ? 'warning' : 'note',
+    const losses = open.length > 0 ? open : all;
+    const main = losses[0] as DataLoss;
+    const databases = losses.flatMap(({ database }) => database ?? []);
+    const finding: Finding = {
+      code: CODES[main.kind],
+      severity: main.isOpen ? 'warning' : 'note',
       path: ['metadata', 'name'],
-      what: lossText(first, databases),
+      what: lossText(main, databases),
       why: 'the application may have lost data, so retention keeps this Backup',
-      fix: adviceFor(first, databases),
-    });
-  }
-  return findings;
+      fix: adviceFor(main, databases),
+    };
+    return { last, losses, finding };
+  });
+  return reports.sort((a, b) => b.last.takenAt - a.last.takenAt);
 }

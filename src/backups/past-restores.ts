@@ -136,14 +136,14 @@ export function mayBeHalfRestored({ takenAt }: ReadyBackup, restores: readonly P
 }
 
 /**
- * The first restore after which the application had all databases of a Backup again.
+ * The first restore after which the application had all of these databases again.
  * @param restores newest first
  */
 export function firstCompleteRestore(
   restores: readonly PastRestore[],
-  { contents }: ReadyBackup,
+  databases: readonly string[] | undefined,
 ): PastRestore | undefined {
-  const missing = new Set(contents?.databases);
+  const missing = new Set(databases);
   return restores.toReversed().find(({ hasFailed, database }) => {
     if (hasFailed) return false;
     if (database === undefined) return true;

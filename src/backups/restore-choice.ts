@@ -1,18 +1,16 @@
 /** Chooses the Backup from which to restore a Plan's application. */
 
-import type { DriverInput } from '#core/kind/driver.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { lossText } from './artifact-state.ts';
 import { isJobBackup } from './backup-status.ts';
 import { lacksDatabase } from './contents.ts';
-import { type DataLoss, dataLosses, type LossContext, lossContext } from './data-losses.ts';
-import { mayBeHalfRestored } from './past-restores.ts';
+import type { DataLoss } from './data-losses.ts';
 import { isOfSameApplication, knownBackupsOf, type ReadyBackup, readyBackups } from './plan-backups.ts';
-import { planSettings } from './plan-settings.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from './restore-point.ts';
 import { hasGrown } from './sizes.ts';
+import { isUndoBackup } from './undo-backup.ts';
+import { type BackupVerdict, type Judgement, judgeBackups, type VerdictInput } from './verdict.ts';
 import { clashingBackups, concurrentWriters, NO_WRITER } from './writers.ts';
 
 export interface JudgedBackup {
@@ -36,20 +34,8 @@ export interface ChoiceFilter {
   readonly database?: string | undefined;
 }
 
-/** What is known about the Ready Backups of a Plan's application. */
-interface History {
-  /** Newest first. */
-  readonly backups: readonly ReadyBackup[];
-  readonly context: LossContext;
-  readonly losses: readonly DataLoss[];
-  /** The clusters that wrote at the same time as another, and whose Backups this cluster does not own. */
-  readonly otherWriters: ReadonlySet<string | undefined>;
-}
-
-type Input = Omit<DriverInput, 'observed'>;
-
-function historyOf(plan: KubeObject, objects: readonly KubeObject[], input: Input): History {
-  const { referents, settings, now } = input;
+function judge(plan: KubeObject, objects: readonly KubeObject[], input: VerdictInput): Judgement {
+  const { referents, now } = input;
   const own = objects.filter((one) => isOfSameApplication(one, plan));
   const ofOtherDrivers = own
     .filter((one) => !isJobBackup(one) && one.metadata.deletionTimestamp === undefined)
@@ -58,12 +44,7 @@ function historyOf(plan: KubeObject, objects: readonly KubeObject[], input: Inpu
   const backups = [...readyBackups(own, referents, now), ...ofOtherDrivers].sort(
     (a, b) => b.takenAt - a.takenAt,
   );
-  const context = lossContext(backups, planSettings(plan, settings), input);
-  const owned = new Set(backups.filter(({ imported }) => !imported).map(({ writer }) => writer));
-  const others = [...concurrentWriters(backups)].filter((writer) => !owned.has(writer));
-  const series = [backups, ...others.map((writer) => backups.filter((one) => one.writer === writer))];
-  const losses = series.flatMap((list) => dataLosses(list, context));
-  return { backups, context, losses, otherWriters: new Set(others) };
+  return judgeBackups(backups, plan, input);
 }
 
 function whyNotReady({ object, application, phase }: RestorePoint, plan: KubeObject): string {
@@ -74,61 +55,45 @@ function whyNotReady({ object, application, phase }: RestorePoint, plan: KubeObj
   return phase === '' ? 'has no phase' : `has the phase ${phase}`;
 }
 
-function lossReason({ kind, last, database }: DataLoss): string {
-  if (kind === 'rebuild') return 'was taken after a rebuild and before any restore';
-  if (kind === 'database') return `lacks the database ${database}`;
-  return `is less than half as large as ${last.key.name}`;
+/** A weekly Plan's previous Backup is no older than this. A longer gap is what retention has left of many Backups. */
+const ONE_STEP_SECONDS = 8 * 86_400;
+
+/** Whether the choice goes back by one Backup to a tested one. Only a person knows whether a loss was intended. */
+function isOneSafeStep(best: ReadyBackup, [later, ...others]: readonly BackupVerdict[]): boolean {
+  if (later === undefined || others.length > 0 || best.verification?.result !== 'Passed') return false;
+  if (later.backup.takenAt - best.takenAt > ONE_STEP_SECONDS) return false;
+  return later.verdict !== 'after-loss' || later.losses.every(({ wasRestored }) => wasRestored);
 }
 
-/** Why a Backup cannot be trusted, whatever has happened to the application. */
-function defectOf(backup: ReadyBackup, { context }: History): string | undefined {
-  const loss = lossText(backup);
-  if (loss !== undefined) return `is lost: ${loss}`;
-  if (backup.verification?.result === 'Failed') return 'failed its restore test';
-  if (mayBeHalfRestored(backup, context.restores)) return 'was taken after a restore had failed halfway';
-  return undefined;
+function rebuildBefore({ losses }: BackupVerdict): DataLoss | undefined {
+  return losses.find(({ kind }) => kind === 'rebuild');
 }
 
-function lossesOf(backup: ReadyBackup, { losses }: History): readonly DataLoss[] {
-  return losses.filter(({ affected }) => affected.includes(backup));
+/** The newest readable Backup that the choice would pass over, unless the choice is plain. */
+function laterAlternative(best: ReadyBackup, later: readonly BackupVerdict[]): JudgedBackup[] {
+  const isReadable = ({ verdict }: BackupVerdict): boolean => verdict !== 'lost';
+  const newest = later.find(isReadable);
+  // An application that has outgrown its old Backup has probably kept its data through the rebuild.
+  if (newest && rebuildBefore(newest)?.isOpen && hasGrown(newest.backup, best))
+    return [{ backup: newest.backup, reason: `is newer and larger, but ${newest.objection}` }];
+  const doubted = later.filter((one) => rebuildBefore(one) === undefined);
+  const rival = doubted.find(isReadable);
+  if (rival === undefined || isOneSafeStep(best, doubted)) return [];
+  return [{ backup: rival.backup, reason: `is newer, but ${rival.objection}` }];
 }
 
-function whyUnfit(backup: ReadyBackup, history: History): string | undefined {
-  const [loss] = lossesOf(backup, history);
-  return defectOf(backup, history) ?? (loss && lossReason(loss));
-}
-
-/**
- * Only a person knows whether a loss was intended, unless they have already restored the data. After a rebuild, an
- * application that has outgrown its old Backup has probably kept its data.
- */
-function laterAlternative(
-  best: ReadyBackup,
-  later: readonly ReadyBackup[],
-  history: History,
-): JudgedBackup[] {
-  const backup = later.find((one) => defectOf(one, history) === undefined);
-  if (backup === undefined) return [];
-  const losses = lossesOf(backup, history);
-  const rebuild = losses.find(({ kind }) => kind === 'rebuild');
-  if (rebuild === undefined) {
-    const loss = losses.find(({ wasRestored }) => !wasRestored);
-    return loss ? [{ backup, reason: `is newer, but ${lossReason(loss)}` }] : [];
-  }
-  if (hasGrown(backup, best) && rebuild.isOpen)
-    return [{ backup, reason: `is newer and larger, but ${lossReason(rebuild)}` }];
-  // The lost cluster may have had a loss of its own.
-  const inherited = later.filter((one) => !rebuild.affected.includes(one));
-  return laterAlternative(best, inherited, history);
+/** Describes the newest good Backup without recommending it, because it may be months old. */
+function olderText({ verification }: ReadyBackup): string {
+  return `is older, and ${verification?.result === 'Passed' ? 'passed its restore test' : 'is untested'}`;
 }
 
 /** After a restore of an older Backup, the newest one has the data that the user wanted to be rid of. */
 function restoredAlternative(
   best: ReadyBackup,
   fit: readonly ReadyBackup[],
-  { context }: History,
+  { restores }: Judgement,
 ): JudgedBackup[] {
-  const [latest] = context.restores;
+  const [latest] = restores;
   if (latest === undefined || latest.startedAt < best.takenAt) return [];
   const backup = fit.find((one) => one !== best && one.key.name === latest.backup);
   return backup ? [{ backup, reason: 'is older, but the last restore went back to it' }] : [];
@@ -150,10 +115,10 @@ function completeAlternative(best: ReadyBackup, fit: readonly ReadyBackup[]): Ju
 function writerAlternatives(
   best: ReadyBackup,
   fit: readonly ReadyBackup[],
-  history: History,
+  { otherWriters }: Judgement,
 ): JudgedBackup[] {
   if (!best.imported) return [];
-  const isShared = history.otherWriters.has(best.writer);
+  const isShared = otherWriters.has(best.writer);
   const byWriter = Map.groupBy(isShared ? fit : [], ({ writer }) => writer);
   const named = [...byWriter.values()].flatMap((backups) => backups.slice(0, 1));
   // Records without a writer show a second cluster only by two Backups of one slot.
@@ -175,27 +140,30 @@ function ownAlternative(best: ReadyBackup, wanted: readonly ReadyBackup[]): Judg
 }
 
 /** Returns the reason why each Backup is not fit. A cluster that owns fit Backups uses no other writer's. */
-function objectionsTo(backups: readonly ReadyBackup[], history: History): Map<RestorePoint, string> {
-  const ownsFitBackup = backups.some((one) => !one.imported && whyUnfit(one, history) === undefined);
+function objectionsTo(
+  wanted: readonly BackupVerdict[],
+  { otherWriters }: Judgement,
+): Map<RestorePoint, string> {
+  const ownsFitBackup = wanted.some(({ backup, verdict }) => !backup.imported && verdict === 'good');
   const objections = new Map<RestorePoint, string>();
-  for (const backup of backups) {
-    const isForeign = ownsFitBackup && history.otherWriters.has(backup.writer);
-    const reason = isForeign ? `was written by the cluster ${backup.writer}` : whyUnfit(backup, history);
+  for (const { backup, objection } of wanted) {
+    const isForeign = ownsFitBackup && otherWriters.has(backup.writer);
+    const reason = isForeign ? `was written by the cluster ${backup.writer}` : objection;
     if (reason !== undefined) objections.set(backup, reason);
   }
   return objections;
 }
 
 /** The losses of a Plan's application that are neither restored nor accepted. */
-export function unresolvedLosses(plan: KubeObject, input: Input): readonly DataLoss[] {
+export function unresolvedLosses(plan: KubeObject, input: VerdictInput): readonly DataLoss[] {
   const objects = knownBackupsOf(input.referents, plan.metadata.namespace ?? '', plan.metadata.name);
-  return historyOf(plan, objects, input).losses.filter(({ isOpen, wasRestored }) => isOpen && !wasRestored);
+  return judge(plan, objects, input).losses.filter(({ isOpen, wasRestored }) => isOpen && !wasRestored);
 }
 
 /** The input must have all Backups and RestoreJobs of the Plan's namespace. */
 export function chooseBackup(
   plan: KubeObject,
-  input: Input,
+  input: VerdictInput,
   { before, writer, database }: ChoiceFilter,
 ): RestoreChoice {
   const isWanted = (one: RestorePoint): boolean =>
@@ -203,14 +171,16 @@ export function chooseBackup(
     (one.takenAt ?? 0) < (before ?? Infinity) &&
     (writer === undefined || (one.writer ?? NO_WRITER) === writer);
   const objects = knownBackupsOf(input.referents, plan.metadata.namespace ?? '', plan.metadata.name);
-  const history = historyOf(plan, objects, input);
-  const wanted = history.backups.filter(isWanted);
-  const objections = objectionsTo(wanted, history);
-  const ready = new Set(history.backups.map(({ object }) => object));
+  const judgement = judge(plan, objects, input);
+  const wanted = judgement.verdicts.filter(({ backup }) => isWanted(backup));
+  const objections = objectionsTo(wanted, judgement);
+  const ready = new Set(judgement.verdicts.map(({ backup }) => backup.object));
   const notReady = objects.filter((one) => !ready.has(one)).map(restorePointOf);
   for (const backup of notReady.filter(isWanted)) objections.set(backup, whyNotReady(backup, plan));
 
-  const fit = wanted.filter((one) => !objections.has(one));
+  const eligible = wanted.filter(({ backup }) => !isUndoBackup(backup));
+  const backups = eligible.map(({ backup }) => backup);
+  const fit = backups.filter((one) => !objections.has(one));
   const [best] = fit;
   const passedOver = [...objections]
     .map(([backup, reason]) => ({ backup, reason }))
@@ -218,19 +188,21 @@ export function chooseBackup(
     .sort((a, b) => compareRestorePoints(a.backup, b.backup));
   if (best === undefined) return { backup: undefined, candidates: [], passedOver };
 
-  const later = wanted
-    .slice(0, wanted.indexOf(best))
-    .filter((one) => one.writer === best.writer || !history.otherWriters.has(one.writer));
+  const later = eligible
+    .slice(0, backups.indexOf(best))
+    .filter(({ backup }) => backup.writer === best.writer || !judgement.otherWriters.has(backup.writer));
+  const newer = laterAlternative(best, later);
   const found = [
-    ...laterAlternative(best, later, history),
-    ...writerAlternatives(best, fit, history),
-    ...ownAlternative(best, wanted),
+    ...newer,
+    ...writerAlternatives(best, fit, judgement),
+    ...ownAlternative(best, backups),
     ...completeAlternative(best, fit),
-    ...(before === undefined ? restoredAlternative(best, fit, history) : []),
+    ...(before === undefined ? restoredAlternative(best, fit, judgement) : []),
   ];
   const alternatives = distinctBy(found, ({ backup }) => backup.key.name);
   if (alternatives.length === 0) return { backup: best, candidates: [], passedOver };
-  const candidates = [{ backup: best, reason: 'is the newest that is fit to restore' }, ...alternatives];
+  const reason = newer.length > 0 ? olderText(best) : 'is the newest that is fit to restore';
+  const candidates = [{ backup: best, reason }, ...alternatives];
   const others = passedOver.filter(({ backup }) => !candidates.some((one) => one.backup === backup));
   return { backup: undefined, candidates, passedOver: others };
 }

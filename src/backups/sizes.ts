@@ -30,6 +30,10 @@ export function hasCollapsed(later: RestorePoint, earlier: RestorePoint): boolea
   return !compressesBetter(later, earlier) || isHalved(loadedBytes, later, earlier);
 }
 
+export function isUnderATenth(later: RestorePoint, earlier: RestorePoint): boolean {
+  return 10 * storedBytes(later) < storedBytes(earlier);
+}
+
 /** Whether a later Backup is known to have the data again that was lost between two others. */
 export function hasRecovered(later: RestorePoint, before: RestorePoint, collapsed: RestorePoint): boolean {
   if (!isHalved(storedBytes, later, before)) return true;

@@ -21,24 +21,24 @@ test.each([
   ['four manual backups in a day', '1 1m 1m 1m', [], (s) => s.nights(1).manual().manual().manual().manual()],
   ['a BackupJob that is named after a date', '2 3 4 4m', [], (s) => s.nights(4).manual({}, 'db-20270304')],
   ['a week since a manual backup', '7 8 9', [], (s) => s.nights(1).manual().nights(8)],
-  ['five empty nights', '2 3 4 7 8 9', ['BackupShrank'], (s) => s.nights(4).nights(5, EMPTY)],
+  ['five empty nights', '2 3 4 5 7 8 9', ['BackupShrank'], (s) => s.nights(4).nights(5, EMPTY)],
   ['a tenth of the size with zstd', '7 8 9', [], (s) => s.nights(4, GZIP).nights(5, ZSTD)],
   ['zstd after Backups without a size of their data', '7 8 9', [], (s) => s.nights(4).nights(5, ZSTD)],
   [
     'a collapse in the first night with zstd',
-    '2 3 4 7 8 9',
+    '2 3 4 5 7 8 9',
     ['BackupShrank'],
     (s) => s.nights(4, GZIP).nights(5, EMPTY_ZSTD),
   ],
   [
     'a collapse between Backups with zstd',
-    '2 3 4 7 8 9',
+    '2 3 4 5 7 8 9',
     ['BackupShrank'],
     (s) => s.nights(4, ZSTD).nights(5, { ...ZSTD, ...EMPTY }),
   ],
   [
     'a collapse in the first night without zstd',
-    '2 3 4 7 8 9',
+    '2 3 4 5 7 8 9',
     ['BackupShrank'],
     (s) => s.nights(4, ZSTD).nights(5, { ...GZIP, ...EMPTY }),
   ],
@@ -63,11 +63,11 @@ test.each([
   ['eight nights after the repair', '15 16 17', [], (s) => s.nights(4).nights(5, EMPTY).restore(3).nights(8)],
   [
     'a restore of an empty Backup',
-    '4 9 15 16 17',
+    '4 5 9 10 15 16 17',
     [],
     (s) => s.nights(4).nights(5, EMPTY).restore(8).nights(8),
   ],
-  ['a dropped database', '2 3 4 7 8 9', ['BackupLostDatabase'], (s) => s.nights(4, BOTH).nights(5)],
+  ['a dropped database', '2 3 4 5 7 8 9', ['BackupLostDatabase'], (s) => s.nights(4, BOTH).nights(5)],
   ['an added database', '7 8 9', [], (s) => s.nights(4).nights(5, BOTH)],
   [
     'an excluded database',
@@ -162,7 +162,7 @@ test.each([
 
 test('a collapse through a dropped database names it, and advises restoring only that one', () => {
   const [{ what, fix }] = new Series().nights(1, BOTH).nights(1, EMPTY).findings();
-  expect(what).toContain('; it has the database loans, which all later ones lack');
+  expect(what).toContain('the database loans vanished and the data shrank from 390.6 KiB to 9.8 KiB');
   expect(fix).toContain(
     'minutehand restore backup/db-30064500 -n shop --parameter database=loans, or accept',
   );
@@ -172,7 +172,8 @@ test('a collapse through a dropped database names it, and advises restoring only
 class World {
   data = { size: 800_000, databases: ['a', 'b', 'c'] };
   dataOf = new Map();
-  needed = new Set();
+  /** The time until which each must stay. */
+  needed = new Map();
   previous;
 
   constructor(retention) {
@@ -183,9 +184,9 @@ class World {
     const { size, databases } = this.data;
     take({ size, contents: { databases } });
     const before = this.dataOf.get(this.previous);
-    const hasShrunk = before?.size > 2 * size;
-    if (hasShrunk || before?.databases.some((name) => !databases.includes(name)))
-      this.needed.add(this.previous);
+    const lacksDatabase = before?.databases.some((name) => !databases.includes(name));
+    if (lacksDatabase || before?.size > 10 * size) this.needed.set(this.previous, Infinity);
+    else if (before?.size > 2 * size) this.needed.set(this.previous, this.series.now + 29 * 86_400);
     this.previous = this.series.backups.at(-1);
     this.dataOf.set(this.previous, this.data);
   }
@@ -204,6 +205,7 @@ const EVENTS = {
   },
   manual: (world) => world.backUp((fields) => world.series.manual(fields)),
   collapse: (world) => change(world, { size: Math.max(2000, Math.round(world.data.size / 3)) }),
+  wipe: (world) => change(world, { size: 2000 }),
   regrow: (world) => change(world, { size: world.data.size * 2 }),
   drop: (world, pick) => change(world, { databases: world.data.databases.toSpliced(pick % 3, 1) }),
   create: (world) => change(world, { databases: ['a', 'b', 'c'] }),
@@ -240,9 +242,10 @@ test('with any losses, manual backups, restores and imports, the last Backup bef
     night(world);
     for (const [name, pick] of story) {
       EVENTS[name](world, pick);
-      const { backups } = world.series.expire();
-      expect([...world.needed].filter((one) => !backups.includes(one))).toEqual([]);
-      checked += world.needed.size;
+      const { backups, now } = world.series.expire();
+      const needed = [...world.needed.keys()].filter((one) => world.needed.get(one) > now);
+      expect(needed.filter((one) => !backups.includes(one))).toEqual([]);
+      checked += needed.length;
     }
     // Nothing stays for ever once the user has accepted all losses.
     EVENTS.deleteRestoreJobs(world);

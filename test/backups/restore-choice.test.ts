@@ -1,14 +1,9 @@
 import { expect, test } from 'vitest';
 import { chooseBackup } from '#backups/restore-choice.ts';
-import { Series } from './support/series.ts';
+import { AT, FAILED, LOST, PASSED, Series } from './support/series.ts';
 
 const EMPTY = { size: 10_000 };
 const MIGRATED = { size: 260_000, writer: 'new' };
-const AT = '2027-03-01T04:00:00Z';
-const FAILED = {
-  verification: JSON.stringify({ result: 'Failed', requestedAt: AT, completedAt: AT, message: 'no rows' }),
-};
-const LOST = { 'artifact-state': JSON.stringify({ state: 'Missing', at: AT }) };
 const PRODUCTION = { writer: 'production' };
 const STAGING = { writer: 'staging', size: 300_000 };
 const shared = (s) =>
@@ -24,12 +19,40 @@ test.each([
   ['a manual backup', 'takes 2m', (s) => s.nights(2).manual()],
   [
     'a failed test and a lost artifact',
-    'takes 1, not 3 2',
+    'offers 1 2, not 3',
     (s) => s.nights(1).nights(1, FAILED).nights(1, LOST),
+  ],
+  ['two lost artifacts', 'takes 1, not 3 2', (s) => s.nights(1).nights(2, LOST)],
+  ['a failed test after a passed one', 'takes 1, not 2', (s) => s.nights(1, PASSED).nights(1, FAILED)],
+  ['a failed test after an untested Backup', 'offers 1 2', (s) => s.nights(1).nights(1, FAILED)],
+  ['two failed tests after a passed one', 'offers 1 3, not 2', (s) => s.nights(1, PASSED).nights(2, FAILED)],
+  [
+    'a failed test three weeks after a passed one',
+    'offers 1 22',
+    (s) => s.nights(1, PASSED).wait(20).nights(1, FAILED),
+  ],
+  ['a collapse after a passed test', 'offers 1 2', (s) => s.nights(1, PASSED).nights(1, EMPTY)],
+  [
+    'passed tests since a restore failed halfway',
+    'offers 1 3, not 2',
+    (s) => s.nights(1, PASSED).restore(0, 'Failed').nights(2, PASSED),
+  ],
+  ['an undo Backup', 'takes 2, not 2m', (s) => s.nights(2).undo()],
+  ['an imported undo Backup', 'takes 2, not 2m', (s) => s.nights(2).undo(EMPTY).rebuild()],
+  [
+    'the exact time of the last night',
+    'takes 2',
+    (s) => s.nights(3),
+    { before: Date.parse('2027-03-03T03:00:00Z') / 1000 },
+  ],
+  [
+    'two restores, the later of an older Backup',
+    'offers 5 3',
+    (s) => s.nights(2).restore(1).nights(3).restore(2),
   ],
   ['only failed tests', 'takes none, not 2 1', (s) => s.nights(2, FAILED)],
   ['a Backup that is being deleted', 'takes 1, not 2', (s) => s.nights(1).nights(1, { deleting: AT })],
-  ['a restore that failed halfway', 'takes 2, not 3', (s) => s.nights(2).restore(1, 'Failed').nights(1)],
+  ['a restore that failed halfway', 'offers 2 3', (s) => s.nights(2).restore(1, 'Failed').nights(1)],
   ['a safety backup and a restore', 'offers 2m 2', (s) => s.nights(2).manual().restore(1)],
   ['a night after such a restore', 'takes 3', (s) => s.nights(2).manual().restore(1).nights(1)],
   [
@@ -41,7 +64,7 @@ test.each([
   ['a collapse', 'offers 2 4, not 3', (s) => s.nights(2).nights(2, EMPTY)],
   ['a time before a collapse', 'takes 2', (s) => s.nights(2).nights(2, EMPTY), noon(2)],
   ['an accepted collapse', 'takes 4', (s) => s.nights(2).nights(2, EMPTY).accept()],
-  ['a collapse that was repaired', 'takes 2, not 3', (s) => s.nights(2).nights(1, EMPTY).restore(1)],
+  ['a collapse that was repaired', 'offers 2 3', (s) => s.nights(2).nights(1, EMPTY).restore(1)],
   [
     'a lost database',
     'offers 1 2',

@@ -2,7 +2,14 @@ import type { Verification } from '#core/kind/restore-evidence.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 
-export interface BackupRow {
+export interface ShownVerdict {
+  readonly verdict: string;
+  readonly objection: string | undefined;
+  /** Empty if the Backup has expired. */
+  readonly keptFor: readonly string[];
+}
+
+export interface BackupRow extends Partial<ShownVerdict> {
   readonly key: ObjectKey;
   readonly application: { readonly kind: string; readonly name: string };
   readonly plan: string | undefined;

@@ -195,8 +195,6 @@ function misconfiguration({ schedule }: Entry): Diagnosis | undefined {
   return message === undefined ? undefined : { reason: 'Misconfigured', message };
 }
 
-const HAS_WARNINGS: Diagnosis = { reason: 'BackupWarning', message: 'the backups need attention' };
-
 export function entryHealth(
   entry: Entry,
   context: HealthContext,
@@ -211,7 +209,8 @@ export function entryHealth(
     warningOf: (object) => latestWarning(object, context.evidence),
     messageOf: statusMessage,
   }) ?? { warnings: [] };
-  const doubt = evidence.warnings.length > 0 ? HAS_WARNINGS : undefined;
+  const [warning] = evidence.warnings;
+  const doubt: Diagnosis | undefined = warning ? { reason: 'BackupWarning', message: warning } : undefined;
   const typo = mistypedHandover(kind, schedule.object, schedule.findings);
   const mistyped = withProblem(
     own,

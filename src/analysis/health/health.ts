@@ -41,6 +41,7 @@ export const STATE_BY_REASON = {
   NoBackup: 'failing',
   EarlierBackups: 'failing',
   BackupLost: 'failing',
+  DataLoss: 'failing',
   BackupIncomplete: 'failing',
   BackupStale: 'failing',
   StorageCheckFailed: 'failing',
@@ -177,6 +178,14 @@ export function withProblemAndCause(diagnosis: Diagnosis, problem: Diagnosis): D
   const merged = withProblem(diagnosis, problem);
   const causes = [merged.cause, isUnhealthyReason(problem) && problem.cause];
   return { ...merged, cause: [...new Set(causes.filter(Boolean))].join('; ') || undefined };
+}
+
+/** The warnings that the message does not already give. */
+export function furtherWarnings(row: {
+  readonly message: string | null;
+  readonly warnings?: readonly string[] | undefined;
+}): readonly string[] {
+  return (row.warnings ?? []).filter((one) => !row.message?.includes(one));
 }
 
 export function futureAnchor(anchor: Instant): Diagnosis {

@@ -1,6 +1,6 @@
 import type { HealthState } from '#analysis/health/health.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, later } from '#core/time/instant.ts';
 import { type HealthObservation, needsAttention, noteOf } from './observation.ts';
 import { hasJustSucceeded, isDue, isSameProblem } from './urgency.ts';
 
@@ -30,6 +30,8 @@ export interface Alert {
   readonly announcedAt?: Instant | undefined;
   /** Since then, a run has succeeded or the problem has become another one. */
   readonly hasChanged?: boolean | undefined;
+  /** The latest loss of data that the alert has reported. */
+  readonly latestLoss?: Instant | undefined;
   /** The schedule's labels that the sink gets. The end of an alert needs them even if the schedule is gone. */
   readonly labels?: Readonly<Record<string, string>> | undefined;
 }
@@ -59,6 +61,7 @@ const FLAPPING_SECONDS = 3600;
 const LASTING_SECONDS = 900;
 /** The stored size of an alert, without its id, reason and note, rounded up. */
 const ALERT_BYTES = 85;
+const LOSS_BYTES = 20;
 const NOTES_SHARE = 0.15;
 /** Beyond this share of the space, a namespace gets only a few alerts, so that one tenant cannot hide the others. */
 const OPEN_SHARE = 0.9;
@@ -108,24 +111,27 @@ function open(
     since,
     flapping,
     progress: isReady ? 'new' : 'waiting',
+    latestLoss: seen.latestLoss,
     labels: labelsOf(seen, view),
   };
 }
 
-/** Updates an open alert. It is announced again if the schedule fails after a success, or has another problem. */
+/** Updates an open alert. It is announced again if the schedule fails after a success, has another problem, or loses data. */
 function update(alert: Alert, seen: HealthObservation, view: View): Alert {
   const isFailing = seen.health !== 'unknown' && !hasJustSucceeded(seen);
   const isOther = isFailing && !isSameProblem(alert.reason, seen.reason);
   const hasChanged = alert.progress === 'sent' && (alert.hasChanged || isOther || hasJustSucceeded(seen));
   const isRateLimitOver = view.now - (alert.announcedAt ?? alert.since) >= FLAPPING_SECONDS;
   const isLasting = isDue(seen, Math.max(view.alertAfter, LASTING_SECONDS), view.now);
-  const announcesAgain = hasChanged && isFailing && isRateLimitOver && isLasting;
+  const hasNewLoss = (seen.latestLoss ?? 0) > (alert.latestLoss ?? 0);
+  const announcesAgain = hasNewLoss || (hasChanged && isFailing && isRateLimitOver && isLasting);
   return {
     ...alert,
     health: seen.health,
     reason: seen.reason,
     progress: announcesAgain ? 'new' : alert.progress,
     hasChanged,
+    latestLoss: later(alert.latestLoss, seen.latestLoss),
     labels: labelsOf(seen, view),
     ending: undefined,
     at: undefined,
@@ -184,8 +190,8 @@ export function advanceAlerts(
   const keep = (alert: Alert, share = 1): void => {
     const { namespace } = keyOfId(alert.id);
     const count = perNamespace.get(namespace) ?? 0;
-    const size =
-      ALERT_BYTES + bytesOf(alert.id) + alert.reason.length + JSON.stringify(alert.labels ?? 0).length;
+    const extras = JSON.stringify(alert.labels ?? 0).length + (alert.latestLoss ? LOSS_BYTES : 0);
+    const size = ALERT_BYTES + bytesOf(alert.id) + alert.reason.length + extras;
     if (used + size > space * (count < FEW ? 1 : share)) return;
     used += size;
     perNamespace.set(namespace, count + 1);

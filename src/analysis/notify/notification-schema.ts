@@ -16,6 +16,10 @@ function notificationSchema() {
     reason: described(z.string(), 'The reason code for that state'),
     message: text(),
     cause: described(text(), 'Masked and shortened text from a run, pod or event'),
+    warnings: described(
+      z.optional(z.array(z.string())),
+      "A Plan's first two warnings, with the latest loss of data first",
+    ),
     logs: described(text(), 'The command that prints the log'),
     logTail: described(
       z.optional(z.array(z.string())),

@@ -11,9 +11,13 @@ import { type Instant, parseInstant } from '#core/time/instant.ts';
 
 /** A schedule's health as notifications use it. */
 export interface HealthObservation
-  extends Pick<ScheduleHealth, 'key' | 'message' | 'cause' | 'logs' | 'logTail' | 'isLongUnknown' | 'since'> {
+  extends Pick<
+    ScheduleHealth,
+    'key' | 'message' | 'cause' | 'logs' | 'logTail' | 'isLongUnknown' | 'since' | 'latestLoss'
+  > {
   readonly health: HealthState;
   readonly reason: string;
+  readonly warnings?: readonly string[] | undefined;
   readonly labels: Readonly<Record<string, string>>;
   readonly isMuted: boolean;
   /** The last success, or else the creation. */
@@ -67,6 +71,8 @@ export function toHealthObservations(
         isMuted: now < (mutedUntil(metadata?.annotations?.[MUTE_ANNOTATION]) ?? now),
         isLongUnknown,
         since,
+        warnings: row.warnings,
+        latestLoss: row.latestLoss,
         succeededAt: row.lastSuccess ?? parseInstant(metadata?.creationTimestamp ?? '') ?? 0,
         alertAfter: parseDuration(metadata?.annotations?.[ALERT_AFTER_ANNOTATION] ?? ''),
       };

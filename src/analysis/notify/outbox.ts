@@ -15,6 +15,7 @@ export interface AlertEvent {
   readonly reason: string;
   readonly message?: string | undefined;
   readonly cause?: string | undefined;
+  readonly warnings?: readonly string[] | undefined;
   readonly logs?: string | undefined;
   readonly logTail?: LogTail | undefined;
   readonly since: Instant;
@@ -87,6 +88,7 @@ function eventOf(alert: Alert, { observations }: View): AlertEvent {
       status,
       message: seen.message,
       cause: seen.cause,
+      warnings: seen.warnings,
       logs: seen.logs,
       logTail: seen.logTail,
     };

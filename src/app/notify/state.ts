@@ -41,6 +41,14 @@ function pack(alert: Alert): unknown {
   return [id, health, reason, since, progress, flapping, ending, at, note, ...used];
 }
 
+/** By the alert's index. Earlier releases ignore this field, but would reject a longer tuple. */
+function packLosses(alerts: readonly Alert[]): Record<number, Instant> | undefined {
+  const losses = alerts.flatMap(({ latestLoss }, index) =>
+    latestLoss ? [[index, latestLoss] as const] : [],
+  );
+  return losses.length > 0 ? Object.fromEntries(losses) : undefined;
+}
+
 function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): string {
   const used = [...sinks].filter(
     ([, { alerts, failingSince, overflow }]) => alerts[0] ?? failingSince ?? overflow,
@@ -52,6 +60,7 @@ function encode({ sinks, sendingUntil, incompleteSince }: NotificationState): st
     failingSince,
     retryAt,
     alerts: alerts.map(pack),
+    losses: packLosses(alerts),
   }));
   return JSON.stringify({ formatVersion: 1, sendingUntil, incompleteSince, sinks: packed });
 }
@@ -80,6 +89,7 @@ function decode(text: string): NotificationState | undefined {
     failingSince: maybe,
     retryAt: maybe,
     alerts: z.array(alert),
+    losses: z.optional(z.record(z.string(), time)),
   });
   const { data } = z
     .object({
@@ -101,9 +111,10 @@ function decode(text: string): NotificationState | undefined {
       hasChanged: changed === 1 || undefined,
     };
   }
-  const sinks = data?.sinks.map(
-    ({ name, ...one }) => [name, { ...one, alerts: one.alerts.map(unpack) }] as const,
-  );
+  const sinks = data?.sinks.map(({ name, losses, ...one }) => {
+    const alerts = one.alerts.map((packed, index) => ({ ...unpack(packed), latestLoss: losses?.[index] }));
+    return [name, { ...one, alerts }] as const;
+  });
   return data && { ...data, sinks: new Map(sinks) };
 }
 

@@ -1,22 +1,18 @@
-import { hasGaps, objectsIn } from '#app/load/list.ts';
+import { hasGaps, listTypes, objectsIn } from '#app/load/list.ts';
 import { type Call, withSession } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import { APPLICATION_KIND_LABEL, APPLICATION_NAME_LABEL, PLAN_LABEL } from '#backups/provenance.ts';
-import { BACKUP, PLAN } from '#backups/resources.ts';
-import {
-  compareRestorePoints,
-  type RestorePoint,
-  restorePointOf,
-  toRestorePointDocument,
-} from '#backups/restore-point.ts';
+import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { orphanWarning } from '#backups/retention.ts';
 import { isError } from '#core/model/diagnostic.ts';
-import { type Listing, typeId } from '#core/model/observed.ts';
-import { referentsOf } from '#core/model/referents.ts';
+import { typeId } from '#core/model/observed.ts';
+import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { labelValue } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { type ShownBackup, toBackupDocument, withVerdicts } from './backup-verdicts.ts';
 import { type ApplicationRef, parseApplicationRef } from './object-ref.ts';
 
 interface BackupFilter {
@@ -102,8 +98,7 @@ function applicationText({ kind, group, name }: ApplicationRef): string {
 }
 
 /** Warns about Backups whose Plan was deleted. In a large cluster, ticks skip namespaces that have no Plan. */
-function orphanNotices(plans: Listing, backups: readonly RestorePoint[]): readonly Notice[] {
-  const { find } = referentsOf(new Map([[typeId(PLAN), plans]]));
+function orphanNotices({ find }: Referents, backups: readonly RestorePoint[]): readonly Notice[] {
   const orphans = backups.filter(
     ({ key, plan }) => plan && find(PLAN, key.namespace, plan).state === 'missing',
   );
@@ -117,11 +112,11 @@ export type BackupsOptions = CommonOptions & Optional<{ application: string; pla
 
 export interface BackupsDocument {
   readonly formatVersion: 1;
-  readonly backups: readonly ReturnType<typeof toRestorePointDocument>[];
+  readonly backups: readonly ReturnType<typeof toBackupDocument>[];
 }
 
 export interface BackupsResult extends UseCaseResult<BackupsDocument> {
-  readonly backups: readonly RestorePoint[];
+  readonly backups: readonly ShownBackup[];
   readonly now: Instant;
 }
 
@@ -131,7 +126,7 @@ export async function listBackups(call: Call<BackupsOptions>): Promise<BackupsRe
   const { namespace, plan } = options;
   const filter = { namespace, plan, application: parseApplicationRef('application', options.application) };
   const bounds = ref.kind === 'cluster' && namespace !== undefined ? { namespaces: [namespace] } : {};
-  return withSession<BackupsResult>(call, async ({ store, input, now, origin }) => {
+  return withSession<BackupsResult>(call, async ({ store, input, now, origin, settings }) => {
     const listing = await store.list(BACKUP, { ...bounds, records: 'none', reduce: pageFilter(filter) });
     const diagnostics = [...input.diagnostics, ...store.diagnostics()].filter(isError);
     if (listing.state !== 'read') {
@@ -139,7 +134,10 @@ export async function listBackups(call: Call<BackupsOptions>): Promise<BackupsRe
       throw new MinutehandError('Unavailable', `backups could not be read: ${reason}`, diagnostics);
     }
     const points = objectsIn(listing).map(restorePointOf);
-    const backups = points.filter((point) => isWanted(point, filter)).sort(compareRestorePoints);
+    const wanted = points.filter((point) => isWanted(point, filter)).sort(compareRestorePoints);
+    const related = await listTypes({ store }, [PLAN, RESTORE_JOB], () => bounds);
+    const referents = referentsOf(new Map([...related, [typeId(BACKUP), listing]]));
+    const backups = withVerdicts(wanted, { referents, settings, now });
 
     return {
       status: hasGaps(listing) || input.failedReads || diagnostics.length > 0 ? 'partial' : 'complete',
@@ -147,11 +145,11 @@ export async function listBackups(call: Call<BackupsOptions>): Promise<BackupsRe
       // An unreadable Backup may be the one that the filter asks for.
       notices: [
         ...(hasGaps(listing) ? [] : unmatchedFilters(points, filter).map((message) => notice(message))),
-        ...(origin === 'cluster' ? orphanNotices(await store.list(PLAN, bounds), backups) : []),
+        ...(origin === 'cluster' ? orphanNotices(referents, backups) : []),
       ],
       backups,
       now,
-      document: () => ({ formatVersion: 1, backups: backups.map(toRestorePointDocument) }),
+      document: () => ({ formatVersion: 1, backups: backups.map(toBackupDocument) }),
     };
   });
 }

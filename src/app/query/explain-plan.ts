@@ -7,13 +7,14 @@ import { backupsIn } from '#backups/plan-backups.ts';
 import { planSettings, planSettingText } from '#backups/plan-settings.ts';
 import { applicationOf, looseReference } from '#backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
-import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
+import { compareRestorePoints, restorePointOf } from '#backups/restore-point.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
+import { type ShownBackup, withVerdicts } from './backup-verdicts.ts';
 import { readServiceName } from './plan-server.ts';
 
 const LATEST = 5;
@@ -47,13 +48,13 @@ function whyRetentionIsPaused(plan: KubeObject, settings: Settings, hasDriver: b
  * @param hasDriver false if the ticks are known to run without the Job driver
  */
 export async function explainPlan(
-  session: Pick<Session, 'store'>,
+  session: Pick<Session, 'store' | 'now'>,
   plan: KubeObject,
   referents: Referents,
   settings: Settings,
   hasDriver: boolean,
   templates: RenderTemplate | undefined,
-): Promise<PlanExplanation<RestorePoint>> {
+): Promise<PlanExplanation<ShownBackup>> {
   const { name, namespace = '' } = plan.metadata;
   const application = applicationOf(looseReference(memberAt(plan.spec, 'applicationRef')));
   const className = textMember(plan.spec, 'backupClassName') ?? '';
@@ -63,6 +64,7 @@ export async function explainPlan(
   const strategy = isJobDriver ? referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name) : undefined;
   const index = backupsIn(referents, namespace);
   const backups = (index?.byPlan.get(name) ?? []).map(restorePointOf).sort(compareRestorePoints);
+  const latest = withObservations(backups, referents).slice(0, LATEST);
   const retention = planSettingText(plan, settings, 'retention') ?? 'keep-all';
   const own = annotatedParameters(plan);
   const key = { group: application.apiGroup, kind: application.kind, namespace, name: application.name };
@@ -89,6 +91,6 @@ export async function explainPlan(
     retentionPaused: whyRetentionIsPaused(plan, settings, hasDriver),
     verify: planSettingText(plan, settings, 'verify') ?? null,
     count: index ? backups.length : null,
-    latest: withObservations(backups, referents).slice(0, LATEST),
+    latest: withVerdicts(latest, { referents, settings, now: session.now }),
   };
 }

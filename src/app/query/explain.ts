@@ -24,7 +24,7 @@ import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/
 import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
 import { planNameOf } from '#backups/plan-backups.ts';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
-import { type RestorePoint, toRestorePointDocument } from '#backups/restore-point.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import { verificationOf } from '#backups/verification.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
@@ -49,6 +49,7 @@ import { isFinished } from '#core/run/phase.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
+import { type ShownBackup, toBackupDocument, verdictFacts, withVerdicts } from './backup-verdicts.ts';
 import { explainPlan } from './explain-plan.ts';
 import { findSchedule, kindsFor } from './find-schedule.ts';
 import {
@@ -174,9 +175,9 @@ function ordersOf({ runs }: Entry, works: ReadonlyMap<string, PlannedOrder>): re
 
 /** Also lists the classes and Backups of a Plan, which a tick without the Job driver does not read. */
 async function readPlan(
-  { store, tick, hasConfig, installation, ports }: Evaluation,
+  { store, tick, hasConfig, installation, ports, now }: Evaluation,
   { kind, schedule }: Entry,
-): Promise<PlanExplanation<RestorePoint> | undefined> {
+): Promise<PlanExplanation<ShownBackup> | undefined> {
   if (kind.resource !== PLAN) return undefined;
   const unread = (kind.healthTypes ?? []).filter((type) => !tick.observed.has(typeId(type)));
   const listed = await listTypes({ store }, unread, () => ({ optional: true }));
@@ -184,7 +185,7 @@ async function readPlan(
     tick.settings.writers['job-driver'] === 'manage' || !(hasConfig || installation.state === 'found');
   const referents = referentsOf(new Map([...tick.observed, ...listed]));
   const templates = await loadTemplatesFor([{ kind, schedule }], ports.drivers);
-  return explainPlan({ store }, schedule.object, referents, tick.settings, hasDriver, templates?.render);
+  return explainPlan({ store, now }, schedule.object, referents, tick.settings, hasDriver, templates?.render);
 }
 
 async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {
@@ -254,7 +255,7 @@ async function explainSchedule(evaluation: Evaluation, ref: ObjectRef): Promise<
   const orders = ordersOf(entry, tick.reconciliation.works);
   const document = (): ExplainDocument => ({
     ...toExplanationDocument(explanation),
-    ...(backup && { backup: { ...backup, latest: backup.latest.map(toRestorePointDocument) } }),
+    ...(backup && { backup: { ...backup, latest: backup.latest.map(toBackupDocument) } }),
     ...assessed,
     ...(health?.verification && { verification: toVerificationDocument(health.verification) }),
     ...(health?.warnings?.length ? { warnings: health.warnings } : {}),
@@ -287,6 +288,14 @@ function orderNotFoundMessage(
   return `no ${kindNames(ref)} named ${name} was found${didYouMean(name, names)}`;
 }
 
+function withVerdictFacts(order: PlannedOrder, { tick, now }: Evaluation): PlannedOrder {
+  const { work } = order;
+  if (work.type !== BACKUP) return order;
+  const input = { referents: referentsOf(tick.observed), settings: tick.settings, now };
+  const facts = withVerdicts([restorePointOf(work.source.object)], input).flatMap(verdictFacts);
+  return { ...order, work: { ...work, facts: [...work.facts, ...facts] } };
+}
+
 async function explainOrder(evaluation: Evaluation, ref: ObjectRef): Promise<ExplainResult> {
   const { tick, now, diagnostics } = evaluation;
   const known = [...tick.reconciliation.works.values()].map((order) => ({
@@ -305,13 +314,14 @@ async function explainOrder(evaluation: Evaluation, ref: ObjectRef): Promise<Exp
       diagnosticsForName(diagnostics, ref.name),
     );
   if (matches.length > 1) throw ambiguousName(matches, 'objects');
-  const { outcome, source } = match.order.work;
+  const order = withVerdictFacts(match.order, evaluation);
+  const { outcome, source } = order.work;
   const log = outcome === 'succeeded' ? undefined : await readOrderLog(evaluation, source.object);
   return {
     status: resultStatusOfReads(evaluation),
     diagnostics: [...diagnosticsForObject(diagnostics, match.key), ...(log?.diagnostics ?? [])],
     logTail: log?.logTail,
-    orders: [match.order],
-    document: () => ({ ...toOrderDocument(match.order, now), ...toLogTailDocument(log?.logTail) }),
+    orders: [order],
+    document: () => ({ ...toOrderDocument(order, now), ...toLogTailDocument(log?.logTail) }),
   };
 }

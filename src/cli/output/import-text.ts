@@ -5,7 +5,7 @@ import { isUndoName } from '#backups/undo-backup.ts';
 import { clashingBackups, NO_WRITER, writerText } from '#backups/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { plural } from '#core/text/plural.ts';
-import { sizeText } from '#render/explain/backups-text.ts';
+import { sizeText } from '#core/text/size-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { table } from '#render/text/table.ts';
 import { followUp } from './follow-up.ts';

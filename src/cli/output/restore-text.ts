@@ -3,8 +3,8 @@ import { isService } from '#backups/reference.ts';
 import { writerText } from '#backups/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { listed } from '#core/text/plural.ts';
+import { sizeText } from '#core/text/size-text.ts';
 import { distanceText } from '#core/text/span-text.ts';
-import { sizeText } from '#render/explain/backups-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { followUp } from './follow-up.ts';
 

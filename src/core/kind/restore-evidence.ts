@@ -21,6 +21,7 @@ export interface BackupProblem {
     | 'EarlierBackups'
     | 'SharedStorage'
     | 'BackupLost'
+    | 'DataLoss'
     | 'BackupIncomplete'
     | 'BackupStale'
     | 'StorageCheckFailed'
@@ -40,6 +41,8 @@ export interface RestoreEvidence {
   /** The most serious first. */
   readonly problems?: readonly BackupProblem[];
   readonly warnings: readonly string[];
+  /** The time of the last Backup before the latest open loss of data. The first warning describes that loss. */
+  readonly latestLoss?: Instant | undefined;
 }
 
 /** The input that a health check passes to `Schedule.restoreEvidence`. */

@@ -1,9 +1,10 @@
 import { laterObservation, type Observation } from '#backups/artifact-state.ts';
 import { isJobBackup, recoveredStatus } from '#backups/backup-status.ts';
-import { lossFindings } from '#backups/data-loss-findings.ts';
+import { lossReports } from '#backups/data-loss-findings.ts';
 import { backupsOfPlan } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { orphanWarning } from '#backups/retention.ts';
+import { judgeBackups } from '#backups/verdict.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';
@@ -160,10 +161,10 @@ export function planBackups(
  * of data.
  */
 function retentionWarnings(
-  { backups, plan, isPlanGone, settings }: BackupGroup,
-  { referents, now }: DriverInput,
+  { backups, plan, isPlanGone }: BackupGroup,
+  input: DriverInput,
 ): readonly (readonly [KubeObject, Finding])[] {
   if (plan === undefined) return isPlanGone ? orphanWarning(backups) : [];
-  const findings = lossFindings(backupsOfPlan(plan, referents, now) ?? [], settings, { referents, now });
-  return [...findings].map(([{ object }, finding]) => [object, finding]);
+  const ready = backupsOfPlan(plan, input.referents, input.now) ?? [];
+  return lossReports(judgeBackups(ready, plan, input)).map(({ last, finding }) => [last.object, finding]);
 }

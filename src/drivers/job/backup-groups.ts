@@ -2,7 +2,7 @@ import { isJobBackup } from '#backups/backup-status.ts';
 import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#backups/plan-backups.ts';
 import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
 import { BACKUP, PLAN } from '#backups/resources.ts';
-import { expiredBackups } from '#backups/retention.ts';
+import { expiredBackups } from '#backups/verdict.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { listingOf, objectsOf, typeId } from '#core/model/observed.ts';
 import { coversSchedule } from '#core/model/partial-listing.ts';
@@ -16,7 +16,7 @@ export interface BackupGroup {
   readonly backups: readonly KubeObject[];
   /** Newest first. Empty unless all Backups of the Plan were read. */
   readonly ready: readonly ReadyBackup[];
-  /** The Backups that retention does not keep, oldest first. */
+  /** The Backups that retention does not keep, in the order in which to delete them. */
   readonly expired: ReadonlySet<KubeObject>;
   readonly plan: KubeObject | undefined;
   readonly isPlanGone: boolean;

@@ -10,8 +10,8 @@ import { backupsIn, readyBackups } from '#backups/plan-backups.ts';
 import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
 import { applicationOf } from '#backups/reference.ts';
 import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/resources.ts';
-import { expiredBackups } from '#backups/retention.ts';
 import { isUndoBackup } from '#backups/undo-backup.ts';
+import { expiredBackups } from '#backups/verdict.ts';
 import type { OpenContext, RetentionForecast } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -102,7 +102,9 @@ export function forecastRetention(
   );
   const now = successes.at(-1) ?? context.now;
   const expired = new Set(
-    expiredBackups(plan, { ...context, now }, future).filter((one) => canDelete(one, referents)),
+    expiredBackups(plan, { ...context, now }, [...existing, ...future]).filter((one) =>
+      canDelete(one, referents),
+    ),
   );
   return {
     kept: existing.length + future.length - expired.size,

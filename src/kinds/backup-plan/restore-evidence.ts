@@ -1,6 +1,4 @@
-import { DELETING_ANNOTATION } from '#backups/annotations.ts';
-import { backupStatus, isMarkedDeleting } from '#backups/backup-status.ts';
-import { lossFindings } from '#backups/data-loss-findings.ts';
+import { backupStatus } from '#backups/backup-status.ts';
 import { backupNameOf } from '#backups/open-restores.ts';
 import { orderPhase } from '#backups/order-phase.ts';
 import {
@@ -11,13 +9,13 @@ import {
   planOfRunName,
   type ReadyBackup,
 } from '#backups/plan-backups.ts';
-import { type PlanSettings, planSettingText } from '#backups/plan-settings.ts';
+import type { PlanSettings } from '#backups/plan-settings.ts';
 import { restoreTestMark } from '#backups/queue-mark.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { expiredBackups } from '#backups/retention.ts';
+import { isUndoBackup } from '#backups/undo-backup.ts';
+import { type Judgement, judgeBackups } from '#backups/verdict.ts';
 import { type VerifySchedule, verificationDueAt } from '#backups/verify-schedule.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
-import { editedAt } from '#core/kind/edited-at.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
 import type {
   BackupProblem,
@@ -29,19 +27,19 @@ import { objectsIfRead } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
-import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
-import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { blockedRetention } from './blocked-retention.ts';
+import { lossEvidence } from './loss-evidence.ts';
 import { stalledRestore } from './stalled-restore.ts';
 import {
   earlierBackupsProblem,
+  missingFilesWarning,
   passphraseWarning,
   sharedStorageWarning,
   storageProblem,
 } from './storage-problems.ts';
 
-/** How long a deletion may take. With many Backups, only the hourly sweeps start deletions. */
-const DELETION_SECONDS = 2 * 3600;
 /** After this time, a failed restore is only a warning. */
 const RESTORE_ALARM_SECONDS = 86_400;
 
@@ -69,6 +67,7 @@ function missingBackup(
 /** Reports the latest finished restore of the Plan's Backups, if it failed. */
 function failedRestore(
   plan: KubeObject,
+  { verdicts }: Judgement,
   verification: Verification | undefined,
   { referents, now }: OpenContext,
   { messageOf }: RestoreInquiry,
@@ -90,54 +89,14 @@ function failedRestore(
   if (last === undefined || orderPhase(last.restore) === 'succeeded') return undefined;
   const target = textMember(memberAt(last.restore.spec, 'targetApplicationRef'), 'name');
   const isRecent = now - last.at <= RESTORE_ALARM_SECONDS;
-  if (!isRecent && verification?.result === 'Passed' && verification.completedAt > last.at) return undefined;
+  const hasPassedSince = verification?.result === 'Passed' && verification.completedAt > last.at;
+  // Half-restored data passes a test too.
+  if (!isRecent && hasPassedSince && verdicts[0]?.verdict !== 'half-restored') return undefined;
   return {
     reason: isRecent ? 'RestoreFailed' : 'BackupWarning',
     message: `RestoreJob ${last.restore.metadata.name}${target ? ` into ${target}` : ''} failed ${spanText(now - last.at)} ago; restore again, or delete it if the data is intact`,
     since: last.at,
     cause: messageOf(last.restore) || undefined,
-  };
-}
-
-function stalledDeletion(
-  backup: KubeObject,
-  now: Instant,
-  { warningOf }: RestoreInquiry,
-): BackupProblem | undefined {
-  const since = parseInstant(backup.metadata.annotations?.[DELETING_ANNOTATION] ?? '') ?? now;
-  const cause = warningOf(backup);
-  const message = `retention cannot delete Backup ${backup.metadata.name}`;
-  return cause || now - since > DELETION_SECONDS
-    ? { reason: 'RetentionBlocked', message, since, cause }
-    : undefined;
-}
-
-function blockedRetention(
-  plan: KubeObject,
-  { findings }: PlanSettings,
-  context: OpenContext,
-  inquiry: RestoreInquiry,
-): BackupProblem | undefined {
-  const { now, settings, referents } = context;
-  const reason = 'RetentionBlocked';
-  const rule = planSettingText(plan, settings, 'retention');
-  const unknownKey = rule && findings.find(isWarning);
-  if (unknownKey)
-    return { reason, message: 'retention is blocked by a setting of the Plan', cause: unknownKey.what };
-  const { name, namespace } = plan.metadata;
-  const marked = backupsIn(referents, namespace)?.byPlan.get(name)?.filter(isMarkedDeleting) ?? [];
-  // A backlog is normal while deletions are in progress.
-  if (marked.length > 0) return marked.map((backup) => stalledDeletion(backup, now, inquiry)).find(Boolean);
-  const [oldest] = expiredBackups(plan, context);
-  if (oldest === undefined) return undefined;
-  const cause = inquiry.warningOf(oldest);
-  const earlier = instant(now - DELETION_SECONDS);
-  const late = (editedAt(plan, now) ?? 0) > earlier ? [] : expiredBackups(plan, { ...context, now: earlier });
-  if (cause === undefined && late.length === 0) return undefined;
-  return {
-    reason,
-    message: `retention has not deleted ${plural(late.length || 1, 'expired Backup')}`,
-    cause: cause ?? 'deleting needs ticks with jobDriver: manage, and a deleteTemplate in the strategy',
   };
 }
 
@@ -214,19 +173,21 @@ export function restoreEvidence(
   inquiry: RestoreInquiry,
 ): RestoreEvidence {
   const { verify, findings } = own;
-  const backups = backupsOfPlan(plan, context.referents, context.now);
-  if (backups === undefined)
+  const ready = backupsOfPlan(plan, context.referents, context.now);
+  if (ready === undefined)
     return { warnings: [], problems: [{ reason: 'Unreadable', message: 'its Backups could not be read' }] };
+  const judgement = judgeBackups(ready, plan, context);
+  const lost = lossEvidence(judgement);
+  const backups = ready.filter((one) => !isUndoBackup(one));
   const verification = decidingTest(backups);
   const shared = sharedStorageWarning(backups, context.now);
   const warnings = [
+    lost.warnings,
+    missingFilesWarning(judgement),
     // `passphraseWarning` replaces the backup's own warning, and ends when the passphrase is put back.
     backups[0]?.warnings?.replace(/The passphrase does not decrypt .*? PASSPHRASE_OLD\./, '').trim() || [],
     passphraseWarning(backups),
     shared ?? [],
-    [...lossFindings(backups, own, context).values()]
-      .filter(isWarning)
-      .map(({ what, fix }) => `${what}; ${fix}`),
     findings.filter(isWarning).map(({ what }) => what),
   ].flat();
   const test: BackupProblem | undefined =
@@ -245,8 +206,10 @@ export function restoreEvidence(
     test,
     contentsProblem(backups),
     stalledRestore(plan, context),
-    failedRestore(plan, verification, context, inquiry),
+    failedRestore(plan, judgement, verification, context, inquiry),
     blockedRetention(plan, own, context, inquiry),
+    // A loss can stay open for long, and must not hide a new problem. Notifications follow it by `latestLoss`.
+    ...(lost.problems ?? []),
   ].filter((one) => one !== undefined);
-  return { verification, warnings, problems };
+  return { verification, warnings, problems, latestLoss: lost.latestLoss };
 }

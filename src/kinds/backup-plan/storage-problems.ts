@@ -5,6 +5,8 @@ import { checkHistory, checksOn, hasCheckTemplate, storageKey } from '#backups/c
 import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
 import { liveOtherWriter } from '#backups/other-writer.ts';
 import { backupsIn, type ReadyBackup } from '#backups/plan-backups.ts';
+import type { BackupVerdict, Judgement } from '#backups/verdict.ts';
+import { isRuleReason } from '#backups/verdict-codes.ts';
 import { NO_WRITER, writerText } from '#backups/writers.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { BackupProblem, RestoreInquiry } from '#core/kind/restore-evidence.ts';
@@ -51,6 +53,21 @@ export function storageProblem(
     message: `Backup ${name} was last seen in the storage ${spanText(now - checkedAt)} ago; ${advice}`,
     cause: unsuccessful && backups.filter(isBeingChecked).map(({ object }) => warningOf(object))[0],
   };
+}
+
+function lacksPromisedFiles({ backup, verdict, keptFor }: BackupVerdict): boolean {
+  if (verdict !== 'lost' || backup.observation?.state === 'Undecryptable') return false;
+  return keptFor.some((reason) => reason === 'pinned' || isRuleReason(reason));
+}
+
+/** Warns once about the lost files that a pin or the rule should have kept. `storageProblem` reports the newest Backup. */
+export function missingFilesWarning({ verdicts }: Judgement): readonly string[] {
+  const lost = verdicts.slice(1).filter(lacksPromisedFiles);
+  const key = lost[0]?.backup.key;
+  if (key === undefined) return [];
+  const what = `the files of ${plural(lost.length, 'Backup')} that a pin or the retention rule keeps are missing or changed`;
+  const fix = `shorten minutehand.dev/retention in Git, or delete each, as in minutehand delete backup/${key.name} -n ${key.namespace}`;
+  return [`${what}; check the bucket's lifecycle rules, and then ${fix}`];
 }
 
 /** Warns about Backups that cannot be decrypted. Unlike a missing artifact, a lost passphrase can be restored. */

@@ -1,6 +1,7 @@
 import type { BackupRow, PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import { listed, plural } from '#core/text/plural.ts';
+import { sizeText } from '#core/text/size-text.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
@@ -8,16 +9,6 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { headedTable, rowsText } from '#render/text/table.ts';
-
-const UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB'];
-
-/** Omits sizes that are negative, fractional or too large to be exact. */
-export function sizeText(bytes: number | undefined): string {
-  if (bytes === undefined || !Number.isSafeInteger(bytes) || bytes < 0) return '-';
-  const power = Math.min(UNITS.length - 1, bytes < 1 ? 0 : Math.floor(Math.log2(bytes) / 10));
-  const value = bytes / 1024 ** power;
-  return `${power === 0 ? value : value.toFixed(1)} ${UNITS[power] ?? ''}`;
-}
 
 function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
   if (verifyingSince !== undefined) return 'in progress';
@@ -52,6 +43,8 @@ const COLUMNS: Readonly<Record<string, (backup: BackupRow, now: Instant) => stri
   'RESTORE TEST': testText,
   ARTIFACT: ({ uri }) => uri ?? '-',
   DATABASES: ({ contents }) => listed(contents?.databases ?? [], 4) || '-',
+  VERDICT: ({ verdict }) => verdict ?? '-',
+  KEPT: ({ keptFor }) => (keptFor ? keptFor.join(',') || 'expired' : '-'),
 };
 
 /** Renders one row per Backup, in the given order. */
@@ -97,12 +90,21 @@ export function backupFacts(plan: PlanExplanation): readonly Fact[] {
   ].map(({ label, text }) => ({ label, text: escapeText(text) }));
 }
 
+/** Leaves out a good verdict, and the lack of a rule, which the Plan's facts state once. */
+function verdictParts({ verdict, keptFor }: BackupRow): readonly string[] {
+  if (verdict === undefined || keptFor === undefined) return [];
+  const doubt = verdict === 'good' ? [] : [verdict];
+  if (keptFor.includes('no-rule')) return doubt;
+  return [...doubt, keptFor.length > 0 ? `kept: ${listed(keptFor)}` : 'expired'];
+}
+
 export function latestBackupFacts({ count, latest }: PlanExplanation, now: Instant): readonly Fact[] {
   if (!count) return [{ label: 'Backups', text: count === null ? 'could not be read' : 'none found' }];
   const facts = latest.map((backup) => {
     const parts = [backup.key.name, backupPhaseText(backup)];
     if (backup.sizeBytes !== undefined) parts.push(sizeText(backup.sizeBytes));
     if (backup.verification || backup.verifyingSince) parts.push(`test ${testText(backup, now)}`);
+    parts.push(...verdictParts(backup));
     const label = backup.takenAt ? distanceText(backup.takenAt - now) : '';
     return { label, text: escapeText(parts.join(', ')) };
   });

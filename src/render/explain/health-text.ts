@@ -1,4 +1,5 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
+import { furtherWarnings } from '#analysis/health/health.ts';
 import { verificationText } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { LABELLED_INDENT, labelled } from '#render/plan/schedule-text.ts';
@@ -22,7 +23,7 @@ export function healthSectionText(
   options: TextOptions,
   isFirst: boolean,
 ): string {
-  const { state, message, cause, logs, verification, warnings = [] } = health;
+  const { state, message, cause, logs, verification } = health;
   const line = (label: string, text: string | undefined, width = options.width): readonly string[] =>
     text ? [labelled(label, maskedText(text), { ...options, width })] : [];
   return [
@@ -32,7 +33,7 @@ export function healthSectionText(
     // A command must stay on one line.
     ...line('logs', logs, Infinity),
     ...line('restore test', verification && `${verification.backup} ${verificationText(verification, now)}`),
-    ...warnings.flatMap((one) => line('warning', one)),
+    ...furtherWarnings(health).flatMap((one) => line('warning', one)),
     '',
   ].join('\n');
 }

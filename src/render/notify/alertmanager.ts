@@ -1,3 +1,4 @@
+import { furtherWarnings } from '#analysis/health/health.ts';
 import type { AlertEvent } from '#analysis/notify/outbox.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import {
@@ -56,7 +57,7 @@ export function alertmanagerRequest(notification: Notification, base: string, cl
       annotations: {
         summary: `${alertSubjectText(document)} ${endedAt === undefined ? 'is' : 'was'} ${health}`,
         // Most receivers' templates show only the summary and the description.
-        description: [description, ...(document.logTail ?? [])].join('\n'),
+        description: [description, ...(document.logTail ?? []), ...furtherWarnings(document)].join('\n'),
         health,
         reason,
         logs: logs ?? undefined,

@@ -1,3 +1,4 @@
+import { furtherWarnings } from '#analysis/health/health.ts';
 import type { AlertEndReason } from '#analysis/notify/alerts.ts';
 import { grouped } from '#core/text/plural.ts';
 import { type Entry, entriesOf } from './entries.ts';
@@ -76,6 +77,7 @@ function entryText(head: string, [event]: Entry, quote: Quote, logLines: number)
     cause && `    Cause: ${quote(cause)}`,
     ...logTail.slice(0, logLines).map((line) => `    | ${quote(line)}`),
     logs && `    Log: ${quote(logs)}`,
+    ...furtherWarnings(event).map((warning) => `    Warning: ${quote(warning)}`),
     flapping && endedAt === null && '    It is flapping, and recovers once it has been healthy for an hour.',
   ]
     .filter(Boolean)

@@ -15,7 +15,8 @@ function causeKey(event: EventDocument, index: number): string {
   if (endedAt !== null) return status;
   const text = [cause ?? message, ...logTail].join('\n').replace(INCIDENTAL, '');
   const words = text.split(/[^\w.-]+/).filter((word) => word !== name);
-  return [status, health, reason, ...words].join(' ');
+  // A warning has advice for one Plan, so its names and times count.
+  return [status, health, reason, ...words, ...(event.warnings ?? [])].join(' ');
 }
 
 /** Reminders come last, because the sink has already received them. */

@@ -30,12 +30,16 @@ function inert(escaped: string): string {
   return short.replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
 }
 
+/** With more, one entry could exceed the shortest limit of a chat service. */
+const MAX_WARNINGS = 2;
+
 /** An event with masked, shortened and escaped texts. Every format is built from it. */
 export function eventDocument(event: AlertEvent) {
   const { status, key, health, reason, message, cause, logs, since, endedAt, flapping, missed } = event;
   // Masking would mistake generated names for secrets.
   const name = (text: string): string => inert(escapeText(text));
   const logTail = escapedLogLines(event.logTail).map(inert);
+  const warnings = (event.warnings ?? []).slice(0, MAX_WARNINGS).map((one) => inert(maskedText(one)));
   return {
     status,
     group: name(key.group),
@@ -46,6 +50,7 @@ export function eventDocument(event: AlertEvent) {
     reason: name(reason),
     message: message === undefined ? null : inert(maskedText(message)),
     cause: cause === undefined ? null : inert(maskedText(cause)),
+    ...(warnings.length > 0 && { warnings }),
     logs: logs === undefined ? null : name(logs),
     ...(logTail.length > 0 && { logTail }),
     since: formatInstant(since),

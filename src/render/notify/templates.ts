@@ -74,6 +74,6 @@ export function templateVariables(notification: Notification, { maxLength }: Bod
   const lines = plainLines(notification, maxLength).flatMap((entry) => entry.split('\n'));
   const shard = document.shard && { ...document.shard };
   // A template fails on an undefined variable, so every event has every field.
-  const events = document.events.map((event) => ({ logTail: [], ...event }));
+  const events = document.events.map((event) => ({ logTail: [], warnings: [], ...event }));
   return { ...document, shard, events, lines, text: lines.join('\n') };
 }

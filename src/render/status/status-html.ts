@@ -1,4 +1,4 @@
-import { countHealth, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
+import { countHealth, furtherWarnings, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
 import type { HealthReport } from '#analysis/health/status-document.ts';
 import { SLOT_OUTCOMES, type SlotOutcome, type SlotRecord } from '#analysis/history/records.ts';
 import { summarize } from '#analysis/history/summary.ts';
@@ -54,7 +54,7 @@ function moment(at: Instant | undefined, now: Instant): string {
 }
 
 function details(row: ScheduleHealth, now: Instant): readonly string[] {
-  const { reason, message, since, verification, warnings = [] } = row;
+  const { reason, message, since, verification } = row;
   const { cause, logs } = escapedCauseAndLogs(row);
   const lines = escapedLogLines(row.logTail).map(encodeEntities);
   const began = since === undefined ? '' : ` <span class="muted date">since ${utcText(since)}</span>`;
@@ -67,7 +67,7 @@ function details(row: ScheduleHealth, now: Instant): readonly string[] {
     ...(cause === undefined ? [] : [field('Cause', `<samp>${encodeEntities(cause)}</samp>`)]),
     ...(lines.length === 0 ? [] : [field('End of the log', `<samp>${lines.join('<br>')}</samp>`)]),
     ...(logs === undefined ? [] : [field('Logs', `<code>${encodeEntities(logs)}</code>`)]),
-    ...warnings.map((one) => field('Warning', `<span class="warning">${safe(one)}</span>`)),
+    ...furtherWarnings(row).map((one) => field('Warning', `<span class="warning">${safe(one)}</span>`)),
     ...(test === undefined ? [] : [field('Restore test', test)]),
   ];
 }

@@ -1,4 +1,10 @@
-import { countHealth, type HealthState, isUnhealthy, type ScheduleHealth } from '#analysis/health/health.ts';
+import {
+  countHealth,
+  furtherWarnings,
+  type HealthState,
+  isUnhealthy,
+  type ScheduleHealth,
+} from '#analysis/health/health.ts';
 import type { HealthReport } from '#analysis/health/status-document.ts';
 import { SLOT_OUTCOMES } from '#analysis/history/records.ts';
 import { summarize } from '#analysis/history/summary.ts';
@@ -42,10 +48,10 @@ export const HEALTH_COLUMNS = [
 
 /** The cells are safe for a terminal. Markup needs its own escaping. */
 export function healthCells(row: ScheduleHealth, now: Instant): readonly string[] {
-  const { lastSuccess, activeRun, next, verification, warnings = [] } = row;
+  const { lastSuccess, activeRun, next, verification } = row;
   const remarks = [
     ...(row.state === 'healthy' ? [] : [row.message]),
-    ...warnings.map((one) => `warning: ${one}`),
+    ...furtherWarnings(row).map((one) => `warning: ${one}`),
     ...(verification?.result === 'Passed' ? [`restore test ${verificationText(verification, now)}`] : []),
   ];
   const minute = (at: Instant): string => formatInstant(at).slice(0, 16).replace('T', ' ');

@@ -1,13 +1,20 @@
-import { lossFindings } from '#backups/data-loss-findings.ts';
+import { lossReports } from '#backups/data-loss-findings.ts';
 import { backupsOfPlan } from '#backups/plan-backups.ts';
-import { planSettings } from '#backups/plan-settings.ts';
-import { expiredBackups } from '#backups/retention.ts';
+import { expiredBackups, judgeBackups } from '#backups/verdict.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { SETTINGS } from '#test/system/properties/support/tick.ts';
 
 const DAY = 86_400;
 const apiVersion = 'backups.cozystack.io/v1alpha1';
+
+export const AT = '2027-03-01T04:00:00Z';
+const tested = (fields) => ({
+  verification: JSON.stringify({ requestedAt: AT, completedAt: AT, ...fields }),
+});
+export const PASSED = tested({ result: 'Passed' });
+export const FAILED = tested({ result: 'Failed', message: 'no rows' });
+export const LOST = { 'artifact-state': JSON.stringify({ state: 'Missing', at: AT }) };
 
 function prefixed(annotations) {
   return Object.fromEntries(
@@ -42,7 +49,13 @@ export class Series {
   /** Other keys are annotations, without their prefix. */
   add(
     name,
-    { size = 400_000, contents = { databases: ['orders'] }, strategy = 'postgres-s3', ...annotations },
+    {
+      size = 400_000,
+      contents = { databases: ['orders'] },
+      strategy = 'postgres-s3',
+      file = name,
+      ...annotations
+    },
   ) {
     const { metadata, spec } = this.plan;
     this.backups.push({
@@ -65,7 +78,7 @@ export class Series {
       },
       status: {
         phase: 'Ready',
-        artifact: { uri: `s3://vault/${name}.dump`, ...(size && { sizeBytes: size }) },
+        artifact: { uri: `s3://vault/${file}.dump`, ...(size && { sizeBytes: size }) },
       },
     });
     return this;
@@ -86,6 +99,15 @@ export class Series {
   manual(fields = {}, name = undefined) {
     this.now += 3600;
     return this.add(name ?? `${this.plan.metadata.name}-${this.now}-manual`, fields);
+  }
+
+  undo(fields = {}) {
+    return this.manual(fields, `${this.plan.metadata.name}-${this.now}-undo`);
+  }
+
+  wait(days) {
+    this.now += days * DAY;
+    return this;
   }
 
   restore(index, phase = 'Succeeded', spec = {}) {
@@ -116,8 +138,12 @@ export class Series {
   }
 
   accept(time = this.time) {
+    return this.annotate({ 'accept-size': time });
+  }
+
+  annotate(values) {
     const { metadata } = this.plan;
-    const annotations = { ...metadata.annotations, ...prefixed({ 'accept-size': time }) };
+    const annotations = { ...metadata.annotations, ...prefixed(values) };
     this.plan = { ...this.plan, metadata: { ...metadata, annotations } };
     return this;
   }
@@ -134,10 +160,13 @@ export class Series {
     return expired.length > 0 ? this.expire() : this;
   }
 
-  findings() {
+  judge() {
     const { input, plan, now } = this;
-    const backups = backupsOfPlan(plan, input.referents, now);
-    return [...lossFindings(backups, planSettings(plan, SETTINGS), input).values()];
+    return judgeBackups(backupsOfPlan(plan, input.referents, now), plan, input);
+  }
+
+  findings() {
+    return lossReports(this.judge()).map(({ finding }) => finding);
   }
 
   /** The day of the month, with `m` for a manual Backup and `x` for a second cluster's. */

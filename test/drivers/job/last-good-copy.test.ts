@@ -24,7 +24,7 @@ async function withSizes(sizes: (number | null)[]): Promise<BackupCluster> {
 }
 
 test.each([
-  { sizes: [864_000, 865_280, 826, 827], kept: [865_280, 827], warnings: 1 },
+  { sizes: [864_000, 865_280, 826, 827], kept: [865_280, 826, 827], warnings: 1 },
   { sizes: [865_280, 90_000, 0], kept: [865_280, 90_000, 0], warnings: 2 },
   { sizes: [9000, 7000, 5000, 4000], kept: [4000], warnings: 0 },
   { sizes: [865_280, null, null], kept: [865_280, null], warnings: 0 },
@@ -35,13 +35,13 @@ test.each([
   expect(await codesOf(site)).toEqual(Array(warnings).fill('BackupShrank'));
   expect(await site.health()).toMatchObject({
     warnings: { length: warnings },
-    reason: warnings ? 'BackupWarning' : 'Succeeded',
+    reason: warnings ? 'DataLoss' : 'Succeeded',
   });
 });
 
 test('a size that recovers without a restore keeps the Backup before the collapse, with a note and no alarm', async () => {
   const site = await withSizes([865_280, 826, 827, 860_000]);
-  expect(sizesOf(site)).toEqual([865_280, 827, 860_000]);
+  expect(sizesOf(site)).toEqual([865_280, 826, 827, 860_000]);
   expect((await site.tick())?.changeSet.diagnostics).toMatchObject([
     { code: 'BackupShrank', severity: 'note' },
   ]);
@@ -61,7 +61,7 @@ test('the restored Backup and the last one before the restore stay for a week af
 test('the accept-size annotation from a BackupShrank warning lets retention delete the larger Backup', async () => {
   const site = await withSizes([865_280, 826]);
   const fix = (await site.tick())?.changeSet.diagnostics[0]?.fix ?? '';
-  site.annotate(site.first('Plan'), { 'accept-size': fix.split('accept-size=')[1] ?? '' });
+  site.annotate(site.first('Plan'), { 'accept-size': /accept-size: "(.*)"/.exec(fix)?.[1] ?? '' });
   await site.settle();
   expect(sizesOf(site)).toEqual([826]);
 });
