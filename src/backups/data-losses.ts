@@ -20,6 +20,7 @@ export interface DataLoss {
   readonly first?: ReadyBackup;
   /** The first Backup that had the size or the database again. */
   readonly recovery?: ReadyBackup | undefined;
+  readonly isRegainedBy?: (later: ReadyBackup) => boolean;
   /** The Backups that may lack the data, newest first. */
   readonly affected: readonly ReadyBackup[];
   /** Whether the application may still lack the data. */
@@ -68,7 +69,8 @@ function lossesBy(
   return compared.flatMap((last, index) => {
     const first = compared[index - 1];
     if (first === undefined) return [];
-    return compare(last, first, context).map(({ isRegainedBy, ...what }) => {
+    return compare(last, first, context).map((what) => {
+      const isRegainedBy = (later: ReadyBackup): boolean => appliesTo(later) && what.isRegainedBy(later);
       const recovery = compared.slice(0, index).findLast(isRegainedBy);
       const isOpen = recovery === undefined;
       const affected = backups.slice(isOpen ? 0 : backups.indexOf(recovery) + 1, backups.indexOf(last));
@@ -76,7 +78,7 @@ function lossesBy(
         { ...what, last, affected: affected.filter(appliesTo) },
         context.restores,
       );
-      return { ...what, last, first, recovery, affected, isOpen, wasRestored };
+      return { ...what, last, first, recovery, isRegainedBy, affected, isOpen, wasRestored };
     });
   });
 }

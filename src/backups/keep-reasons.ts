@@ -84,15 +84,20 @@ function newestClaims(rivals: Backups, { hasScheduledTests }: KeepContext): read
   ];
 }
 
+/** The newest of these Backups, and the newest without a defect. */
+function newestIntact(backups: Backups, verdicts: ReadonlyMap<ReadyBackup, Verdict>): Claim[1] {
+  const usable = backups.filter(isUsableBackup);
+  return [backups[0], usable[0], usable.find((one) => verdicts.get(one) !== 'half-restored')];
+}
+
 function lossClaim(loss: DataLoss, verdicts: ReadonlyMap<ReadyBackup, Verdict>): Claim {
   const { kind, last, first, affected, isSevere } = loss;
-  // If the last Backup with the data has a defect, an earlier one must stay too.
-  const earlier = [...verdicts.keys()].filter((one) => one.takenAt <= last.takenAt && !isUndoBackup(one));
-  const usable = earlier.filter(isUsableBackup);
-  const withData = [last, usable[0], usable.find((one) => verdicts.get(one) !== 'half-restored')];
+  const earlier = [...verdicts.keys()].filter((one) => one.takenAt < last.takenAt && !isUndoBackup(one));
+  const withData = newestIntact([last, ...earlier], verdicts);
   if (kind === 'rebuild') return ['loss', withData];
+  if (!isSevere) return ['dip', [...withData, first]];
   // The newest Backup without the data has what was written since the loss.
-  return isSevere ? ['loss', [...withData, first, affected[0]]] : ['dip', [...withData, first]];
+  return ['loss', [...withData, first, ...newestIntact(affected, verdicts)]];
 }
 
 function isInUse(backup: ReadyBackup, { inUse }: KeepContext): boolean {

@@ -4,7 +4,7 @@
  */
 
 import { type Acceptance, COMPARISONS, type Comparison } from './comparisons.ts';
-import { comparedBackups, type DataLoss } from './data-losses.ts';
+import { comparedBackups, type DataLoss, hasLapsed, type LossContext } from './data-losses.ts';
 import type { ReadyBackup } from './plan-backups.ts';
 
 /** The remaining Backups that one comparison applies to, newest first. */
@@ -13,9 +13,15 @@ interface Chain {
   readonly backups: ReadyBackup[];
 }
 
-function bridgesAFall(backup: ReadyBackup, { comparison, backups }: Chain, accepted: Acceptance): boolean {
+type Neighbours = Partial<Record<'later' | 'earlier', ReadyBackup | undefined>>;
+
+function neighboursOf(backup: ReadyBackup, backups: readonly ReadyBackup[]): Neighbours {
   const index = backups.lastIndexOf(backup);
-  const [later, earlier] = [backups[index - 1], backups[index + 1]];
+  return index < 0 ? {} : { later: backups[index - 1], earlier: backups[index + 1] };
+}
+
+function bridgesAFall(backup: ReadyBackup, { comparison, backups }: Chain, accepted: Acceptance): boolean {
+  const { later, earlier } = neighboursOf(backup, backups);
   if (later === undefined || earlier === undefined) return false;
   const known = comparison.compare(earlier, backup, accepted);
   const afterwards = comparison.compare(earlier, later, accepted);
@@ -28,6 +34,12 @@ function isStillVisible({ last, affected }: DataLoss, gone: ReadonlySet<ReadyBac
   return !gone.has(last) && affected.some((one) => !gone.has(one));
 }
 
+/** Whether a later Backup can show the end of the loss instead. The 30 days of a halving must not start again. */
+function canEnd(loss: DataLoss, later: ReadyBackup | undefined, { now }: LossContext): boolean {
+  if (later === undefined || !loss.isRegainedBy?.(later)) return false;
+  return loss.isSevere || hasLapsed({ ...loss, recovery: later }, now);
+}
+
 /**
  * Returns the candidates that can be deleted, in an order that is safe after each step, because a tick deletes only a few.
  * @param backups of one Plan and application, newest first, as are the candidates
@@ -36,27 +48,27 @@ export function safeDeletions(
   candidates: readonly ReadyBackup[],
   backups: readonly ReadyBackup[],
   losses: readonly DataLoss[],
-  accepted: Acceptance,
+  context: LossContext,
 ): readonly ReadyBackup[] {
   if (candidates.length === 0) return [];
-  const compared = comparedBackups(backups);
+  const remaining = [...comparedBackups(backups)];
   const chains = COMPARISONS.map((comparison) => ({
     comparison,
-    backups: compared.filter(comparison.appliesTo),
+    backups: remaining.filter(comparison.appliesTo),
   }));
   const endedBy = Map.groupBy(losses, ({ recovery }) => recovery);
   const gone = new Set<ReadyBackup>();
 
-  function isNeeded(backup: ReadyBackup): boolean {
-    if (endedBy.get(backup)?.some((loss) => isStillVisible(loss, gone))) return true;
-    return chains.some((chain) => bridgesAFall(backup, chain, accepted));
-  }
-
-  function remove(backup: ReadyBackup): void {
+  function removeIfSafe(backup: ReadyBackup): void {
+    const { later } = neighboursOf(backup, remaining);
+    const ended = (endedBy.get(backup) ?? []).filter((loss) => isStillVisible(loss, gone));
+    if (!ended.every((loss) => canEnd(loss, later, context))) return;
+    if (chains.some((chain) => bridgesAFall(backup, chain, context))) return;
     gone.add(backup);
-    for (const chain of chains) {
-      const index = chain.backups.lastIndexOf(backup);
-      if (index >= 0) chain.backups.splice(index, 1);
+    endedBy.set(later, [...ended, ...(endedBy.get(later) ?? [])]);
+    for (const list of [remaining, ...chains.map((chain) => chain.backups)]) {
+      const index = list.lastIndexOf(backup);
+      if (index >= 0) list.splice(index, 1);
     }
   }
 
@@ -64,7 +76,7 @@ export function safeDeletions(
   let sizeBefore: number;
   do {
     sizeBefore = gone.size;
-    for (const backup of candidates.toReversed()) if (!gone.has(backup) && !isNeeded(backup)) remove(backup);
+    for (const backup of candidates.toReversed()) if (!gone.has(backup)) removeIfSafe(backup);
   } while (gone.size > sizeBefore);
   return [...gone];
 }

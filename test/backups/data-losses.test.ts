@@ -63,7 +63,7 @@ test.each([
   ['eight nights after the repair', '15 16 17', [], (s) => s.nights(4).nights(5, EMPTY).restore(3).nights(8)],
   [
     'a restore of an empty Backup',
-    '4 5 9 10 15 16 17',
+    '4 5 9 15 16 17',
     [],
     (s) => s.nights(4).nights(5, EMPTY).restore(8).nights(8),
   ],

@@ -77,7 +77,7 @@ const KEEPING = [
   [
     'a wipe that refilled months ago',
     'daily=1',
-    '1:loss 2:loss 4:loss 5:comparison 12:daily',
+    '1:loss 2:loss 4:loss 12:daily',
     (s) => sizes(s, 400, 10, 80, 160).nights(100),
   ],
   [
@@ -89,7 +89,7 @@ const KEEPING = [
   [
     'a wipe and a restore of one database of two',
     'daily=1',
-    '1:loss 2:loss 3:comparison 11:daily',
+    '1:loss 2:loss 11:daily',
     (s) =>
       s
         .nights(1, BOTH)

@@ -26,6 +26,11 @@ function owed(pin: Pin, now: string, timing = HOURLY): readonly unknown[] {
 }
 
 describe('due slots of a schedule with a pinned slot', () => {
+  it('start after the pin if the anchor equals it', () => {
+    const pin = pinned('2026-03-01T04:00Z');
+    expect(dueWindowOf(HOURLY, { anchor: pin.at, pin }).first).toBe(at('2026-03-01T05:00Z'));
+  });
+
   it.each([
     ['start with the pin', pinned('2026-03-01T04:00Z'), '2026-03-01T04:00Z', ['04:00', '04:00', 1, '05:00']],
     [

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { chance, YEAR_PLAN, YEARS } from '#test/backups/support/years.ts';
+import { nameOf } from './support/site.ts';
+import { WatchedCluster } from './support/watched-site.ts';
+
+test.each(YEARS)(
+  'a year of ticks for $name keeps at most $most Backups, and chat hears of a wipe in its night',
+  async (year) => {
+    const site = new WatchedCluster({ ...YEAR_PLAN, ...year.annotations });
+    const nights = 365 + Math.floor(30 * chance(YEARS.indexOf(year)));
+    let most = 0;
+    for (let night = 0; night < nights; night++) {
+      await site.night(year.dataOn(night));
+      most = Math.max(most, site.bucket.size);
+    }
+    console.log(year.name, most, site.bucket.size, site.messages.length);
+    expect(most).toBeLessThanOrEqual(year.most);
+    expect(site.verified.length).toBeGreaterThan(52);
+    const isAboutHalving = (text) => /is unknown: `the data shrank|recovered/.test(text);
+    expect(site.messages.filter((text) => year.isQuiet || !isAboutHalving(text))).toEqual([]);
+
+    const lastGood = nameOf(site.all('Backup').at(-1));
+    const messages = await site.night({ ...site.data, size: site.data.size / 11 });
+    expect(messages).toEqual([
+      expect.stringMatching(`is failing: .*shrank .* after Backup ${lastGood}; .*accept-size`),
+    ]);
+  },
+);
