@@ -2400,6 +2400,11 @@ spec:
         return "\"" out "\""
       }
       function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
+      function offer(kind, i) {
+        if (i > count[kind] + 0) return
+        if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+        else if (!cut[kind]++) add("truncated", quoted(kind))
+      }
 
       seen[$0]++ { next }
       $1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
@@ -2408,12 +2413,8 @@ spec:
       END {
         kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
         for (i = 1; i <= NR; i++)
-          for (k = 1; k < kinds; k++) {
-            kind = names[k]
-            if (i > count[kind] + 0) continue
-            if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
-            else if (!cut[kind]++) add("truncated", quoted(kind))
-          }
+          for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
+        for (i = 2; i <= NR; i++) offer("excluded", i)
         for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
         if (lag != "") json = json ",\"lagSeconds\":" lag
         if (compression != "") json = json ",\"compression\":" compression

@@ -1414,7 +1414,7 @@ spec:
         mapfile -d '' names <"$tmp/names"
         if [ ${#names[@]} = 0 ]; then
           mark_if_server_is_empty
-          fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
+          fail "The server has no database to back up. Check the Secret, $ANNOTATION.databases and .excludeDatabases."
         fi
         for name in "${names[@]}"; do
           directory=$((${#directories[@]} + 1))-${name//[^A-Za-z0-9_-]/_}
@@ -2340,12 +2340,16 @@ spec:
       SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
         regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
 
+      SELECT array_agg(replace(regexp_replace(name, $$[%_\\]$$, $$\\\&$$, 'g'), '*', '%')) AS patterns
+      FROM unnest(:'unwanted'::text[]) name \gset
+
       SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name
       WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
 
       SELECT CASE
         WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
         WHEN datname = ANY(:'wanted'::text[]) THEN 'named '
+        WHEN datname LIKE ANY(:'patterns'::text[]) THEN 'excluded '
         WHEN '*' <> ALL(:'wanted'::text[]) THEN 'excluded '
         WHEN datname = current_database() THEN 'connected '
         WHEN has_database_privilege(oid, 'CONNECT') THEN 'allowed '
@@ -3545,6 +3549,11 @@ spec:
         return "\"" out "\""
       }
       function add(kind, item) { list[kind] = list[kind] (list[kind] == "" ? "" : ",") item; size += length(item) + 1 }
+      function offer(kind, i) {
+        if (i > count[kind] + 0) return
+        if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
+        else if (!cut[kind]++) add("truncated", quoted(kind))
+      }
 
       seen[$0]++ { next }
       $1 == "lagSeconds" { if ($2 ~ /^[0-9]+$/ && $2 + 0 >= lag + 0) lag = sprintf("%d", $2); next }
@@ -3553,12 +3562,8 @@ spec:
       END {
         kinds = split("missing stale uncertain databases excluded unchecked truncated", names, " ")
         for (i = 1; i <= NR; i++)
-          for (k = 1; k < kinds; k++) {
-            kind = names[k]
-            if (i > count[kind] + 0) continue
-            if (size + length(items[kind, i]) < 2900) add(kind, items[kind, i])
-            else if (!cut[kind]++) add("truncated", quoted(kind))
-          }
+          for (k = 1; k < kinds; k++) if (i == 1 || names[k] != "excluded") offer(names[k], i)
+        for (i = 2; i <= NR; i++) offer("excluded", i)
         for (k = 1; k <= kinds; k++) if (list[names[k]] != "") json = json "," quoted(names[k]) ":[" list[names[k]] "]"
         if (lag != "") json = json ",\"lagSeconds\":" lag
         if (compression != "") json = json ",\"compression\":" compression

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isExcludedDatabase } from '#backups/excluded-databases.ts';
-import { DATABASE_PATTERNS, PATTERN_DATABASES } from '../support/database-patterns.ts';
+import { DATABASE_PATTERNS, PATTERN_DATABASES } from '#test/support/database-patterns.ts';
 
 test.each([...DATABASE_PATTERNS, [undefined, []] as const])(
   'excludeDatabases %j matches %j',

@@ -1,6 +1,8 @@
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { DATABASE_PATTERNS, PATTERN_DATABASES } from '#test/support/database-patterns.ts';
 import { describeWith, suiteResources } from './pods.ts';
 import { useServer } from './postgres-backup.ts';
 import { PASSWORD } from './postgres-server.ts';
@@ -131,6 +133,41 @@ describeWith(['initdb'], 'PostgreSQL through an existing Secret', async () => {
     expect(await pods.backUp()).toMatchObject(fails('Database shop: permission denied for table private'));
     expect(await readdir(pods.stored)).toEqual([]);
     expect(await pods.backUp({ excludeDatabases: 'shop' })).toMatchObject(passes('has the databases wiki'));
+  });
+
+  test('a pattern leaves out its matches without a warning, unless databases names them', async () => {
+    const pods = await site({ excludeDatabases: 'w*, s*p, pr_*', databases: '*, shop' });
+    const result = await pods.backUp();
+    expect(result).toMatchObject(passes('has the databases billing, shop. To'));
+    expect(result.message).not.toContain('warning');
+    expect(await pods.backUp({ excludeDatabases: '*', databases: '' })).toMatchObject(
+      fails('excludeDatabases'),
+    );
+  });
+
+  test('find_databases excludes the same databases as isExcludedDatabase', async () => {
+    for (const name of PATTERN_DATABASES) await server.sql(`CREATE DATABASE "${name}"`);
+    const script = `sql() { psql -XAtq -v ON_ERROR_STOP=1 -d "$@"; }
+      tmp=$1 EXCLUDE_DATABASES=$2
+      . "$0" && find_databases postgres && cat "$tmp/found"`;
+    const file = resolve('charts/minutehand/scripts/postgres/selection.sh');
+    for (const [list, expected] of DATABASE_PATTERNS) {
+      const { stdout } = await execa('bash', ['-c', script, file, await directory(), list], {
+        env: server.env,
+      });
+      const found = stdout.split('\0');
+      expect(
+        PATTERN_DATABASES.filter((name) => found.includes(`excluded ${name}`)),
+        list,
+      ).toEqual(expected);
+    }
+  });
+
+  test('500 excluded databases do not shorten the record of 150 others', async () => {
+    const names = (prefix: string, length: number) => Array.from({ length }, (_, index) => prefix + index);
+    const input = [...names('excluded database pr_', 500), ...names('databases tenant_', 150)].join('\n');
+    const { stdout } = await execa('awk', ['-f', 'charts/minutehand/scripts/shared/contents.awk'], { input });
+    expect(JSON.parse(stdout)).toMatchObject({ databases: names('tenant_', 150), truncated: ['excluded'] });
   });
 
   test("the owner's Secret of CloudNativePG gives a plain dump of its database", async () => {

@@ -23,7 +23,7 @@ dump_all() { # SCRIPT
   mapfile -d '' names <"$tmp/names"
   if [ ${#names[@]} = 0 ]; then
     mark_if_server_is_empty
-    fail "The server has no database to back up. Check the Secret and $ANNOTATION.databases."
+    fail "The server has no database to back up. Check the Secret, $ANNOTATION.databases and .excludeDatabases."
   fi
   for name in "${names[@]}"; do
     # The number keeps names apart that differ only in special characters.

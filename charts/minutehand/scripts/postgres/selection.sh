@@ -9,6 +9,7 @@ GRANT_OR_EXCLUDE="PGUSER may not connect. Grant that, or list it in $ANNOTATION.
 # Writes "KIND NAME" and a zero byte to $tmp/found for each database, and the Plan's unknown names to $tmp/missing.
 # The kind is named or excluded if the Plan says so. Under "*", it is connected, allowed or denied.
 # "*" leaves out templates, half-dropped databases (limit -2), a restore's copies, and those of hosted services.
+# In EXCLUDE_DATABASES, "*" matches any text. Such a pattern does not exclude a database that DATABASES names.
 find_databases() { # DATABASE to connect to
   local database=$1
   sql "$database" -0 -v wanted="${DATABASES:-*}" -v unwanted="${EXCLUDE_DATABASES:-}" -v tmp="$tmp" \
@@ -16,12 +17,16 @@ find_databases() { # DATABASE to connect to
 SELECT regexp_split_to_array(btrim(:'wanted'), '\s*,\s*') AS wanted,
   regexp_split_to_array(btrim(:'unwanted'), '\s*,\s*') AS unwanted \gset
 
+SELECT array_agg(replace(regexp_replace(name, $$[%_\\]$$, $$\\\&$$, 'g'), '*', '%')) AS patterns
+FROM unnest(:'unwanted'::text[]) name \gset
+
 SELECT string_agg(name, ', ') FROM unnest(:'wanted'::text[]) name
 WHERE name NOT IN ('*', '') AND name NOT IN (SELECT datname FROM pg_database) \g :tmp/missing
 
 SELECT CASE
   WHEN datname = ANY(:'unwanted'::text[]) THEN 'excluded '
   WHEN datname = ANY(:'wanted'::text[]) THEN 'named '
+  WHEN datname LIKE ANY(:'patterns'::text[]) THEN 'excluded '
   WHEN '*' <> ALL(:'wanted'::text[]) THEN 'excluded '
   WHEN datname = current_database() THEN 'connected '
   WHEN has_database_privilege(oid, 'CONNECT') THEN 'allowed '
