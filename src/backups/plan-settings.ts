@@ -1,6 +1,6 @@
 import { keyFindings } from '#core/kind/key-findings.ts';
 import type { Finding, KindSetting, Settings } from '#core/kind/kind.ts';
-import { ANNOTATION_PREFIX, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
+import { ANNOTATION_PREFIX, DST_ANNOTATION, SUSPEND_ANNOTATION } from '#core/object/annotations.ts';
 import { PLAN_ANNOTATIONS } from '#core/object/known-keys.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type GfsRule, keepsNothing } from '#core/run/gfs.ts';
@@ -96,6 +96,7 @@ export const PLAN_DEFAULTS = {
 const SETTINGS = {
   ...PLAN_DEFAULTS,
   suspend: { annotation: SUSPEND_ANNOTATION, example: 'true', read: oneOf('true', 'false') },
+  dst: { annotation: DST_ANNOTATION, example: 'safe', read: oneOf('safe') },
   deadline: { annotation: 'minutehand.dev/starting-deadline-seconds', example: 3600, read: readCount },
   verify: { annotation: 'minutehand.dev/verify', example: '0 5 * * 0', read: readVerifySchedule },
   verifyCheck: { annotation: 'minutehand.dev/verify-check', example: 'select true', read: String },
@@ -178,10 +179,11 @@ export function planSettings(
     findings.push(
       ...keyFindings(plan, findings, PLAN_ANNOTATIONS).map((one) => ({ ...one, why: NO_CLEANUP })),
     );
-  const { suspend, deadline, concurrencyPolicy, verify, verifyCheck, acceptSize, ...cleanup } =
+  const { suspend, dst, deadline, concurrencyPolicy, verify, verifyCheck, acceptSize, ...cleanup } =
     values as Values;
   return {
     suspend,
+    dst,
     deadline,
     concurrencyPolicy,
     verify,

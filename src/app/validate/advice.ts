@@ -14,6 +14,12 @@ import { type CheckContext, forecastEntryOf, kindOf } from './check-object.ts';
 const YEAR = 366 * 86_400;
 const MAX_NAMED = 5;
 
+/** The safe rule changes only expressions with one fixed hour and minute. */
+function clockFix({ timing, compiled }: CompiledTrigger): string {
+  if (compiled.fields.fixedTime && timing.safeDstFix !== undefined) return timing.safeDstFix;
+  return 'choose a time outside the hour in which the clocks change, or use UTC';
+}
+
 /** Reports the first slot within a year that a clock change skips or doubles. Hourly schedules are exempt. */
 function clockAdvice(triggers: readonly CompiledTrigger[], { now }: CheckContext): readonly Finding[] {
   return triggers
@@ -28,7 +34,7 @@ function clockAdvice(triggers: readonly CompiledTrigger[], { now }: CheckContext
             path: trigger.timing.expressionPath,
             what: `a clock change ${effect === 'skipped' ? 'skips' : 'doubles'} a run`,
             why: what,
-            fix: 'choose a time outside the hour in which the clocks change, or use UTC',
+            fix: clockFix(trigger),
           }),
         ),
     )
@@ -62,9 +68,9 @@ export function riskySettingNotes(source: SourcedObject, context: CheckContext):
   return findingsOf(source, context).map((finding) => diagnosticOf(source, finding));
 }
 
-/** Keeps the first note of each code, and names the other objects in it. */
+/** Keeps the first note of each code and fix, and names the other objects in it. */
 export function mergeNotesByCode(notes: readonly Diagnostic[]): readonly Diagnostic[] {
-  return [...Map.groupBy(notes, ({ code }) => code).values()].flatMap((same) => {
+  return [...Map.groupBy(notes, ({ code, fix }) => `${code} ${fix}`).values()].flatMap((same) => {
     const [, ...others] = new Set(same.flatMap(({ object }) => (object ? keyText(object) : [])));
     const also = `; this note also applies to ${plural(others.length, 'other schedule')}: ${listed(others, MAX_NAMED)}`;
     const more = others.length > MAX_NAMED ? ' (--verbose lists all)' : '';

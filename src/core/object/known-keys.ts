@@ -4,6 +4,7 @@
 export const PLAN_ANNOTATIONS: readonly string[] = [
   'retention',
   'suspend',
+  'dst',
   'mute',
   'alert-after',
   'max-duration',
@@ -28,7 +29,6 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   ...PLAN_ANNOTATIONS,
   // Other schedules
   'scheduler',
-  'dst',
   // Backups
   'pinned',
   'verify-request',

@@ -46,7 +46,7 @@ import {
 import { BACKUP_QUEUE } from './queue.ts';
 import { restoreEvidence } from './restore-evidence.ts';
 import { buildRun, phaseOf, readRun } from './runs.ts';
-import { PlanSchedule, PlanSpec, timingOf } from './schema.ts';
+import { managedTiming, PlanSchedule, PlanSpec, timingOf } from './schema.ts';
 import {
   computePlanStatus,
   FAILED_CREATE,
@@ -132,7 +132,7 @@ function scheduleOf(
     ...(!isOwn && { minSpacingSeconds: COZYSTACK_WINDOW_SECONDS }),
     ...(isHeld && { heldSlot: heldSlotOf(object) }),
     concurrency: isHeld ? 'Forbid' : (isOwn && own.concurrencyPolicy) || 'Allow',
-    timing: isOwn ? timingOf(spec.schedule) : cozystackTiming(spec.schedule),
+    timing: isOwn ? managedTiming(spec.schedule, own.dst) : cozystackTiming(spec.schedule),
     anchor: anchor.at,
     anchorFrom: anchor.from,
     resumed: false,

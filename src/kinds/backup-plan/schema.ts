@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { TypedReference } from '#backups/reference.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
-import { DIALECTS } from '#core/slot/dialect.ts';
+import { DST_ANNOTATION } from '#core/object/annotations.ts';
+import { DIALECTS, type DstRule } from '#core/slot/dialect.ts';
 import type { TimingProblem } from '#core/slot/timing.ts';
 
 /** Accepts any strings. `timingOf` validates them. */
@@ -51,4 +52,10 @@ export function timingOf(schedule: PlanSchedule): TimingSource {
     fix: 'set the type to cron or remove it, and set spec.schedule.cron',
   };
   return { ...timing, refused };
+}
+
+/** The timing of a Plan that Minutehand schedules. Cozystack's controller has no safe DST rule. */
+export function managedTiming(schedule: PlanSchedule, dst: DstRule = 'clean'): TimingSource {
+  const safeDstFix = `add this line to the Plan's annotations: ${DST_ANNOTATION}: safe`;
+  return { ...timingOf(schedule), dst, safeDstFix };
 }

@@ -62,13 +62,14 @@ export function backupsText(
 
 function retentionText({ strategy, retention, retentionPaused }: PlanExplanation): string {
   if (strategy?.isJobDriver === false) return "left to the strategy's driver";
-  if (retention === null) return 'all Backups; set minutehand.dev/retention to delete old ones';
+  if (retention === null)
+    return 'all Backups; to delete old ones, add minutehand.dev/retention: daily=7,monthly=12';
   return retentionPaused ? `${retention}, but nothing is deleted, because ${retentionPaused}` : retention;
 }
 
 function verifyText({ strategy, verify }: PlanExplanation): string {
   if (strategy?.isJobDriver === false) return 'none; they need the Job driver';
-  return verify === 'each' ? 'after each backup' : (verify ?? 'none; set minutehand.dev/verify');
+  return verify === 'each' ? 'after each backup' : (verify ?? 'none; add minutehand.dev/verify: each');
 }
 
 export function backupFacts(plan: PlanExplanation): readonly Fact[] {
