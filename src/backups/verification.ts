@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import type { Verification } from '#core/kind/restore-evidence.ts';
+import type { FinishedTest } from '#core/kind/restore-evidence.ts';
 import { fnv1a32 } from '#core/object/hash.ts';
 import { truncateWithHash } from '#core/object/label-value.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -30,7 +30,7 @@ const StoredVerification = z.object({
 export type StoredVerification = z.input<typeof StoredVerification>;
 
 export interface VerificationState {
-  readonly verification: (Verification & { readonly requestedAt: Instant }) | undefined;
+  readonly verification: FinishedTest | undefined;
   /** The time of a request that has no result yet. */
   readonly verifyingSince: Instant | undefined;
 }

@@ -11,6 +11,7 @@ import type { Observed } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
+import { withDelayedBackup } from './delayed-backup.ts';
 import { entryHealth } from './entry-health.ts';
 import { externalHealth } from './external-health.ts';
 import {
@@ -98,6 +99,22 @@ function budgetsOf(
   return verdict.code === 'observed' ? undefined : settings && object && settingsFor(settings, object);
 }
 
+function toleranceOf({ changeSet }: HealthInput): number {
+  return Math.max(MIN_TOLERANCE, changeSet.graceSeconds);
+}
+
+/** Applies only to the kinds whose runs produce Backups. */
+function delayedBackup(
+  health: Diagnosis,
+  entry: AnyEntry | undefined,
+  { track, stored }: { readonly track: RunSeries | undefined; readonly stored: ScheduleHistory | undefined },
+  input: HealthInput,
+): Diagnosis {
+  if (track === undefined || !entry?.decision || !entry.schedule.restoreEvidence) return health;
+  const hasQueue = input.settings?.maxRunningBackups !== undefined;
+  return withDelayedBackup(health, { track, stored, hasQueue, tolerance: toleranceOf(input) });
+}
+
 function diagnose(
   schedule: ScheduleChanges,
   input: HealthInput,
@@ -112,7 +129,7 @@ function diagnose(
   const seen = new Map<string, RunSeries>();
   const context: HealthContext = {
     now: changeSet.now,
-    tolerance: Math.max(MIN_TOLERANCE, changeSet.graceSeconds),
+    tolerance: toleranceOf(input),
     observed,
     referents: referentsOf(observed),
     evidence,
@@ -125,11 +142,12 @@ function diagnose(
     onSeries: (track) => track.object === entry?.schedule.object && seen.set(track.name, track),
   };
   const nextRun = entry && nextRunFacts(entry, id, stored, input);
-  const health =
+  const own =
     nextRun &&
     (entry.decision
       ? entryHealth({ ...entry, runs: context.recall('', entry.runs) }, context, nextRun)
       : externalHealth(entry, context, nextRun));
+  const health = own && { ...own, ...delayedBackup(own, entry, { track: seen.get(''), stored }, input) };
   const facts = { ...health, cause: undefined, logs: undefined, logTail: undefined, history: stored };
   if (code === 'invalid') return { ...facts, ...diagnoseInvalid(entry, detail) };
   if (code === 'deleting') return { ...facts, reason: 'Deleting', message: 'the schedule is being deleted' };

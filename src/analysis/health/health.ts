@@ -50,6 +50,7 @@ export const STATE_BY_REASON = {
   RunNotReady: 'unknown',
   Held: 'unknown',
   Queued: 'unknown',
+  AwaitingBackup: 'unknown',
   NextRunUncertain: 'unknown',
   NotVerified: 'unknown',
   SharedStorage: 'unknown',

@@ -8,6 +8,7 @@ import {
   seriesNamed,
   shortUid,
 } from '#analysis/history/records.ts';
+import { isPlausible, toTestRecord, withTests } from '#analysis/history/restore-tests.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { type Diagnosis, type HistoryFacts, isUnhealthyReason, STATE_BY_REASON } from './health.ts';
 import { type Assessed, TICKS_STOPPED, viewOf } from './series-view.ts';
@@ -18,6 +19,8 @@ const SHORT_GAP = 2;
 const MIN_CALM = 3;
 const UNKNOWN_SLOTS = 3;
 const UNKNOWN_SECONDS = 1800;
+/** Nobody can fix a kind that records no outcomes. A moving queue and a running backup need no fix. */
+const NEEDS_NO_FIX: readonly Diagnosis['reason'][] = ['NotRecorded', 'Queued', 'AwaitingBackup'];
 
 /** Counts the slots in (after, upTo], up to the limit. */
 function countSlots(next: SlotSearch, after: Instant, upTo: Instant, limit: number): number {
@@ -95,6 +98,15 @@ function afterOutage(diagnosis: Diagnosis, records: readonly SlotRecord[]): Diag
   return { ...diagnosis, reason: 'NoOutcome', message, cause: undefined };
 }
 
+function recordTests(
+  stored: ScheduleHistory | undefined,
+  { entry, context }: Assessed,
+): ScheduleHistory['tests'] {
+  const seen = entry.decision && entry.schedule.restoreTests?.();
+  const valid = seen?.filter((test) => isPlausible(test, context.now));
+  return valid && withTests(stored?.tests, valid.map(toTestRecord));
+}
+
 /** Adds what was just seen to a schedule's history, and applies the rules that need a stored one. */
 export function withHistory(
   stored: ScheduleHistory | undefined,
@@ -112,15 +124,16 @@ export function withHistory(
     ? tracks.flatMap(({ next }, index) => findIntermittentFailures(series[index]?.records ?? [], next) ?? [])
     : [];
   const { reason } = problem ?? diagnosis;
-  // Nobody can fix a kind that records no outcomes, and a moving queue needs no fix.
-  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && reason !== 'NotRecorded' && reason !== 'Queued';
+  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && !NEEDS_NO_FIX.includes(reason);
   const unknownSince = isUnknown ? (stored?.unknownSince ?? context.now) : undefined;
   const { uid, resourceVersion = '' } = entry.schedule.object.metadata;
   const version = reason === 'Succeeded' || reason === 'Suspended' ? resourceVersion : '';
+  const tests = recordTests(stored, assessed);
   const isSame =
     stored?.version === version &&
     stored.unknownSince === unknownSince &&
     stored.doubts === doubts &&
+    stored.tests === tests &&
     stored.series.length === series.length &&
     series.every((one, index) => one === stored.series[index]);
   return {
@@ -128,7 +141,14 @@ export function withHistory(
     ...(problem && { ...problem, logs: undefined }),
     history: isSame
       ? stored
-      : { uid: shortUid(uid), version, unknownSince, series, ...(doubts && { doubts }) },
+      : {
+          uid: shortUid(uid),
+          version,
+          unknownSince,
+          series,
+          ...(doubts && { doubts }),
+          tests,
+        },
     isHistoryNew: !isSame,
     historyStaleSince: stored && staleSince(stored, tracks, assessed),
     isLongUnknown: unknownSince && tracks.some(({ next }) => isLongUnknown(unknownSince, next, context.now)),

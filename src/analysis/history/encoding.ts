@@ -9,11 +9,12 @@ import {
   type SeriesHistory,
   SLOT_OUTCOMES,
   type SlotRecord,
+  type TestRecord,
 } from './records.ts';
 
 /** Added to the outcome's position for a manual run. */
 const MANUAL = 100;
-const MAX_NUMBER = 1e11;
+export const MAX_NUMBER = 1e11;
 
 function withoutTrailingNulls(values: readonly unknown[]): readonly unknown[] {
   return values
@@ -54,12 +55,42 @@ function packLogs(series: readonly SeriesHistory[]): readonly unknown[] | undefi
   return logs.length === 0 ? undefined : logs;
 }
 
+function sharedLength(a: string, b: string): number {
+  let length = 0;
+  while (length < a.length && a[length] === b[length]) length += 1;
+  return length;
+}
+
+/** A Backup's name is stored as the length of the start that it shares with the name before, and the rest. */
+export function packTests(tests: readonly TestRecord[]): readonly unknown[] {
+  const messages = [...new Set(tests.flatMap(({ message }) => message ?? []))];
+  const items = tests.map((test, index) => {
+    const { backup, result, completedAt, seconds, restoreSeconds, message, count, first } = test;
+    const before = tests[index - 1];
+    const shared = sharedLength(backup, before?.backup ?? '');
+    return withoutTrailingNulls([
+      Number(result === 'Failed'),
+      completedAt - (before?.completedAt ?? 0),
+      shared,
+      backup.slice(shared),
+      seconds,
+      restoreSeconds,
+      message === undefined ? undefined : messages.indexOf(message),
+      ...(count > 1 ? [count, first - completedAt] : []),
+    ]);
+  });
+  return [items, messages];
+}
+
 export function packHistory(history: ScheduleHistory): readonly unknown[] {
-  const { uid, version, unknownSince, series } = history;
+  const { uid, version, unknownSince, series, tests = [] } = history;
   const doubts = history.doubts?.map(({ id, seenAt, isNew }) => [id, seenAt, Number(isNew)]);
   const causes: string[] = [];
   const packed = series.map((one) => packSeries(one, causes));
-  return withoutTrailingNulls([uid, version, packed, causes, unknownSince, packLogs(series), doubts]);
+  const fields = [uid, version, packed, causes, unknownSince, packLogs(series)];
+  if (tests.length === 0) return withoutTrailingNulls([...fields, doubts]);
+  // Releases up to 0.6.0 ignore the tests, but reject null for the doubts. A last field says that those are unchecked.
+  return withoutTrailingNulls([...fields, doubts ?? [], packTests(tests), doubts ? undefined : 1]);
 }
 
 class Damaged extends Error {}
@@ -142,16 +173,39 @@ function unpackDoubt(packed: unknown): DoubtRecord {
   return { id: whole(id, 0), seenAt: instant(whole(seenAt, 0)), isNew: isNew === 1 };
 }
 
+function unpackTests(packed: unknown): readonly TestRecord[] {
+  const [items, texts] = list(packed);
+  const messages = list(texts).map(text);
+  let completedAt = instant(0);
+  let backup = '';
+  return list(items).map((item): TestRecord => {
+    const [hasFailed, delta, shared, rest, seconds, restoreSeconds, message, count, span] = list(item);
+    completedAt = instant(whole(completedAt + whole(delta), 0));
+    backup = backup.slice(0, whole(shared, 0)) + text(rest);
+    return {
+      backup,
+      result: whole(hasFailed) === 0 ? 'Passed' : 'Failed',
+      completedAt,
+      seconds: whole(seconds, 0),
+      restoreSeconds: optional(restoreSeconds, 0),
+      message: messages[optional(message) ?? messages.length],
+      count: optional(count, 1) ?? 1,
+      first: timeAfter(completedAt, span) ?? completedAt,
+    };
+  });
+}
+
 /** Returns undefined if the value is damaged. zod would take several times as long for a large cluster. */
 export function unpackHistory(packed: unknown): ScheduleHistory | undefined {
   try {
-    const [uid, version, series, causes, unknownSince, logs, doubts] = list(packed);
+    const [uid, version, series, causes, unknownSince, logs, doubts, tests, isUnchecked] = list(packed);
     const texts = list(causes).map(text).map(withoutStoredTrace);
     return {
       uid: text(uid),
       version: text(version),
       unknownSince: timeAfter(0, unknownSince),
-      ...(doubts !== undefined && { doubts: list(doubts).map(unpackDoubt) }),
+      ...(tests !== undefined && { tests: unpackTests(tests) }),
+      ...(doubts !== undefined && !isUnchecked && { doubts: list(doubts).map(unpackDoubt) }),
       series: withLogs(
         list(series).map((one) => unpackSeries(one, texts)),
         logs,

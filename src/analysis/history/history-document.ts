@@ -1,7 +1,8 @@
+import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
 import { toLogTailDocument } from '#core/model/container-log.ts';
 import { formatInstant, formatOrNull } from '#core/time/instant.ts';
 import type { HistoryDocument } from './history-schema.ts';
-import type { ScheduleHistory, SlotRecord } from './records.ts';
+import type { ScheduleHistory, SlotRecord, TestRecord } from './records.ts';
 import { summarize } from './summary.ts';
 
 function toSlotDocument(record: SlotRecord, series: string): HistoryDocument['slots'][number] {
@@ -16,6 +17,15 @@ function toSlotDocument(record: SlotRecord, series: string): HistoryDocument['sl
     durationSeconds: seconds ?? null,
     ...(cause && { cause }),
     ...toLogTailDocument(record.logTail),
+  };
+}
+
+function toTestDocument(record: TestRecord): NonNullable<HistoryDocument['restoreTests']>[number] {
+  const { seconds, count, first } = record;
+  return {
+    ...toVerificationDocument(record),
+    durationSeconds: seconds,
+    ...(count > 1 && { count, firstCompletedAt: formatInstant(first) }),
   };
 }
 
@@ -40,6 +50,13 @@ export function toHistoryDocument(
     ? allRecords(history).map((one) => toSlotDocument(one, one.series))
     : [...new Set(summary.slots)].map((one) => toSlotDocument(one, ''));
   return {
-    history: { since: formatInstant(since), counts, successRate, usualDurationSeconds: usualSeconds, slots },
+    history: {
+      since: formatInstant(since),
+      counts,
+      successRate,
+      usualDurationSeconds: usualSeconds,
+      slots,
+      ...(isWhole && history.tests && { restoreTests: history.tests.map(toTestDocument) }),
+    },
   };
 }

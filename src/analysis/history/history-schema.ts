@@ -15,12 +15,23 @@ export function historySchema() {
     cause: z.optional(z.string()),
     logTail: z.optional(z.array(z.string())),
   });
+  const restoreTest = z.strictObject({
+    backup: z.string(),
+    result: z.enum(['Passed', 'Failed']),
+    completedAt: time(),
+    durationSeconds: count(),
+    restoreSeconds: z.nullable(count()),
+    message: z.nullable(z.string()),
+    count: z.optional(count()),
+    firstCompletedAt: z.optional(time()),
+  });
   return z.strictObject({
     since: time(),
     counts: z.record(z.enum(SLOT_OUTCOMES), count()),
     successRate: z.nullable(z.number()),
     usualDurationSeconds: z.nullable(count()),
     slots: z.array(slot),
+    restoreTests: z.optional(z.array(restoreTest)),
   });
 }
 

@@ -1,6 +1,7 @@
 import { keyOfRecord } from './recall.ts';
 import { isMerged } from './record-runs.ts';
 import { hasResult, type ScheduleHistory, type SeriesHistory, seriesNamed } from './records.ts';
+import { withTests } from './restore-tests.ts';
 
 function withResultsOf(theirs: SeriesHistory, own: SeriesHistory | undefined): SeriesHistory {
   const settled = new Set(theirs.records.filter(hasResult).map(keyOfRecord));
@@ -21,5 +22,6 @@ function withResultsOf(theirs: SeriesHistory, own: SeriesHistory | undefined): S
 export function mergeHistories(theirs: ScheduleHistory, own: ScheduleHistory): ScheduleHistory {
   if (theirs.uid !== own.uid) return theirs;
   const series = theirs.series.map((one) => withResultsOf(one, seriesNamed(own, one.name)));
-  return { ...theirs, series };
+  const tests = withTests(theirs.tests, own.tests ?? []);
+  return { ...theirs, series, ...(tests && { tests }) };
 }

@@ -3,9 +3,10 @@
 import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { keepNewest } from './compact.ts';
-import { packHistory, unpackHistory } from './encoding.ts';
+import { packHistory, packTests, unpackHistory } from './encoding.ts';
 import { keepNewestLogs, RECORDS_WITH_LOGS } from './log-tails.ts';
 import { RECENT_RECORDS, type ScheduleHistory, type SlotRecord } from './records.ts';
+import { fitTests } from './restore-tests.ts';
 
 /** Packed histories by `keyId`, oldest first. */
 export type Page = ReadonlyMap<string, unknown>;
@@ -19,6 +20,9 @@ const SCHEDULES_PER_PAGE = 100;
 /** Health needs the newest records, so a history with fewer is dropped instead. */
 const MIN_RECORDS = 3;
 const MIN_BYTES = 256;
+/** If space is short, restore tests get this share of what remains after the newest runs. */
+const TESTS_SHARE = 0.7;
+const NEWEST_RUNS_BYTES = 400;
 
 /** `newer`: a later release wrote it, so it must not be overwritten. */
 export function parsePage(text: string | undefined): Page | 'damaged' | 'newer' {
@@ -49,10 +53,17 @@ function fairShare(needs: readonly number[], total: number): number {
   return Number.POSITIVE_INFINITY;
 }
 
-/** Drops log lines, the oldest first, until the history fits. The newest outlast all but the recent records. */
 function shrunk(id: string, packed: unknown, bytes: number): unknown {
   const history = unpackHistory(packed);
-  if (history === undefined) return undefined;
+  if (history?.tests === undefined) return history && withFewerLogs(id, history, bytes);
+  const share = (bytes - NEWEST_RUNS_BYTES) * TESTS_SHARE;
+  const tests = fitTests(history.tests, (some) => bytesOf(['', packTests(some)]) <= share);
+  const smaller = packHistory({ ...history, tests });
+  return bytesOf([id, smaller]) <= bytes ? smaller : withFewerLogs(id, { ...history, tests }, bytes);
+}
+
+/** Drops log lines, the oldest first, until the history fits. The newest outlast all but the recent records. */
+function withFewerLogs(id: string, history: ScheduleHistory, bytes: number): unknown {
   const withLogs = (logs: number, records = Infinity): ScheduleHistory => ({
     ...history,
     series: history.series.map((one) => keepNewest(keepNewestLogs(one, logs), records)),

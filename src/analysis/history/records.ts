@@ -1,3 +1,4 @@
+import type { Verification } from '#core/kind/restore-evidence.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import type { Instant } from '#core/time/instant.ts';
 
@@ -56,6 +57,15 @@ export interface DoubtRecord {
   readonly isNew: boolean;
 }
 
+/** One restore test, or the last of `count` with the same result. Its message is masked, untrusted text. */
+export interface TestRecord extends Verification {
+  /** The time from the request to the result. */
+  readonly seconds: number;
+  readonly count: number;
+  /** When the first of them ended. */
+  readonly first: Instant;
+}
+
 export interface ScheduleHistory {
   /** The start of the schedule's uid. */
   readonly uid: string;
@@ -67,6 +77,8 @@ export interface ScheduleHistory {
   readonly doubts?: readonly DoubtRecord[] | undefined;
   /** The first is the one that summaries describe. */
   readonly series: readonly SeriesHistory[];
+  /** Oldest first. Restore tests are not runs, so health and summaries ignore them. */
+  readonly tests?: readonly TestRecord[] | undefined;
 }
 
 /** The number of newest records that are never merged with others. */

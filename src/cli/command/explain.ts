@@ -11,6 +11,7 @@ import { externalText } from '#render/explain/external-text.ts';
 import { healthSectionText } from '#render/explain/health-text.ts';
 import { orderText } from '#render/explain/order-text.ts';
 import { slotHistoryText } from '#render/explain/slot-history-text.ts';
+import { testHistoryText } from '#render/explain/test-history-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -39,7 +40,11 @@ already run can appear to be due.`,
   flags: {
     ...inspectionFlags,
     ...outputFlags,
-    history: { kind: 'boolean', optional: true, brief: 'List each recorded slot on its own line' },
+    history: {
+      kind: 'boolean',
+      optional: true,
+      brief: 'List each recorded slot and restore test on its own line',
+    },
   },
   positional: objectArgument(1, () => true),
   run(flags, io, args) {
@@ -55,7 +60,10 @@ function text(
   isWhole: boolean,
   style: TextOptions,
 ): string {
-  const history = slotHistoryText(health?.history, historyState, isWhole, style);
+  const history = [
+    ...slotHistoryText(health?.history, historyState, isWhole, style),
+    ...testHistoryText(health?.history, isWhole, style),
+  ];
   const withHealth = (sections: readonly string[], now: Instant): string => {
     if (health === undefined) return sections.join('\n');
     // If another controller runs the schedule, there is no decision of a tick to open with.

@@ -21,7 +21,7 @@ import type { Timing, TimingProblem } from '#core/slot/timing.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { BackupRules, KindDefaults } from './backup-rules.ts';
 import type { KindRules, SlotRules } from './kind-rules.ts';
-import type { RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
+import type { FinishedTest, RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
 
 export interface Settings {
   /** The expected delay of a tick. Shorter deadlines are extended to this. */
@@ -244,6 +244,8 @@ export interface Schedule extends ScheduleWithRuns {
   readonly ignoredSuspension?: Finding;
   /** Set if the kind's backups can be tested by restoring them. */
   readonly restoreEvidence?: (inquiry: RestoreInquiry) => RestoreEvidence;
+  /** The latest finished restore test of each of its Backups. */
+  readonly restoreTests?: () => readonly FinishedTest[];
   /** The retention rules for its successful runs. Used for display only. */
   readonly retainedBy: () => readonly RetentionRule[];
   /** Returns a test for whether a run's result is recorded in the status. Only such runs can be pruned. */

@@ -12,6 +12,10 @@ export interface Verification {
   readonly message?: string | undefined;
 }
 
+export interface FinishedTest extends Verification {
+  readonly requestedAt: Instant;
+}
+
 export interface BackupProblem {
   readonly reason:
     | 'VerificationFailed'

@@ -4,6 +4,7 @@ import { BACKFILL_ANNOTATION } from '#backups/annotations.ts';
 import { absentBackupReferents } from '#backups/backup-class.ts';
 import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#backups/name-limits.ts';
 import { restoreBlocker } from '#backups/open-restores.ts';
+import { knownBackupsOf } from '#backups/plan-backups.ts';
 import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#backups/plan-settings.ts';
 import { APPLICATION_GROUP, applicationOf, TypedReference } from '#backups/reference.ts';
 import {
@@ -14,6 +15,7 @@ import {
   PLAN,
   RESTORE_JOB,
 } from '#backups/resources.ts';
+import { verificationOf } from '#backups/verification.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
@@ -149,6 +151,8 @@ function scheduleOf(
     ],
     absent: () => absentBackupReferents(spec, namespace, referents),
     restoreEvidence: (inquiry) => restoreEvidence(object, own, context, inquiry),
+    restoreTests: () =>
+      knownBackupsOf(referents, namespace, name).flatMap((one) => verificationOf(one).verification ?? []),
     readRun: (run) => readRun(run, object),
     judged: () => (historyPoolsOf(own).length === 0 ? () => true : prunableRunFilter(referents, namespace)),
     isRunName: (run, slot) => run === minuteRunName(name, slot),

@@ -12,7 +12,8 @@ import { runInProcess } from '#test/cluster/world/command-line.ts';
 import { DUMP_CLASS, plannedDatabase } from '#test/drivers/job/support/small-plans.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 
-const VALUES = 'backups: { bucket: backups }\nconfig: { budgets: { maxRunningBackups: 1 } }\n';
+const VALUES =
+  'backups: { bucket: backups }\nhealth: { enabled: true }\nconfig: { budgets: { maxRunningBackups: 1 } }\n';
 const NAMESPACES = ['a', 'b', 'c'];
 
 /** Installs the chart and three hourly, tested Plans. A quota rejects every Job in the namespace `a`. */
@@ -83,7 +84,7 @@ async function install() {
 
 describeOnServer("the backup queue with the chart's account and admission policies", () => {
   test.skipIf(!HELM)(
-    'with a limit of 1 and a full quota in one namespace, each waiting backup and test runs once',
+    'with a limit of 1 and a full quota in one namespace, each waiting backup and test runs once, and the history keeps the tests',
     async () => {
       const { server, kubectl, run, tick, finish } = await install();
       expect(await tick(50)).toBe('');
@@ -114,6 +115,12 @@ describeOnServer("the backup queue with the chart's account and admission polici
           'BackupCompleted',
           'Superseded',
         ]);
+
+      await kubectl('delete backups.backups.cozystack.io --all -n b');
+      await tick(70);
+      const { history } = JSON.parse((await run('explain plan/db -n b -o json', 70)).stdout);
+      const tested = (await listAll(server, BACKUP_JOB, 'b')).map(({ metadata }) => metadata.name);
+      expect(history.restoreTests).toMatchObject(tested.map((backup) => ({ backup, result: 'Passed' })));
     },
   );
 });

@@ -3,6 +3,7 @@ import { readyReasonOf } from '#backups/ready-reasons.ts';
 import { keyOf } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { BackupCluster, nameOf, statusField } from './support/site.ts';
+import { watchSite } from './support/watch-site.ts';
 
 type Obstacle = (site: BackupCluster) => () => void;
 
@@ -109,7 +110,7 @@ test.each<[string, Obstacle]>([
   expect(reasons(site)).toEqual(['BackupCompleted', 'Superseded']);
 });
 
-test('a dump that starts after three days of failing creates raises no alarm', async () => {
+test('a dump that starts after three days of failing creates is failing until it has a Backup', async () => {
   const site = await new BackupCluster().days(1);
   const recover = rejected('Job', 'transient')(site);
   for (let day = 0; day < 3; day++) {
@@ -118,7 +119,53 @@ test('a dump that starts after three days of failing creates raises no alarm', a
   }
   recover();
   await site.tick();
+  expect((await site.health())?.reason).toBe('NoRecentSuccess');
+  await site.settle();
   expect((await site.health())?.state).toBe('healthy');
+});
+
+test.each<[string, Obstacle]>([
+  ['a missing class', missing('BackupClass')],
+  ['a missing strategy', missing('JobBackupStrategy')],
+  ['a missing application', missing('Redis')],
+  ['forbidden Jobs', rejected('Job', 'forbidden')],
+  ['forbidden BackupJobs', rejected('BackupJob', 'forbidden')],
+])('after %s, the alert ends with the new Backup, and not with its Job', async (_name, obstacle) => {
+  const site = await new BackupCluster().days(1);
+  const { tick, events } = watchSite(site);
+  await tick();
+  const recover = obstacle(site);
+  site.nextDay();
+  for (const minutes of [1, 10, 10]) await tick(minutes);
+  recover();
+  for (const minutes of [1, 1, 1]) await tick(minutes);
+  expect(reasons(site).at(-1)).toBe('JobCreated');
+  expect(events).toEqual(['firing']);
+  site.runJobs();
+  await tick();
+  expect(events).toEqual(['firing', 'recovered']);
+});
+
+test('a queue that supersedes slots for three hours sends no alert', async () => {
+  const site = siteWith('*/10 * * * *');
+  const { tick, events } = watchSite(site, { budgets: { maxRunningBackups: 1 } });
+  for (let step = 1; step <= 36; step++) {
+    if (step % 9 === 0) site.runJobs();
+    await tick(5);
+  }
+  expect(reasons(site)).toContain('Superseded');
+  expect(events).toEqual([]);
+});
+
+test('a dump that starts on time leaves its Plan healthy', async () => {
+  const site = await new BackupCluster().days(1);
+  const { tick, run } = watchSite(site);
+  await tick();
+  site.nextDay();
+  await tick();
+  expect(JSON.parse(await run('status -o json')).schedules).toMatchObject([
+    { health: 'healthy', activeRun: { name: expect.any(String) } },
+  ]);
 });
 
 test('a create that arrives two slots late is the only Job, and gets its Backup', async () => {

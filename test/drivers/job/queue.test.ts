@@ -211,7 +211,7 @@ test('an hourly backup that starts after five hours in the queue has not run too
   await site.tickAfter(59);
   await site.tickAfter(300);
   expect(await site.turns(1)).toEqual(['b backup']);
-  expect((await site.healthIn('b'))?.state).toBe('healthy');
+  expect(await site.healthIn('b')).toMatchObject({ state: 'unknown', reason: 'AwaitingBackup' });
 });
 
 test.each([

@@ -1,5 +1,5 @@
 /** The commands on a state directory in which backups wait. */
-import { readdirSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -44,6 +44,15 @@ test('a class that is five hours late gives one dump, and four skipped slots in 
   const { history } = await json('explain plan/db', '05:30');
   expect(JSON.stringify(history).match(/"outcome":"skipped"/g), JSON.stringify(history)).not.toBeNull();
   expect(JSON.stringify(history).match(/"outcome":"running"/g)).toHaveLength(1);
+});
+
+test('a Plan without a Backup for three slots is failing after a tick has superseded one', async () => {
+  const cwd = await temporaryFolder({});
+  cpSync('test/fixtures/superseded-slots', cwd, { recursive: true });
+  const flags = '-f manifests --state state --now 2026-11-30T05:00:30Z -o json'.split(' ');
+  expect((await runMinutehand(['reconcile', ...flags], { cwd })).stdout).toContain('Superseded');
+  const { stdout } = await runMinutehand(['status', ...flags], { cwd });
+  expect(JSON.parse(stdout).schedules).toMatchObject([{ health: 'failing', reason: 'NoRecentSuccess' }]);
 });
 
 test('a backfill of three slots gives three dumps', async () => {

@@ -216,6 +216,7 @@ export class BackupCluster {
       ref: { kind: 'capture' },
       ports: REGISTRY,
       installation: NOT_DECLARED,
+      settings: this.settings,
       now: this.now,
     } as const;
     return (await readHealth(session, tick, tick.reconciliation.changeSet)).rows;
