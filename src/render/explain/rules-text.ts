@@ -84,7 +84,8 @@ const SUSPENSION = {
 function historyText({ history }: RulesExplanation): string {
   if (history.length === 0) return 'finished runs are kept';
   const pools = history.map(
-    ({ phases, limit }) => `the latest ${grouped(limit)} that ${phases.join(' or ')}`,
+    ({ phases, limit }) =>
+      `the latest ${grouped(limit)} that ${phases.join(' or ').replace('inert', 'were superseded')}`,
   );
   return `keeps ${pools.join(' and ')}`;
 }
