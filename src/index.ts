@@ -1,5 +1,8 @@
 import { check, checkMethods } from '#app/arguments/check.ts';
 import * as schemas from '#app/arguments/schemas.ts';
+import { type DeleteOptions, deleteBackups } from '#app/backup-files/delete.ts';
+import type { DeleteSubjects } from '#app/backup-files/delete-selection.ts';
+import { type DownloadOptions, downloadBackup } from '#app/backup-files/download.ts';
 import { capture } from '#app/capture/capture.ts';
 import { coverage } from '#app/coverage/coverage.ts';
 import { diff } from '#app/diff/diff.ts';
@@ -67,8 +70,11 @@ export type {
   BackupsOptions,
   ClusterOptions,
   CommonOptions,
+  DeleteOptions,
+  DeleteSubjects,
   Diagnostic,
   DiffOptions,
+  DownloadOptions,
   ImportOptions,
   ManifestSource,
   NextOptions,
@@ -237,6 +243,12 @@ export function createMinutehand(options: MinutehandOptions = {}) {
     /** Rebuilds Backups from the storage of the cluster's Plans. */
     importBackups: (store: StoreRef, options: Abortable<ImportOptions> = {}) =>
       onStore(store, options, importBackups),
+    /** Writes the verified and decrypted dump of `backup/NAME` or `plan/NAME` to a new file. */
+    download: (store: StoreRef, name: string, options: Abortable<DownloadOptions> = {}) =>
+      onStore(store, options, (call) => downloadBackup(call, name)),
+    /** Deletes Backups and their files, without asking. `dryRun` shows the preview. */
+    deleteBackups: (store: StoreRef, which: DeleteSubjects, options: Abortable<DeleteOptions> = {}) =>
+      onStore(store, options, (call) => deleteBackups(call, which)),
     /** Creates runs for missed slots. */
     backfill: (store: StoreRef, name: string, options: Abortable<BackfillOptions>) =>
       onStore(store, options, (call) => backfill(call, name)),

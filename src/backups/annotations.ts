@@ -15,6 +15,8 @@ export const ARTIFACT_ANNOTATION = 'minutehand.dev/artifact';
 export const PINNED_ANNOTATION = 'minutehand.dev/pinned';
 /** Set when a Backup's deletion begins. From that time on, its data may be gone. */
 export const DELETING_ANNOTATION = 'minutehand.dev/deleting';
+/** The time at which the command `delete` began to remove a Backup's files. No tick removes this mark. */
+export const MANUAL_DELETE_ANNOTATION = 'minutehand.dev/manual-delete';
 
 /** The time at which a Backup was rebuilt from its storage. Retention ignores the Backup until this is removed. */
 export const IMPORTED_ANNOTATION = 'minutehand.dev/imported';

@@ -2,7 +2,7 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
-import { ARTIFACT_ANNOTATION, DELETING_ANNOTATION } from './annotations.ts';
+import { ARTIFACT_ANNOTATION, DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from './annotations.ts';
 import { BackupArtifact } from './backup.ts';
 import { looseReference, type TypedReference } from './reference.ts';
 import { BACKUP_JOB_LABEL, JOB_DRIVER_GROUP } from './resources.ts';
@@ -16,7 +16,8 @@ export function isJobBackup(backup: KubeObject): boolean {
 }
 
 export function isMarkedDeleting({ metadata }: KubeObject): boolean {
-  return metadata.annotations?.[DELETING_ANNOTATION] !== undefined;
+  const { annotations } = metadata;
+  return (annotations?.[DELETING_ANNOTATION] ?? annotations?.[MANUAL_DELETE_ANNOTATION]) !== undefined;
 }
 
 /**

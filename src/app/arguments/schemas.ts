@@ -97,6 +97,11 @@ const restoreSubjects = z.union(
   'must be a list of plan/NAME and backup/NAME, { all: true, backups } or { lost: true, backups }',
 );
 
+const deleteSubjects = z.union(
+  [strings, strict({ plan: string })],
+  'must be a list of backup/NAME, or { plan }',
+);
+
 const common = {
   config: pathOr('an object', isObject),
   now: date,
@@ -184,6 +189,14 @@ export const SIGNATURES = {
   importBackups: [
     { store },
     { ...write, own: boolean, source: string, writer: string, fromNamespace: string },
+  ],
+  download: [
+    named,
+    { ...common, to: string, source: string, before: date, writer: string, onProgress: callback },
+  ],
+  deleteBackups: [
+    { store, names: deleteSubjects },
+    { ...write, source: string },
   ],
   backfill: [named, { ...run, from: date, to: date }, { from: date }],
   suspend: [named, write],

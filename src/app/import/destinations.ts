@@ -13,9 +13,19 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { textMember, textMembers, valueAt } from '#core/object/value-at.ts';
 import type { StoredFiles } from '#source/backup-storage.ts';
+import type { StorageAccess } from '#source/rclone.ts';
+
+/** Where a strategy stores the artifacts of one application. */
+export interface StorageLayout {
+  /** A URI that ends with a slash. */
+  readonly directory: string;
+  /** The file extension of artifacts, including the leading dot. */
+  readonly extension: string;
+  readonly secrets: readonly string[];
+}
 
 /** Where a Plan stores its artifacts. */
-export interface Destination {
+export interface Destination extends StorageLayout {
   readonly namespace: string;
   readonly plan: string;
   readonly planObject: KubeObject;
@@ -35,11 +45,6 @@ export interface Destination {
   readonly storageParameters: Destination['parameters'];
   /** The parameters that the Plan sets, if the strategy allows them. */
   readonly planParameters: Destination['parameters'];
-  /** A URI that ends with a slash. */
-  readonly directory: string;
-  /** The file extension of artifacts, including the leading dot. */
-  readonly extension: string;
-  readonly secrets: readonly string[];
 }
 
 /** A placeholder for the segments of a URI that differ between backups. */
@@ -56,6 +61,36 @@ function secretTemplates(strategy: Json): readonly string[] {
         ? (textMember(source.secretRef, 'name') ?? [])
         : [],
     );
+}
+
+function uriTemplate({ spec = {} }: KubeObject): string {
+  return textMember(valueAt(spec, ['artifact']), 'uri') ?? '';
+}
+
+/** Returns a problem as text. */
+export function storageLayout(
+  strategy: KubeObject,
+  {
+    parameters,
+    namespace,
+    application,
+  }: Pick<Destination, 'parameters' | 'namespace'> & { readonly application: string },
+  templates: RenderTemplate,
+): StorageLayout | string {
+  const render = templates({
+    Parameters: parameters,
+    Release: { Name: application, Namespace: namespace },
+    Mode: 'backup',
+    BackupJob: { Name: VARYING, UID: VARYING, Namespace: namespace },
+  });
+  const uri = render(uriTemplate(strategy));
+  const [, directory, extension] = LAYOUT.exec(uri.ok ? uri.text.trim() : '') ?? [];
+  if (directory === undefined || extension === undefined)
+    return `spec.artifact.uri of JobBackupStrategy ${strategy.metadata.name}: ${uri.ok ? "the file name must start with the BackupJob's name and have an extension" : uri.problem}`;
+  const secrets = secretTemplates(strategy.spec ?? {})
+    .map(render)
+    .flatMap((one) => (one.ok ? one.text : []));
+  return { directory, extension, secrets };
 }
 
 /** Returns a problem as text, and undefined for a Plan of another driver. */
@@ -76,22 +111,13 @@ export function backupDestinationOfPlan(
   if (strategyRef.apiGroup !== JOB_DRIVER_GROUP) return undefined;
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
   if (found.state !== 'found') return `JobBackupStrategy ${strategyRef.name} does not exist; apply it first`;
-  const strategy = found.object.spec ?? {};
-  const render = templates({
-    Parameters: parameters,
-    Release: { Name: applicationRef.name, Namespace: namespace },
-    Mode: 'backup',
-    BackupJob: { Name: VARYING, UID: VARYING, Namespace: namespace },
-  });
-  const template = textMember(valueAt(strategy, ['artifact']), 'uri') ?? '';
-  const used = new Set(template.match(/(?<=Parameters\.)[\w-]+/g));
-  const uri = render(template);
-  const [, directory, extension] = LAYOUT.exec(uri.ok ? uri.text.trim() : '') ?? [];
-  if (directory === undefined || extension === undefined)
-    return `spec.artifact.uri of JobBackupStrategy ${strategyRef.name}: ${uri.ok ? "the file name must start with the BackupJob's name and have an extension" : uri.problem}`;
-  const secrets = secretTemplates(strategy)
-    .map(render)
-    .flatMap((one) => (one.ok ? one.text : []));
+  const layout = storageLayout(
+    found.object,
+    { parameters, namespace, application: applicationRef.name },
+    templates,
+  );
+  if (typeof layout === 'string') return layout;
+  const used = new Set(uriTemplate(found.object).match(/(?<=Parameters\.)[\w-]+/g));
   const ofPlan = annotatedParameters(planObject);
   return {
     namespace,
@@ -109,13 +135,11 @@ export function backupDestinationOfPlan(
     },
     storageParameters: Object.fromEntries(Object.entries(parameters).filter(([name]) => used.has(name))),
     planParameters: annotatedProblem(ofPlan, found.object) === undefined ? ofPlan : {},
-    directory,
-    extension,
-    secrets,
+    ...layout,
   };
 }
 
-async function readSecret(
+export async function readSecret(
   { store }: Session,
   namespace: string,
   name: string,
@@ -129,23 +153,39 @@ async function readSecret(
   return Object.fromEntries(data.map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]));
 }
 
-/**
- * Throws an error that gives the cause.
- * @param source an rclone path that stands for the root of the bucket or volume
- */
-export async function readDestination(
+export interface StorageOptions {
+  /** An rclone path that stands for the root of the bucket or volume. */
+  readonly source?: string | undefined;
+  readonly env: Environment;
+}
+
+/** Throws an error that gives the cause. */
+export async function storageAccess(
   session: Session,
-  { directory, namespace, secrets }: Destination,
-  { source, env }: { readonly source?: string | undefined; readonly env: Environment },
-): Promise<StoredFiles> {
-  const { readBackupStorage: readStorage } = await import('#source/backup-storage.ts');
+  { directory, namespace, secrets }: Pick<Destination, 'directory' | 'namespace' | 'secrets'>,
+  { source, env }: StorageOptions,
+): Promise<StorageAccess> {
   const host = { cwd: session.ports.cwd, env };
   if (source !== undefined)
-    return readStorage(source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''), undefined, host);
+    return {
+      ...host,
+      path: source.replace(/\/$/, '') + directory.replace(/^\w+:\/\/[^/]*/, ''),
+      secret: undefined,
+    };
   const [, backend, path] = /^([a-z0-9]+):\/\/(.*)$/.exec(directory) ?? [];
   if (backend === undefined || backend === 'pvc')
     throw new Error('rclone cannot reach it; mount it, and pass its root with `source`');
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
-  const remote = `:${backend}:${path}`.replace(/\/+/g, '/');
-  return readStorage(remote, Object.assign({}, ...values), host);
+  return { ...host, path: `:${backend}:${path}`.replace(/\/+/g, '/'), secret: Object.assign({}, ...values) };
+}
+
+/** Throws an error that gives the cause. */
+export async function readDestination(
+  session: Session,
+  destination: Destination,
+  options: StorageOptions,
+): Promise<StoredFiles> {
+  const { readBackupStorage } = await import('#source/backup-storage.ts');
+  const { path, secret, ...host } = await storageAccess(session, destination, options);
+  return readBackupStorage(path, secret, host);
 }

@@ -3,6 +3,7 @@ import type { Session } from '#app/load/session.ts';
 import { notice } from '#app/result.ts';
 import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import { writerIdOf } from '#backups/writers.ts';
+import type { RenderTemplate } from '#core/kind/driver.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { backupDestinationOfPlan, type Destination } from './destinations.ts';
@@ -14,6 +15,11 @@ export interface Definitions {
   readonly destinations: readonly Destination[];
   /** This cluster's ID. */
   readonly writer: string | undefined;
+}
+
+export async function loadTemplates({ ports }: Session): Promise<RenderTemplate | undefined> {
+  const driver = ports.drivers.find(({ orders }) => orders.includes(BACKUP));
+  return (await driver?.loadTemplates?.())?.render;
 }
 
 function inNamespace(plan: KubeObject, namespace: string): KubeObject {
@@ -34,13 +40,11 @@ export async function findDestinations(
   const classes = await listAll(session, BACKUP_CLASS);
   const strategies = await listAll(session, JOB_BACKUP_STRATEGY);
   const referents = referentsOf(observedOf([...classes, ...strategies].map((object) => ({ object }))));
-  const templates = await session.ports.drivers
-    .find(({ orders }) => orders.includes(BACKUP))
-    ?.loadTemplates?.();
+  const templates = await loadTemplates(session);
   const isWanted = (plan: KubeObject): boolean =>
     options.selector === undefined || isSelected(plan, selection);
   const own = plans.flatMap((plan) => {
-    const found = templates && backupDestinationOfPlan(plan, referents, templates.render);
+    const found = templates && backupDestinationOfPlan(plan, referents, templates);
     if (typeof found !== 'string')
       return found ? { ...found, fromNamespace, isSelected: isWanted(plan) } : [];
     const { namespace, name } = plan.metadata;
@@ -55,7 +59,7 @@ export async function findDestinations(
     .map((one) => inNamespace(one, namespace));
   const foreign = [...plans, ...theirs].flatMap((plan) => {
     const found =
-      templates && backupDestinationOfPlan(inNamespace(plan, fromNamespace), referents, templates.render);
+      templates && backupDestinationOfPlan(inNamespace(plan, fromNamespace), referents, templates);
     return typeof found === 'object'
       ? { ...found, namespace, fromNamespace, isForeign: true, isSelected: isWanted(plan) }
       : [];

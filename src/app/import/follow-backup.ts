@@ -7,6 +7,7 @@ import {
   CAUSE_ANNOTATION,
   DELETING_ANNOTATION,
   IMPORTED_ANNOTATION,
+  MANUAL_DELETE_ANNOTATION,
   OTHER_WRITER_ANNOTATION,
   STORAGE_CHECK_ANNOTATION,
   VERIFICATION_ANNOTATION,
@@ -52,6 +53,7 @@ function withStorage(
   const hasFailedToDownload = old.uri !== undefined && old.verification?.message?.includes(old.uri);
   return annotated(changed, {
     [DELETING_ANNOTATION]: undefined,
+    [MANUAL_DELETE_ANNOTATION]: undefined,
     [ARTIFACT_STATE_ANNOTATION]: undefined,
     [OTHER_WRITER_ANNOTATION]: undefined,
     ...(hasFailedToDownload && { [VERIFICATION_ANNOTATION]: undefined }),

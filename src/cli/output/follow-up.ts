@@ -1,5 +1,6 @@
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { CLUSTER_FLAGS } from '#cli/args/options.ts';
+import { shellQuote } from '#core/text/shell-quote.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 
 const SOURCE_FLAGS = ['kustomize', 'repo', 'target', 'cache-dir', 'from', 'state'] as const;
@@ -7,8 +8,7 @@ const NAMED = [...SOURCE_FLAGS, ...CLUSTER_FLAGS, 'config'] as const;
 
 /** Quotes text as one shell word. */
 function shellWord(text: string): string {
-  const shown = escapeText(text);
-  return /^[\w@%+=:,./-]+$/.test(shown) ? shown : `'${shown.replaceAll("'", String.raw`'\''`)}'`;
+  return shellQuote(escapeText(text));
 }
 
 /** Builds a suggested command that reads the same store. */

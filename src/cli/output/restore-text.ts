@@ -44,23 +44,32 @@ function cautions({ showsLoss, target }: RestoreRow): readonly string[] {
   return target && isService(target) ? ['the database behind a Service has probably survived a rebuild'] : [];
 }
 
+/** @param effects the lines that follow the chosen Backup */
+export function choiceLines({ backup, candidates, passedOver }: Pick<RestoreRow, 'backup' | 'candidates' | 'passedOver'>, effects: readonly string[] = []): readonly string[] {
+ return [
+    ...field('Chosen', backup ? [backupText(backup)] : []),
+...effects,
+    ...field('Choose from', candidates.map(judgedText)),
+    ...field('Passed over', passedOverLines(passedOver)),
+];
+}
+
 function previewLines(row: RestoreRow): readonly string[] {
-  const { namespace, plan, backup, overwrites, state, undo, message } = row;
+  const { namespace, plan, overwrites, state, undo, message } = row;
   const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
   if (state === 'skipped') return [`${title} is skipped: ${message}`, ''];
   return [
     state === 'refused' ? `${title} cannot be restored` : title,
-    ...field('Chosen', backup ? [backupText(backup)] : []),
+    ...choiceLines(row, [
     ...field('Overwrites', overwrites ? [overwrites] : []),
     ...field('Warning', cautions(row)),
     ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : []),
-    ...field('Choose from', row.candidates.map(judgedText)),
-    ...field('Passed over', passedOverLines(row.passedOver)),
+]),
     '',
   ];
 }
 
-function linesText(lines: readonly string[]): string {
+export function linesText(lines: readonly string[]): string {
   return lines.map((line) => `${escapeText(line)}\n`).join('');
 }
 

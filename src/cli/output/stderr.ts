@@ -30,6 +30,7 @@ const FLAG_BY_OPTION = new Map([
   ['fromNamespace', '--from-namespace'],
   ['lost', '--lost'],
   ['namespace', '-n NAMESPACE'],
+  ['plan', '--plan'],
   ['planMaxAgeSeconds', '--plan-max-age'],
   ['pods', '--pod'],
   ['savedPlan', '--plan'],

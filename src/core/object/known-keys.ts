@@ -35,6 +35,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'verification',
   'artifact',
   'deleting',
+  'manual-delete',
   'imported',
   'recovered',
   'moving',

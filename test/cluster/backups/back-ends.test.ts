@@ -1,6 +1,9 @@
+import { readdir } from 'node:fs/promises';
+import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { RESTORE_JOB } from '#backups/resources.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import {
@@ -9,7 +12,7 @@ import {
   startAzurite,
   startSshd,
 } from '#test/system/strategies/storage-servers.ts';
-import { MISSING, startServices } from './services.ts';
+import { MISSING, PATH, startServices } from './services.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 /** One Plan moves from S3 to Azure Blob, and then to SFTP. Each test continues from the one before. */
@@ -100,6 +103,33 @@ async function define() {
       await site.annotate('suspend-');
     },
   );
+
+  test('without its Plan, an encrypted Backup downloads with an old passphrase, loads and is deleted', async () => {
+    const [backend] = (await newest()).uri.split(':');
+    const to = await temporaryFolder({});
+    const setKeys = (stringData) =>
+      site.kubectl('apply -f -', {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 'backup-encryption' },
+        stringData,
+      });
+    await site.kubectl('delete plan orders');
+    await setKeys({ PASSPHRASE: 'new' });
+    expect((await site.run(`download plan/orders --to ${to}`)).stderr).toContain('no passphrase decrypts it');
+    expect(await readdir(to)).toEqual([]);
+
+    await setKeys({ PASSPHRASE_OLD: 'open sesame\r\n' });
+    const printed = await site.minutehand(`download plan/orders --to ${to}/it's$HOME`);
+    await services.sql('CREATE DATABASE copy');
+    const env = { ...secrets['orders-backup'], PGDATABASE: 'copy', PATH };
+    await execa('sh', ['-c', printed.split(':\n').at(-1)], { env });
+    expect(await services.sql('SELECT storage FROM orders', 'copy')).toBe(backend);
+
+    expect(await files(backend)).not.toBe('');
+    await site.minutehand('delete backups --plan orders --yes');
+    expect([await files(backend), await site.points()]).toEqual(['', []]);
+  });
 }
 
 describeOnServer(

@@ -1,11 +1,12 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { beforeAll, beforeEach, expect, test } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { BACKUP } from '#backups/resources.ts';
 import { readAssets } from '#test/cluster/support/assets.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
 import { clusterStore, createMinutehand, type ImportOptions } from '../../../src/index.ts';
+import { defineFileTests } from './backup-files.ts';
 import { locate } from './services.ts';
 import { installSite, type Site } from './site.ts';
 
@@ -70,6 +71,9 @@ function defineTests() {
     await importBackups({}, `${KUBECTL} delete backups --all -n shop`);
     expect(await site.points()).toEqual([]);
   });
+
+  describe('the commands that share its code', () =>
+    defineFileTests(() => ({ site, bin: join(root, 'bin') })));
 }
 
 if (RCLONE === undefined) test.skip('import backups: needs rclone');

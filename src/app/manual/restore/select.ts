@@ -125,7 +125,7 @@ function readProblem(referents: Referents, namespace: string): string | undefine
   return undefined;
 }
 
-function selectForPlan(
+export function selectForPlan(
   plan: KubeObject,
   { settings, now }: Session,
   referents: Referents,

@@ -1,6 +1,6 @@
 import { jobPhase } from '#api/job-phase.ts';
 import { JOB } from '#api/resources.ts';
-import { DELETING_ANNOTATION } from '#backups/annotations.ts';
+import { DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from '#backups/annotations.ts';
 import type { Observation } from '#backups/artifact-state.ts';
 import { isMarkedDeleting } from '#backups/backup-status.ts';
 import { observationIn } from '#backups/observed-losses.ts';
@@ -20,7 +20,7 @@ import { orderDelete } from '#core/kind/order-parts.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import {
   artifactJobName,
   artifactJobsOf,
@@ -191,9 +191,20 @@ function afterFailure(
   return { ...blocked(`Job ${name} failed and is retried after an hour: ${cause}`), steps };
 }
 
+/** Some of the files may be gone, so a tick neither unmarks the Backup nor starts a Job for it. */
+function awaitCommand({ metadata }: KubeObject, since: string, now: Instant): BackupDecision {
+  if (now < (parseInstant(since) ?? 0) + RETRY_AFTER)
+    return { state: 'deleting', detail: 'minutehand delete has begun to remove its files' };
+  return blocked(
+    `its deletion was interrupted; to finish it, run minutehand delete backup/${metadata.name} -n ${metadata.namespace}`,
+  );
+}
+
 function continueDeletion(backup: KubeObject, group: BackupGroup, input: OrderInput): BackupDecision {
   const { name, namespace = '' } = backup.metadata;
   const { settings } = group;
+  const manualSince = backup.metadata.annotations?.[MANUAL_DELETE_ANNOTATION];
+  if (manualSince !== undefined) return awaitCommand(backup, manualSince, input.now);
   const jobs = input.live.labelled(artifactJobsOf(backup, 'delete'));
   if (jobs.state !== 'read') return { state: 'unreadable', detail: `jobs: ${jobs.reason}` };
   const [job] = ownArtifactJobs(backup, 'delete', input.live);

@@ -218,10 +218,9 @@ describeWith(['helm', 'rclone', 'busybox'], "a user's own command class", async 
         env: { PATH, KEY },
       });
     await writeFile(`${cwd}/passphrase.txt`, 'open sesame\n');
-    await run('Download an artifact');
-    await run('Decrypt an artifact');
+    await run('Download without Minutehand');
     expect(await readFile(`${cwd}/dump`, 'utf8')).toBe('data\n');
     await writeFile(KEY, 'overwritten');
-    await expect(run('Download an artifact')).rejects.toThrow('FAILED');
+    await expect(run('Download without Minutehand')).rejects.toThrow('FAILED');
   });
 });

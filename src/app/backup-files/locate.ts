@@ -1,0 +1,92 @@
+/** Finds a Backup's files from what the Backup records, so that no Plan is needed. */
+
+import {
+  type StorageLayout,
+  type StorageOptions,
+  storageAccess,
+  storageLayout,
+} from '#app/import/destinations.ts';
+import { loadTemplates } from '#app/import/find-destinations.ts';
+import { listAll } from '#app/import/list-all.ts';
+import type { Session } from '#app/load/session.ts';
+import { artifactDirectory, artifactFile } from '#backups/artifact-uri.ts';
+import { effectiveParameters, type Parameters } from '#backups/parameters.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import type { RestorePoint } from '#backups/restore-point.ts';
+import { maskText, newMask } from '#core/mask/mask.ts';
+import { memoized } from '#core/object/memoized.ts';
+import type { StorageDirectory } from '#source/backup-storage.ts';
+
+export interface LocatedArtifact {
+  readonly uri: string;
+  readonly file: string;
+  /** Where the strategy stores the artifacts of the Backup's namespace. The URI may point elsewhere. */
+  readonly layout: StorageLayout;
+  readonly parameters: Parameters;
+  /** Lists the artifact's directory. Backups in one directory share the listing. */
+  readonly open: () => Promise<StorageDirectory>;
+}
+
+/** Throws an error that gives the cause. */
+export type LocateArtifact = (backup: RestorePoint) => LocatedArtifact;
+
+/** As in storage/backend.sh: these back ends would use the caller's own files, or another back end. */
+const NOT_REMOTE = /^(local|memory|alias|archive|cache|chunker|combine|compress|crypt|hasher|union):/;
+
+function checkUri(uri: string): void {
+  if (!/^\w+:\/\/.+\/[^/]+$/.test(uri) || uri.split(/[/\\]/).includes('..') || NOT_REMOTE.test(uri))
+    throw new Error(`its URI ${uri} names no file in a storage; correct the Backup`);
+}
+
+export function causeOf(error: unknown): string {
+  return maskText(error instanceof Error ? error.message : String(error), newMask());
+}
+
+export async function artifactLocator(session: Session, host: StorageOptions): Promise<LocateArtifact> {
+  const { openStorageDirectory } = await import('#source/backup-storage.ts');
+  const classes = await listAll(session, BACKUP_CLASS);
+  const strategies = await listAll(session, JOB_BACKUP_STRATEGY);
+  const templates = await loadTemplates(session);
+  const opened = new Map<string, Promise<StorageDirectory>>();
+
+  async function open(
+    directory: string,
+    namespace: string,
+    secrets: readonly string[],
+  ): Promise<StorageDirectory> {
+    try {
+      return await openStorageDirectory(
+        await storageAccess(session, { directory, namespace, secrets }, host),
+      );
+    } catch (error) {
+      throw new Error(`cannot read ${directory}: ${causeOf(error)}`);
+    }
+  }
+
+  return (backup) => {
+    const { namespace, name } = backup.key;
+    if (backup.strategy.group !== JOB_DRIVER_GROUP || templates === undefined)
+      throw new Error(`it belongs to the driver ${backup.strategy.group}; use that driver's tools`);
+    const strategy = strategies.find(({ metadata }) => metadata.name === backup.strategy.name);
+    if (strategy === undefined)
+      throw new Error(`JobBackupStrategy ${backup.strategy.name} does not exist; apply it first`);
+    const parameters = effectiveParameters({ backup: backup.object, strategy, classes, plan: undefined });
+    const layout = storageLayout(
+      strategy,
+      { parameters, namespace, application: backup.application.name },
+      templates,
+    );
+    if (typeof layout === 'string') throw new Error(layout);
+    const uri = backup.uri ?? layout.directory + name + layout.extension;
+    checkUri(uri);
+    const directory = artifactDirectory(uri);
+    const id = JSON.stringify([directory, namespace, layout.secrets]);
+    return {
+      uri,
+      file: artifactFile(uri),
+      layout,
+      parameters,
+      open: () => memoized(opened, id, () => open(directory, namespace, layout.secrets)),
+    };
+  };
+}

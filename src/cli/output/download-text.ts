@@ -1,0 +1,45 @@
+import type { DownloadDocument } from '#app/backup-files/download.ts';
+import type { Io } from '#cli/io.ts';
+import { sizeText } from '#render/explain/backups-text.ts';
+import { type ProgressLine, startProgress } from './progress.ts';
+import { choiceLines, linesText } from './restore-text.ts';
+
+function progressText(done: number, total: number): string {
+  return `Received ${sizeText(done)} of ${sizeText(total)}`;
+}
+
+/** A terminal gets one line that is updated. A log gets a line every ten seconds. */
+export function downloadProgress(io: Io): ProgressLine {
+  const line = startProgress(io, progressText);
+  const intervalMs = io.stderr.isTerminal ? 200 : 10_000;
+  let shownAt = io.clock();
+  return {
+    clear: line.clear,
+    update(done, total) {
+      if (done < total && io.clock() - shownAt < intervalMs) return;
+      shownAt = io.clock();
+      if (io.stderr.isTerminal) line.update(done, total);
+      else io.stderr.write(`${progressText(done, total)}\n`);
+    },
+  };
+}
+
+function fileLines({
+  path,
+  sizeBytes,
+  decrypted,
+  load,
+}: NonNullable<DownloadDocument['file']>): readonly string[] {
+  const command = load.command?.split('\n') ?? [];
+  return [
+    `Wrote ${path} (${sizeText(sizeBytes)}, ${decrypted ? 'verified and decrypted' : 'verified'}).`,
+    load.description + (command.length > 0 ? ':' : '.'),
+    ...command.map((line) => `  ${line}`),
+  ];
+}
+
+export function downloadText(document: DownloadDocument): string {
+  const { namespace, plan, file } = document;
+  const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
+  return linesText([title, ...choiceLines(document), '', ...(file ? fileLines(file) : [])]);
+}

@@ -1,0 +1,90 @@
+/** Runs rclone on the user's machine. Each function throws an error that gives the cause. */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { rcloneEnvironment, type Settings } from './rclone-settings.ts';
+import { runProgram } from './run-program.ts';
+
+export interface Rclone {
+  readonly cwd: string;
+  readonly env: Settings;
+}
+
+/** How to reach one directory of a storage. */
+export interface StorageAccess {
+  /** An rclone path that ends with a slash. */
+  readonly path: string;
+  /** The keys of the storage's Secret, or undefined if the user has chosen the path. */
+  readonly secret: Settings | undefined;
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+}
+
+const LIMITS = { timeoutMs: 600_000, mostBytes: 256 * 1024 * 1024 };
+const FLAGS = ['--retries=1', '--low-level-retries=3', '--contimeout=10s', '--use-server-modtime', '--quiet'];
+
+class RcloneError extends Error {}
+
+/** Azure's errors have several lines. */
+function errorIn(output: Uint8Array): string | undefined {
+  const stderr = new TextDecoder().decode(output);
+  const code = /^ERROR CODE: (.*)/m.exec(stderr)?.[1];
+  const last = stderr.trim().split('\n').at(-1);
+  return code ?? last?.replace(/^[\d/: ]+(NOTICE: )?/, '');
+}
+
+export async function runRclone(rclone: Rclone, args: readonly string[], input?: string): Promise<Buffer> {
+  const end = await runProgram('rclone', [...FLAGS, ...args], {
+    ...LIMITS,
+    ...rclone,
+    input,
+    extendEnv: false,
+  });
+  if (end.ok) return Buffer.from(end.stdout);
+  if (end.reason === 'absent')
+    throw new Error('rclone is not on the PATH; install it from https://rclone.org');
+  throw new RcloneError(errorIn(end.stderr) || end.message);
+}
+
+/** Yields a file of any size. It has no time limit. */
+export async function* streamFile(
+  rclone: Rclone,
+  path: string,
+  cancelSignal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
+  const child = execa('rclone', [...FLAGS, 'cat', '--', path], {
+    ...rclone,
+    cancelSignal,
+    extendEnv: false,
+    stdin: 'ignore',
+    encoding: 'buffer',
+    buffer: { stdout: false },
+    reject: false,
+  });
+  try {
+    yield* child.stdout;
+    const end = await child;
+    if (end.failed) throw new RcloneError(errorIn(end.stderr) || end.shortMessage);
+  } finally {
+    child.kill();
+  }
+}
+
+/** Calls `use` with the storage's settings, and with a private directory that is removed afterwards. */
+export async function withRclone<T>(
+  { path, secret, cwd, env: own }: StorageAccess,
+  use: (rclone: Rclone, temporary: string) => Promise<T>,
+): Promise<T> {
+  const temporary = await mkdtemp(join(tmpdir(), 'minutehand-records-'));
+  try {
+    const { env, ignored } = await rcloneEnvironment(path, secret, own, temporary);
+    return await use({ cwd, env }, temporary).catch((error: Error) => {
+      if (ignored.length === 0 || !(error instanceof RcloneError)) throw error;
+      const hint = `the Secret's ${ignored.join(', ')} can only be set in your environment`;
+      throw new Error(`${error.message}; ${hint}`);
+    });
+  } finally {
+    await rm(temporary, { recursive: true, force: true });
+  }
+}
