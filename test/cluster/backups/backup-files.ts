@@ -99,8 +99,8 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
     ['is changed', 'lsjson', 'echo x >>"$0"', 'does not match its checksum', []],
     [
       'is interrupted',
-      'cat -- $0',
-      '[ "${*%sha256}${*%json}" != "$*$*" ] || { kill -INT $PPID; exec sleep 30; }',
+      'cat -- ',
+      'case "$*" in *.pgdump) kill -INT $PPID; exec sleep 600;; esac',
       'interrupted',
       [],
     ],
@@ -116,7 +116,7 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
     const withPath = (text: string) => text.replace('$0', join(source, 'shop', fileOf('orders-1')));
     const { exitCode, stderr } = await runDisturbed(
       'download backup/orders-1',
-      withPath(word),
+      word,
       withPath(command),
     );
     expect([exitCode, stderr, await readdir(cwd)]).toEqual([1, expect.stringContaining(message), left]);

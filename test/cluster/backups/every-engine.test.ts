@@ -33,6 +33,8 @@ async function postgres() {
     variable: 'POSTGRES_PASSWORD',
     port: env.PGPORT,
     path: env.PATH,
+    client: env,
+    lose: () => sql('DROP DATABASE app'),
     sql: (text) => sql(text, 'app'),
     state,
   };
@@ -41,7 +43,9 @@ async function postgres() {
 async function mysql(resources, format) {
   const server = await startServer(format, await imagePath(format, await resources.directory()), resources);
   await server.sql('CREATE DATABASE app');
-  return { ...server, variable: 'MYSQL_ROOT_PASSWORD', sql: (text) => server.sql(text, 'app') };
+  const client = { PATH: server.path, DB_HOST: '127.0.0.1', DB_PORT: server.port, MYSQL_PWD: PASSWORD };
+  const lose = () => server.sql('DROP DATABASE app');
+  return { ...server, client, lose, variable: 'MYSQL_ROOT_PASSWORD', sql: (text) => server.sql(text, 'app') };
 }
 
 async function sqlite({ directory }) {
@@ -122,6 +126,13 @@ async function define() {
     return { backup, run, restores, failRestore };
   }
 
+  /** Returns the command that `download` prints. */
+  async function download(plan: string): Promise<string> {
+    const to = `${await resources.directory()}/it's`;
+    const printed = await minutehand(`download plan/${plan} -n shop --source ${services.bucket} --to ${to}`);
+    return printed.slice(printed.indexOf(':\n') + 2);
+  }
+
   const failedOnce = (cause: string) => ({
     pods: 1,
     message: expect.stringMatching(new RegExp(`^container restore exited with 1: .*${cause}`)),
@@ -138,7 +149,7 @@ async function define() {
       [['mysql', 'mysql.sql', mysql]],
     ),
   )(
-    'with the class %s backs up, tests and restores exactly, and runs a refused restore once',
+    'with the class %s backs up, tests and restores exactly, runs a refused restore once, and loads a download',
     async (name, file, start) => {
       const database = await start(resources, name);
       const { sql, state } = database;
@@ -156,6 +167,10 @@ async function define() {
       expect(await state()).toEqual(original);
       expect((await restores()).map(({ status }) => status.phase)).toEqual(['Succeeded']);
       expect(await failRestore('--parameter capacity=1k')).toEqual(failedOnce('The restore needs '));
+
+      await database.lose?.();
+      const { stdout } = await execa('/bin/sh', ['-c', await download(name)], { env: database.client, input: '.dump' });
+      expect(name === 'sqlite' ? stdout : await state()).toEqual(original);
     },
   );
 
