@@ -1,6 +1,6 @@
 import type { DeleteDocument, DeletionRow } from '#app/backup-files/delete.ts';
 import { plural } from '#core/text/plural.ts';
-import { sizeText } from '#render/explain/backups-text.ts';
+import { sizeText } from '#core/text/size-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { table } from '#render/text/table.ts';
 

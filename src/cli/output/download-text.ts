@@ -1,6 +1,6 @@
 import type { DownloadDocument } from '#app/backup-files/download.ts';
 import type { Io } from '#cli/io.ts';
-import { sizeText } from '#render/explain/backups-text.ts';
+import { sizeText } from '#core/text/size-text.ts';
 import { type ProgressLine, startProgress } from './progress.ts';
 import { choiceLines, linesText } from './restore-text.ts';
 

@@ -45,13 +45,16 @@ function cautions({ showsLoss, target }: RestoreRow): readonly string[] {
 }
 
 /** @param effects the lines that follow the chosen Backup */
-export function choiceLines({ backup, candidates, passedOver }: Pick<RestoreRow, 'backup' | 'candidates' | 'passedOver'>, effects: readonly string[] = []): readonly string[] {
- return [
+export function choiceLines(
+  { backup, candidates, passedOver }: Pick<RestoreRow, 'backup' | 'candidates' | 'passedOver'>,
+  effects: readonly string[] = [],
+): readonly string[] {
+  return [
     ...field('Chosen', backup ? [backupText(backup)] : []),
-...effects,
+    ...effects,
     ...field('Choose from', candidates.map(judgedText)),
     ...field('Passed over', passedOverLines(passedOver)),
-];
+  ];
 }
 
 function previewLines(row: RestoreRow): readonly string[] {
@@ -61,10 +64,10 @@ function previewLines(row: RestoreRow): readonly string[] {
   return [
     state === 'refused' ? `${title} cannot be restored` : title,
     ...choiceLines(row, [
-    ...field('Overwrites', overwrites ? [overwrites] : []),
-    ...field('Warning', cautions(row)),
-    ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : []),
-]),
+      ...field('Overwrites', overwrites ? [overwrites] : []),
+      ...field('Warning', cautions(row)),
+      ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : []),
+    ]),
     '',
   ];
 }

@@ -114,11 +114,7 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
   ])('a download that %s meanwhile leaves no file of its own', async (_, word, command, message, left) => {
     await store('orders-1');
     const withPath = (text: string) => text.replace('$0', join(source, 'shop', fileOf('orders-1')));
-    const { exitCode, stderr } = await runDisturbed(
-      'download backup/orders-1',
-      word,
-      withPath(command),
-    );
+    const { exitCode, stderr } = await runDisturbed('download backup/orders-1', word, withPath(command));
     expect([exitCode, stderr, await readdir(cwd)]).toEqual([1, expect.stringContaining(message), left]);
   });
 
@@ -138,7 +134,8 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
     for (const [index, [fields]] of rows.entries()) await store(`orders-${index}`, fields);
     await site.minutehand('run restorejob --backup orders-3');
     await store('orders-4', { namespace: 'default' });
-    onTestFinished(() => site.kubectl('delete backups,restorejobs --all -A'));
+    onTestFinished(() => site.kubectl('delete restorejobs --all'));
+    onTestFinished(() => site.kubectl('delete backups --all -n default'));
     await writeFile(join(source, 'shop/orders-5.pgdump.sha256'), 'b'.repeat(64));
     const kept = await stored();
     await store('orders-9');

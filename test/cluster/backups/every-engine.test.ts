@@ -169,7 +169,10 @@ async function define() {
       expect(await failRestore('--parameter capacity=1k')).toEqual(failedOnce('The restore needs '));
 
       await database.lose?.();
-      const { stdout } = await execa('/bin/sh', ['-c', await download(name)], { env: database.client, input: '.dump' });
+      const { stdout } = await execa('/bin/sh', ['-c', await download(name)], {
+        env: database.client,
+        input: '.dump',
+      });
       expect(name === 'sqlite' ? stdout : await state()).toEqual(original);
     },
   );
