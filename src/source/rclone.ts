@@ -22,6 +22,8 @@ export interface StorageAccess {
 }
 
 const LIMITS = { timeoutMs: 600_000, mostBytes: 256 * 1024 * 1024 };
+/** execa's own clean-up would end this process at the first signal, and leave a partial download. */
+const PROCESS = { extendEnv: false, cleanup: false };
 const FLAGS = ['--retries=1', '--low-level-retries=3', '--contimeout=10s', '--use-server-modtime', '--quiet'];
 
 class RcloneError extends Error {}
@@ -39,7 +41,7 @@ export async function runRclone(rclone: Rclone, args: readonly string[], input?:
     ...LIMITS,
     ...rclone,
     input,
-    extendEnv: false,
+    ...PROCESS,
   });
   if (end.ok) return Buffer.from(end.stdout);
   if (end.reason === 'absent')
@@ -56,7 +58,7 @@ export async function* streamFile(
   const child = execa('rclone', [...FLAGS, 'cat', '--', path], {
     ...rclone,
     cancelSignal,
-    extendEnv: false,
+    ...PROCESS,
     stdin: 'ignore',
     encoding: 'buffer',
     buffer: { stdout: false },

@@ -6,6 +6,8 @@ export interface ProgramOptions {
   readonly env?: Readonly<Record<string, string | undefined>> | undefined;
   /** If false, the program gets only `env`. */
   readonly extendEnv?: boolean;
+  /** If false, a signal is left to the caller. Otherwise it ends the program and this process. */
+  readonly cleanup?: boolean;
   /** Standard input. It is closed if this is omitted. */
   readonly input?: string | undefined;
   readonly timeoutMs: number;
@@ -29,13 +31,14 @@ export type ProgramResult =
 export async function runProgram(
   program: string,
   args: readonly string[],
-  { cwd, env, extendEnv = true, input, timeoutMs, mostBytes }: ProgramOptions,
+  { cwd, env, extendEnv = true, cleanup = true, input, timeoutMs, mostBytes }: ProgramOptions,
 ): Promise<ProgramResult> {
   const result = await execa(program, args, {
     ...(cwd === undefined ? {} : { cwd }),
     ...(env === undefined ? {} : { env }),
     ...(input === undefined ? { stdin: 'ignore' } : { input }),
     extendEnv,
+    cleanup,
     encoding: 'buffer',
     stripFinalNewline: false,
     reject: false,
