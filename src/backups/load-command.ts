@@ -42,7 +42,8 @@ function postgresTar(path: string): LoadAdvice {
 function mysqlDump(path: string, client: string): LoadAdvice {
   const login = `--host="\${DB_HOST:?}" --port="\${DB_PORT:-3306}" --user="\${DB_USER:-root}"`;
   return {
-    description: 'To drop its databases on a server and load them again, set DB_HOST and MYSQL_PWD',
+    description:
+      'To drop its databases on a server and load them again, set DB_HOST and MYSQL_PWD. After error 1153 or 2006, raise its max_allowed_packet',
     command: `gzip -d <${shellQuote(path)} | ${client} ${login} --binary-mode --comments --max-allowed-packet=1G`,
   };
 }
