@@ -1,6 +1,7 @@
 /** Turns the losses of a Plan's application into its health. */
 
 import { type LossReport, lossReports } from '#backups/data-loss-findings.ts';
+import { engineIn } from '#backups/target/engine.ts';
 import type { Judgement } from '#backups/verdict.ts';
 import type { BackupProblem, RestoreEvidence } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
@@ -19,13 +20,18 @@ function isUrgent({ losses }: LossReport): boolean {
   return losses.some(({ isSevere, wasRestored }) => isSevere && !wasRestored);
 }
 
+/** Only PostgreSQL's strategies have the parameter. */
+function canBeExcluded({ last, losses }: LossReport): boolean {
+  const severe = losses.filter(({ isSevere }) => isSevere);
+  return engineIn(last.strategy.name) === 'postgres' && severe.every(({ kind }) => kind === 'database');
+}
+
 function problemOf(report: LossReport): BackupProblem {
-  const isOnlyDatabases = report.losses.every(({ kind }) => kind === 'database');
   return {
     reason: 'DataLoss',
     message: textOf(report),
     since: report.losses.find(({ isSevere }) => isSevere)?.first?.takenAt,
-    cause: isOnlyDatabases ? EXCLUSION_ADVICE : undefined,
+    cause: canBeExcluded(report) ? EXCLUSION_ADVICE : undefined,
   };
 }
 

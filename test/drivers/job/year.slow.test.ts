@@ -13,7 +13,6 @@ test.each(YEARS)(
       await site.night(year.dataOn(night));
       most = Math.max(most, site.bucket.size);
     }
-    console.log(year.name, most, site.bucket.size, site.messages.length);
     expect(most).toBeLessThanOrEqual(year.most);
     expect(site.verified.length).toBeGreaterThan(52);
     const isAboutHalving = (text) => /is unknown: `the data shrank|recovered/.test(text);

@@ -27,7 +27,7 @@ export class WatchedCluster extends BackupCluster {
     const name = nameOf(this.first('JobBackupStrategy'));
     for (const object of [this.first('JobBackupStrategy'), this.first('BackupClass')]) {
       this.store.remove(keyOf(object));
-      this.put(JSON.parse(JSON.stringify(object).replaceAll(name, 'dump')));
+      this.put(JSON.parse(JSON.stringify(object).replaceAll(name, 'postgres')));
     }
   }
 
