@@ -2,7 +2,8 @@ import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as z from 'zod/mini';
 import { maskText, newMask } from '#core/mask/mask.ts';
-import { type Rclone, runRclone, type StorageAccess, withRclone } from './rclone.ts';
+import { type Rclone, runRclone, withRclone } from './rclone.ts';
+import type { StorageAccess } from './rclone-settings.ts';
 
 /** The files of one directory, by name. Only records and checksum files have their text, or else an error. */
 export type StoredFiles = ReadonlyMap<

@@ -2,7 +2,8 @@
 import { createHash } from 'node:crypto';
 import { lstat, mkdtemp, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { type Rclone, runRclone, type StorageAccess, streamFile, withRclone } from './rclone.ts';
+import { type Rclone, runRclone, streamFile, withRclone } from './rclone.ts';
+import type { StorageAccess } from './rclone-settings.ts';
 
 export interface ArtifactDownload {
   readonly access: StorageAccess;

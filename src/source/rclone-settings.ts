@@ -4,6 +4,16 @@ import { join } from 'node:path';
 
 export type Settings = Readonly<Record<string, string>>;
 
+/** How to reach one directory of a storage. */
+export interface StorageAccess {
+  /** An rclone path that ends with a slash. */
+  readonly path: string;
+  /** The keys of the storage's Secret, or undefined if the user has chosen the path. */
+  readonly secret: Settings | undefined;
+  readonly cwd: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+}
+
 /** The options that only name a server or log in to it. Others can run a program, or use the caller's files or login. */
 const SERVER_AND_LOGIN = new Set([
   ...['ENDPOINT', 'HOST', 'PORT', 'URL', 'REGION', 'VENDOR', 'TLS', 'EXPLICIT_TLS', 'HOST_KEY_ALGORITHMS'],

@@ -3,22 +3,12 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { rcloneEnvironment, type Settings } from './rclone-settings.ts';
+import { rcloneEnvironment, type Settings, type StorageAccess } from './rclone-settings.ts';
 import { runProgram } from './run-program.ts';
 
 export interface Rclone {
   readonly cwd: string;
   readonly env: Settings;
-}
-
-/** How to reach one directory of a storage. */
-export interface StorageAccess {
-  /** An rclone path that ends with a slash. */
-  readonly path: string;
-  /** The keys of the storage's Secret, or undefined if the user has chosen the path. */
-  readonly secret: Settings | undefined;
-  readonly cwd: string;
-  readonly env: Readonly<Record<string, string | undefined>>;
 }
 
 const LIMITS = { timeoutMs: 600_000, mostBytes: 256 * 1024 * 1024 };

@@ -13,7 +13,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { textMember, textMembers, valueAt } from '#core/object/value-at.ts';
 import type { StoredFiles } from '#source/backup-storage.ts';
-import type { StorageAccess } from '#source/rclone.ts';
+import type { StorageAccess } from '#source/rclone-settings.ts';
 
 /** Where a strategy stores the artifacts of one application. */
 export interface StorageLayout {
