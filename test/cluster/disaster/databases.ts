@@ -54,10 +54,14 @@ export async function startDatabases(resources) {
     await services.sql('CREATE TABLE entries (note text)', name);
   }
   const inSurvivors = (text: string) => Promise.all(SURVIVORS.map((name) => services.sql(text, name)));
-  const quickSecrets = { ...secrets, 'backup-s3': services.quickS3 };
+
+  /** The pods of nights that only make history save most starts of rclone. */
+  function useRealRclone(isReal: boolean) {
+    secrets['backup-s3'] = isReal ? services.secrets['backup-s3'] : services.quickS3;
+  }
   return {
     secrets,
-    quickSecrets,
+    useRealRclone,
     inSurvivors,
     wiki: mariadb.sql,
     bucket: services.bucket,

@@ -47,7 +47,7 @@ async function define() {
     });
   }
 
-  const newCluster = (secrets = databases.secrets) => startCluster('backups/production', secrets);
+  const newCluster = () => startCluster('backups/production', databases.secrets);
 
   /** Runs three good nights and loses the cluster. Returns the last data, and a copy of the bucket. */
   async function runProduction() {
@@ -55,6 +55,7 @@ async function define() {
     for (const night of [1, 2, 3]) {
       await databases.fill(`night ${night}`, 5 + night);
       if (night === 3) await production.apply(HOSTED);
+      databases.useRealRclone(night === 3);
       await production.night(night);
     }
     expect(await reasons(production)).toEqual(forEachPlan('Succeeded'));
@@ -67,6 +68,7 @@ async function define() {
 
   /** Runs the guide's restore with a wiki server that has no database, and then repeats the guide's commands. */
   async function recoverTwice(cluster, original) {
+    databases.useRealRclone(true);
     await databases.wiki('DROP DATABASE app');
     const { stdout, failures } = await cluster.complete(`${RESTORE} --yes`);
     expect(failures).toEqual([expect.stringContaining('The server has no database')]);
@@ -81,10 +83,12 @@ async function define() {
     expect(await databases.state()).toEqual(current);
     expect(await databases.inSurvivors('TABLE entries')).toEqual(['in no Backup', 'in no Backup']);
     expect(JSON.stringify(cluster.alerts())).not.toContain('-undo');
+    databases.useRealRclone(false);
   }
 
   /** Restores the wiki's oldest Backup by mistake, and runs the printed undo command. */
   async function undoWrongRestore(cluster) {
+    databases.useRealRclone(true);
     await databases.wiki('CREATE TABLE app.drafts AS SELECT * FROM app.pages');
     const [before, alerts] = [await databases.state(), cluster.alerts()];
     const wrong = stored().find(({ plan, takenAt }) => plan === 'wiki' && nightOf(takenAt) === 2);
@@ -108,11 +112,11 @@ async function define() {
       const { original, copy } = await disaster;
       await rm(directory(), { recursive: true });
       await cp(copy, directory(), COPY);
-      // The second story is only about the writers, so it has no survivors and saves most starts of rclone.
+      // The second story is only about the writers, so it has no survivors.
       if (hasStaging) for (const file of globSync(join(directory(), 'shop/invoices-*'))) await rm(file);
-      const secrets = hasStaging ? databases.quickSecrets : databases.secrets;
+      databases.useRealRclone(false);
       const [{ writer }] = stored();
-      const staging = hasStaging ? await newCluster(secrets) : undefined;
+      const staging = hasStaging ? await newCluster() : undefined;
 
       // Staging has three quarters of the data, and its dumps end seven seconds later.
       const stagingNight = async (night) => {
@@ -122,7 +126,7 @@ async function define() {
       };
       await stagingNight(3);
       const stagingWriter = stored().find((one) => one.writer !== writer)?.writer;
-      const rebuilt = await newCluster(secrets);
+      const rebuilt = await newCluster();
       await rebuilt.night(4);
       const alerts = rebuilt.alerts();
       for (const name of PLANS)
@@ -157,7 +161,7 @@ async function define() {
       expect(await rebuilt.items('restorejobs')).toEqual([]);
       const ofProduction = hasStaging ? ` --writer ${writer}` : '';
       if (hasStaging) {
-        await rebuilt.complete(`${RESTORE} --yes${ofProduction}`);
+        await rebuilt.complete(`restore --all -A --yes --wait 1h${ofProduction}`);
         expect(await databases.state()).toEqual(original);
       } else await recoverTwice(rebuilt, original);
 
@@ -165,13 +169,14 @@ async function define() {
       await rebuilt.night(7);
       await rebuilt.work();
       const preview = await rebuilt.json(`import backups --own --dry-run=client${ofProduction}`);
-      expect(nightsByPlan(preview.expiring)).toEqual(forEachPlan([1]));
+      // Beside a second writer, the oldest own Backup stays. That is night 4 before --own, and night 1 after it.
+      expect(nightsByPlan(preview.expiring)).toEqual(forEachPlan(hasStaging ? [4] : [1]));
       expect((await rebuilt.minutehand(`import backups --own${ofProduction}`)).code).toBe(0);
       await rebuilt.work();
       const { own, other = [] } = Object.groupBy(stored(), (one) =>
         one.writer === stagingWriter ? 'other' : 'own',
       );
-      expect(nightsByPlan(own)).toEqual(forEachPlan([2, 3, 5, 6, 7]));
+      expect(nightsByPlan(own)).toEqual(forEachPlan([...(hasStaging ? [1] : []), 2, 3, 5, 6, 7]));
       expect(nightsByPlan(other)).toEqual(forEachPlan(hasStaging ? [3, 5] : []));
       if (!hasStaging) await undoWrongRestore(rebuilt);
       expect(await reasons(rebuilt)).toEqual(forEachPlan('Succeeded'));
