@@ -82,7 +82,7 @@ function defineWriters() {
 
   test('two records of one slot without a writer are neither owned nor suggested', async () => {
     for (const delay of [0, 7]) await store([1], { delay });
-    expect((await run()).stdout).not.toContain('restore plan/');
+    expect((await run()).stdout).not.toContain('restore --lost');
     expect(await result('--own --writer none')).toMatchObject({ code: 3, states: 'refused refused' });
   });
 

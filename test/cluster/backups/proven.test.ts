@@ -256,7 +256,7 @@ function defineRecovery() {
       metadata: { name: 'from-git' },
       spec: { backupRef: { name: 'orders-29000000' } },
     });
-    expect((await site.run('import backups')).stdout).toContain('restore plan/orders -n shop');
+    expect((await site.run('import backups')).stdout).toContain('restore --lost --backup-first -n shop');
     await restore(lost.key.name);
     expect(await state()).toEqual(before);
     expect(await site.phases(RESTORE_JOB)).toEqual(['Pending', 'Succeeded']);
