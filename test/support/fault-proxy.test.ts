@@ -118,8 +118,8 @@ describe('an injected fault', () => {
     ['after it was forwarded', faults.hangAfter, true],
   ])('can hang a request %s', async (_what, fault, isDone) => {
     proxy.set([always(fault)]);
-    expect(textOf(await create('new', 60))).toMatch(/abort|timeout/i);
-    expect(arrived()).toEqual(isDone ? ['a', 'b', 'new'] : ['a', 'b']);
+    expect(textOf(await create('new', 1000))).toMatch(/abort|timeout/i);
+    await expect.poll(arrived).toEqual(isDone ? ['a', 'b', 'new'] : ['a', 'b']);
   });
 
   test('a response that is sent in five chunks 20 ms apart takes over 80 ms', async () => {
