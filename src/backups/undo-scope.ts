@@ -1,6 +1,7 @@
 /** Aims an undo Backup, and its later restore, at exactly the data that a restore overwrites. */
 
 import { lacksDatabase } from './contents.ts';
+import { isExcludedDatabase } from './excluded-databases.ts';
 import { type Parameters, recordedParameters } from './parameters.ts';
 import type { RestorePoint } from './restore-point.ts';
 import { engineOf, protocolOf } from './target/engine.ts';
@@ -49,13 +50,20 @@ function writtenDatabases(
   return isOneToOne && !databases && !excludeDatabases ? held : (selected ?? stored);
 }
 
+/** A shortened list of exclusions may lack the name of a database that exists. */
+function mayLeaveOut({ contents = {}, object }: RestorePoint, name: string): boolean {
+  if (contents.excluded?.includes(`database ${name}`)) return true;
+  const { excludeDatabases } = recordedParameters(object);
+  return contents.truncated?.includes('excluded') === true && isExcludedDatabase(name, excludeDatabases);
+}
+
 /** @param parameters those of the restore of `source` */
 export function undoScope(source: RestorePoint, undo: RestorePoint, parameters: Parameters): UndoScope {
   const shared = only(ABOUT_TARGET, parameters);
   const written = writtenDatabases(source, undo, parameters);
   if (written === undefined) return { restores: [shared], lacking: [], excluded: [] };
   const lacking = written.filter((name) => lacksDatabase(name, undo.contents));
-  const excluded = lacking.filter((name) => undo.contents?.excluded?.includes(`database ${name}`));
+  const excluded = lacking.filter((name) => mayLeaveOut(undo, name));
   const saved = written.filter((name) => !lacking.includes(name));
   // Restoring all of it would also set back the databases that the restore has not touched.
   const isWhole = allDatabases(undo)?.every((name) => saved.includes(name));

@@ -33,3 +33,16 @@ test.each([
     expect(scope).toEqual({ restores, lacking, excluded: [] });
   },
 );
+
+test.each([
+  [{ excluded: ['database pr_2'] }, ['pr_2']],
+  [{ excluded: ['database pr_1'] }, []],
+  [{ excluded: ['database pr_1'], truncated: ['excluded'] }, ['pr_2']],
+])(
+  'an undo Backup with the pattern pr_* and %j leaves out %j of the overwritten databases',
+  (lists, excluded) => {
+    const [undo] = new Series().undo({ contents: { databases: ['a'], ...lists } }).backups;
+    undo.spec.driverMetadata = { 'jobdriver.backups.cozystack.io/parameter/excludeDatabases': 'pr_*' };
+    expect(undoScope(backup('postgres', 'a pr_2'), restorePointOf(undo), {}).excluded).toEqual(excluded);
+  },
+);

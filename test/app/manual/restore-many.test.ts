@@ -155,6 +155,7 @@ test.each([
   ['has shrunk', plan('db').nights(1).nights(1, EMPTY), 'none of its Backups was imported'],
   ['is new', plan('db'), 'it has no Backup'],
   ['was restored', lost().restore(1), 'already restored'],
+  ['was restored from its own Backup', lost().nights(1).restore(2), 'a Backup of this cluster'],
   ['has accepted its loss', lost().accept(), 'accepted'],
   ['is being restored', lost().restore(1, 'Running'), 'is already restoring it'],
 ])('restore --lost lists a Plan that %s as skipped, and restores a lost one', async (_title, db, reason) => {

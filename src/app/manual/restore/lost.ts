@@ -3,7 +3,8 @@
 import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
 import { openRestoresInto } from '#backups/open-restores.ts';
 import { isRecovered } from '#backups/origin.ts';
-import { knownBackupsOf } from '#backups/plan-backups.ts';
+import { pastRestores } from '#backups/past-restores.ts';
+import { backupsOfPlan, knownBackupsOf } from '#backups/plan-backups.ts';
 import { applicationIn, isService } from '#backups/reference.ts';
 import { unresolvedLosses } from '#backups/restore-choice.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
@@ -15,6 +16,13 @@ export interface Skip {
   readonly reason: string;
   /** The RestoreJob that is already restoring the lost application. */
   readonly running?: KubeObject;
+}
+
+/** A restore of the rebuilt cluster's own Backup leaves the loss open, but the user has chosen that data. */
+function hasRestoredOwnBackup(plan: KubeObject, { referents, now }: Omit<DriverInput, 'observed'>): boolean {
+  const backups = backupsOfPlan(plan, referents, now) ?? [];
+  const own = new Set(backups.filter((one) => !isRecovered(one)).map(({ key }) => key.name));
+  return pastRestores(backups, referents).some(({ backup, hasFailed }) => !hasFailed && own.has(backup));
 }
 
 /** The input must have all Backups and RestoreJobs of the Plan's namespace. */
@@ -35,6 +43,8 @@ export function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'
     ({ kind, last }) => kind === 'rebuild' && isRecovered(last),
   );
   if (!isLost) return { reason: 'it was already restored, or its loss was accepted' };
+  if (hasRestoredOwnBackup(plan, input))
+    return { reason: `it was restored from a Backup of this cluster; to go back, restore plan/${name}` };
   const [running] = objectsIfRead(openRestoresInto(input.referents, namespace, application));
   return running && { reason: `RestoreJob ${running.metadata.name} is already restoring it`, running };
 }
