@@ -2,9 +2,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { rcloneEnvironment, type Settings, type StorageAccess } from './rclone-settings.ts';
-import { runProgram } from './run-program.ts';
+import { runProgram, streamProgram } from './run-program.ts';
 
 export interface Rclone {
   readonly cwd: string;
@@ -45,22 +44,12 @@ export async function* streamFile(
   path: string,
   cancelSignal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
-  const child = execa('rclone', [...FLAGS, 'cat', '--', path], {
+  const end = yield* streamProgram('rclone', [...FLAGS, 'cat', '--', path], {
     ...rclone,
-    cancelSignal,
     ...PROCESS,
-    stdin: 'ignore',
-    encoding: 'buffer',
-    buffer: { stdout: false },
-    reject: false,
+    cancelSignal,
   });
-  try {
-    yield* child.stdout;
-    const end = await child;
-    if (end.failed) throw new RcloneError(errorIn(end.stderr) || end.shortMessage);
-  } finally {
-    child.kill();
-  }
+  if (!end.ok) throw new RcloneError(errorIn(end.stderr) || end.message);
 }
 
 /** Calls `use` with the storage's settings, and with a private directory that is removed afterwards. */

@@ -1,4 +1,4 @@
-import { execa, type Result } from 'execa';
+import { execa, type Options, type Result } from 'execa';
 
 export interface ProgramOptions {
   readonly cwd?: string | undefined;
@@ -47,6 +47,29 @@ export async function runProgram(
   });
   if (!result.failed) return { ok: true, stdout: result.stdout };
   return { ok: false, reason: reasonOf(result), stderr: result.stderr, message: result.shortMessage };
+}
+
+/** Yields a program's output, without a limit on its size or time. */
+export async function* streamProgram(
+  program: string,
+  args: readonly string[],
+  options: Pick<Options, 'cwd' | 'env' | 'extendEnv' | 'cleanup' | 'cancelSignal'>,
+): AsyncGenerator<Uint8Array, { readonly ok: true } | Extract<ProgramResult, { ok: false }>> {
+  const child = execa(program, args, {
+    ...options,
+    stdin: 'ignore',
+    encoding: 'buffer',
+    buffer: { stdout: false },
+    reject: false,
+  });
+  try {
+    yield* child.stdout;
+    const result = await child;
+    if (!result.failed) return { ok: true };
+    return { ok: false, reason: reasonOf(result), stderr: result.stderr, message: result.shortMessage };
+  } finally {
+    child.kill();
+  }
 }
 
 function reasonOf(result: Pick<Result, 'code' | 'isMaxBuffer' | 'timedOut'>): Failure {
