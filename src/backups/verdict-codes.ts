@@ -26,7 +26,7 @@ export const KEEP_REASONS = {
   pinned: 'it is pinned',
   imported: 'it is imported, and this cluster does not own it',
   'in-use': 'a backup, restore, restore test or storage check is using it',
-  loss: 'it is next to a loss of data that is neither restored nor accepted',
+  loss: 'it is next to a loss of data, and stays until that is accepted, or restored and backed up again',
   dip: 'it is next to a halving of the size, and stays until 30 days after the size has returned',
   restore: 'a restore of the last week has used it, or has overwritten its data',
   manual: 'it is a manual Backup of the last week',

@@ -12,6 +12,7 @@ import { mayBeHalfRestored, type PastRestore, pastRestores } from './past-restor
 import { backupsIn, type ReadyBackup, readyBackups } from './plan-backups.ts';
 import { planSettings } from './plan-settings.ts';
 import { backupsInUse } from './retention.ts';
+import { isUnderATenth } from './sizes.ts';
 import { isUndoBackup } from './undo-backup.ts';
 import type { KeepReason, Verdict } from './verdict-codes.ts';
 import { concurrentWriters } from './writers.ts';
@@ -65,10 +66,10 @@ function contextOf(
   };
 }
 
-function lossObjection({ kind, last, database }: DataLoss): string {
+function lossObjection(backup: ReadyBackup, { kind, last, database }: DataLoss): string {
   if (kind === 'rebuild') return 'was taken after a rebuild and before any restore';
   if (kind === 'database') return `lacks the database ${database}`;
-  return `is less than half as large as ${last.key.name}`;
+  return `is less than ${isUnderATenth(backup, last) ? 'a tenth' : 'half'} as large as ${last.key.name}`;
 }
 
 function assess(
@@ -88,7 +89,7 @@ function assess(
   const [loss] = losses;
   if (loss === undefined) return { verdict: 'good', objection: undefined };
   const verdict = losses.every(({ kind }) => kind === 'rebuild') ? 'after-rebuild' : 'after-loss';
-  return { verdict, objection: lossObjection(loss) };
+  return { verdict, objection: lossObjection(backup, loss) };
 }
 
 function otherWritersOf(backups: readonly ReadyBackup[]): readonly string[] {

@@ -106,6 +106,8 @@ function beforeFirstSuccess(health: Health, doubts: readonly StartProblem[], fac
 
 function withDoubts(health: Health, facts: NextRunFacts): Health {
   const doubts = facts.problems.filter(({ effect }) => effect === 'doubt');
+  // A doubt can explain a failed run. After a loss of data, the run has succeeded.
+  if (health.reason === 'DataLoss') return health;
   if (isUnhealthyReason(health)) return withRemark(health, doubts);
   const { lastSuccess } = health;
   if (lastSuccess === undefined) return beforeFirstSuccess(health, doubts, facts);

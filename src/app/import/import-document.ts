@@ -1,3 +1,4 @@
+import { isRecovered } from '#backups/origin.ts';
 import type { RestorePoint } from '#backups/restore-point.ts';
 import { formatOrNull } from '#core/time/instant.ts';
 import type { StoredBackup } from './stored-backups.ts';
@@ -22,6 +23,8 @@ export interface ImportRow {
   readonly sizeBytes?: number | null;
   /** This cluster does not own the artifact. */
   readonly imported?: boolean;
+  /** It is from a cluster or namespace that this one replaces. */
+  readonly recovered?: true;
   readonly message?: string;
 }
 
@@ -72,5 +75,6 @@ export function describeBackup(point: RestorePoint, plans: ReadonlySet<string>):
     takenAt: formatOrNull(takenAt),
     sizeBytes: sizeBytes ?? null,
     imported,
+    ...(isRecovered(point) && { recovered: true }),
   };
 }

@@ -68,6 +68,14 @@ function expiringLines({ expiring, dryRun }: ImportDocument): readonly string[] 
   ];
 }
 
+/** Why the application may still have its data, so that `restore --lost` leaves it alone. */
+function survivalText({ application, plan }: ImportRow, rows: readonly ImportRow[]): string | undefined {
+  if (application && isService(application))
+    return `The database behind Service ${escapeText(application.name)} has probably survived.`;
+  if (plan === undefined || rows.some((one) => one.plan === plan && one.recovered)) return undefined;
+  return `Plan ${escapeText(plan)} was not rebuilt.`;
+}
+
 /**
  * One command restores all lost Plans. A Backup without a Plan must be named, so its application's newest is offered.
  * @param rows of one namespace
@@ -84,22 +92,19 @@ function restoreCommands(rows: readonly ImportRow[], flags: CommonFlags, writer?
     ];
   };
   const ofWriter = writer ? ['--writer', writer] : [];
-  const serviceCommands = (row: ImportRow): readonly string[] => {
+  const survivorCommands = (row: ImportRow): readonly string[] => {
     const lines = row.plan
       ? [command([`plan/${row.plan}`, '--backup-first', ...ofWriter])]
       : backupCommands(row);
-    return [
-      `# The database behind Service ${escapeText(row.application?.name ?? '')} has probably survived. Only if it has lost data:`,
-      ...lines.map((line) => `#  ${line}`),
-    ];
+    return [`# ${survivalText(row, rows)} Only if it has lost data:`, ...lines.map((line) => `#  ${line}`)];
   };
-  const { hosted = [], inCluster = [] } = Object.groupBy(rowsToRestore(rows), ({ application }) =>
-    application && isService(application) ? 'hosted' : 'inCluster',
+  const { surviving = [], lost = [] } = Object.groupBy(rowsToRestore(rows), (row) =>
+    survivalText(row, rows) ? 'surviving' : 'lost',
   );
   return [
-    ...(inCluster.some(({ plan }) => plan) ? [command(['--lost', '--backup-first', ...ofWriter])] : []),
-    ...inCluster.filter(({ plan }) => !plan).flatMap(backupCommands),
-    ...hosted.flatMap(serviceCommands),
+    ...(lost.some(({ plan }) => plan) ? [command(['--lost', '--backup-first', ...ofWriter])] : []),
+    ...lost.filter(({ plan }) => !plan).flatMap(backupCommands),
+    ...surviving.flatMap(survivorCommands),
   ];
 }
 
@@ -137,7 +142,7 @@ function advice({ artifacts, writers }: ImportDocument, flags: ImportFlags): rea
   const canOwn = !flags.own && artifacts.some(({ imported, plan }) => imported && plan);
   return [
     ...(canOwn ? ['Retention ignores the imported Backups until you run this command with --own.'] : []),
-    ...(commands.length > 0 ? ['To restore the applications:'] : []),
+    ...(commands.length > 0 ? ['To restore the applications that are still lost:'] : []),
     ...commands.map((line) => `  ${line}`),
   ];
 }

@@ -10,7 +10,7 @@ import { plural } from '#core/text/plural.ts';
 const MAX_LISTED = 3;
 
 const EXCLUSION_ADVICE =
-  'if databases come and go here, exclude them with a Plan annotation such as minutehand.dev/parameter.excludeDatabases: "pr_*"';
+  'a database was dropped or renamed; if that is routine, exclude such databases with a Plan annotation such as minutehand.dev/parameter.excludeDatabases: "pr_*"';
 
 function textOf({ finding }: LossReport): string {
   return `${finding.what}; ${finding.fix}`;

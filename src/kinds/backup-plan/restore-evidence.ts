@@ -60,7 +60,7 @@ function missingBackup(
   if (mayLackBackups) return { reason: 'Unreadable', message: 'the input has no Ready Backup of this Plan' };
   return {
     reason: 'NoBackup',
-    message: 'no Ready Backup of its application exists, so nothing can be restored',
+    message: `no Ready Backup of its application exists; if the storage still has some, run minutehand import backups -n ${plan.metadata.namespace}`,
   };
 }
 

@@ -148,6 +148,12 @@ test("the library's restoreMany creates the RestoreJob without asking", async ()
   expect(restored()).toEqual(['db-30064500']);
 });
 
+test('naming the Backup of an emptied database gives a warning, and naming the one before it gives none', async () => {
+  const { restore } = await site(plan('db').nights(1).nights(1, EMPTY));
+  expect((await restore('backup/db-30065940')).stderr).toContain('db-30065940 is less than a tenth as large');
+  expect((await restore('backup/db-30064500')).stderr).not.toContain('as large');
+});
+
 const lost = (name = 'db') => plan(name).nights(2).rebuild();
 
 test.each([

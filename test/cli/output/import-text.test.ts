@@ -31,7 +31,8 @@ test('if the newest Backup without a Plan is much smaller, the import offers bot
 const SERVICE = { application: { group: '', kind: 'Service', name: 'db' } };
 
 test.each([
-  [{ plan: 'db' }, ['minutehand restore --lost']],
+  [{ plan: 'db', recovered: true }, ['minutehand restore --lost']],
+  [{ plan: 'db' }, ['#  minutehand restore plan/db']],
   [{ ...SERVICE, plan: 'db' }, ['#  minutehand restore plan/db']],
   [SERVICE, ['#  minutehand restore backup/manual-0']],
   [{ name: 'db-1800000000-undo' }, null],

@@ -160,7 +160,9 @@ function defineMistakes() {
     });
     await annotate('accept-size=2100-01-01T00:00:00Z');
     await site.kubectl('delete backups --all');
-    expect((await site.run('import backups')).stdout).toContain('minutehand restore --lost --backup-first');
+    expect((await site.run('import backups')).stdout).toContain(
+      '#  minutehand restore plan/orders --backup-first',
+    );
     await site.kubectl('delete jobs --all');
   });
 

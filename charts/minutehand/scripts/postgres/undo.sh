@@ -25,7 +25,7 @@ name_undo_copy() {
 # The target is restored, so no failure here counts.
 prune_undo_copies() { # UNDO
   local newest=$1 names name yesterday first_of_backup='' first_of_day=''
-  warn "The previous database is kept as $newest. Drop it when you no longer need it."
+  warn "The previous database is kept as $newest. Drop it when you no longer need it. A later restore may drop it."
   yesterday=$(undo_name_at "now() - interval '24 hours'") || return 0
   names=$(list_databases "^$(undo_prefix)_[0-9_]{19}[0-9a-f]{8}$") || true
   for name in $names; do

@@ -38,7 +38,9 @@ export function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'
   if (unknownEarlierBackups(plan, backups)) return undefined;
   if (backups.length === 0) return { reason: 'it has no Backup; minutehand import backups looks for some' };
   if (!backups.map(restorePointOf).some(isRecovered))
-    return { reason: 'none of its Backups was imported after a rebuild' };
+    return {
+      reason: `none of its Backups was imported after a rebuild; if it has lost data, restore plan/${name}`,
+    };
   const isLost = unresolvedLosses(plan, input).some(
     ({ kind, last }) => kind === 'rebuild' && isRecovered(last),
   );

@@ -4,13 +4,14 @@ import { hasGaps, inNamespacesOf, listTypes, objectsIn } from '#app/load/list.ts
 import { isSelected } from '#app/load/select.ts';
 import type { Session } from '#app/load/session.ts';
 import { findReadyBackup } from '#app/manual/find-backup.ts';
+import { withVerdicts } from '#app/query/backup-verdicts.ts';
 import {
   ambiguousName,
   matchesType,
   preferContextNamespace,
   warnOutsideContext,
 } from '#app/query/object-ref.ts';
-import { didYouMean, invalidOptions, MinutehandError } from '#app/result.ts';
+import { didYouMean, invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
 import { isOfSameApplication, knownBackupsOf } from '#backups/plan-backups.ts';
 import { applicationIn } from '#backups/reference.ts';
@@ -21,6 +22,8 @@ import {
   type RestoreChoice,
   unresolvedLosses,
 } from '#backups/restore-choice.ts';
+import type { RestorePoint } from '#backups/restore-point.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
@@ -185,6 +188,21 @@ function withOnePerApplication(all: readonly Selected[]): readonly Selected[] {
   });
 }
 
+/** Warns of what only the other Backups show about a named one. Every restore reports the Backup's own defects. */
+async function warnOfVerdicts(session: Session, named: readonly RestorePoint[]): Promise<void> {
+  if (named.length === 0) return;
+  const { settings, now, notices } = session;
+  const keys = named.map(({ key }) => key);
+  const referents = referentsOf(
+    await listTypes(session, [PLAN, BACKUP, RESTORE_JOB], () => inNamespacesOf(keys)),
+  );
+  const found = keys.map(({ namespace, name }) => referents.find(BACKUP, namespace, name));
+  const current = found.flatMap((one) => (one.state === 'found' ? restorePointOf(one.object) : []));
+  for (const { key, verdict, objection } of withVerdicts(current, { referents, settings, now }))
+    if (verdict === 'after-loss' || verdict === 'after-rebuild' || verdict === 'half-restored')
+      notices.push(notice(`${key.name} ${objection}`, 'warning'));
+}
+
 export async function selectBackups(
   session: Session,
   subjects: Subjects,
@@ -198,6 +216,8 @@ export async function selectBackups(
     named.push({ ...NO_CHOICE, namespace: backup.key.namespace, plan: backup.plan, backup });
     settled.add(applicationId(backup.object));
   }
+  const namedBackups = named.flatMap(({ backup }) => backup ?? []);
+  await warnOfVerdicts(session, namedBackups);
   const allPlans = await findPlans(session, subjects.plans);
   const plans = allPlans.filter((plan) => !settled.has(applicationId(plan)));
   const types = allPlans.length === 0 ? [] : [BACKUP, RESTORE_JOB];
