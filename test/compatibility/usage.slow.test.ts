@@ -2,6 +2,7 @@
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { memoized } from '#core/object/memoized.ts';
 import { locate, PATH } from '#test/cluster/backups/services.ts';
 import { findProgram } from '#test/support/find-program.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -9,7 +10,15 @@ import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { chartFacts } from './chart.ts';
 import { outputsFacts, outputsOf } from './examples.ts';
 import { commandFacts, lineFacts } from './flags.ts';
-import { missingFacts, RELEASES, type Run, released, unpacked } from './interfaces.ts';
+import {
+  type Facts,
+  type Files,
+  missingFacts,
+  RELEASES,
+  type Run,
+  released,
+  unpacked,
+} from './interfaces.ts';
 import { brokenTypes, exportedShapes } from './types.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
@@ -64,6 +73,14 @@ test.for(LATER)('the chart values of %s reach the same objects', async (release,
   expect(missingFacts(released(`${release}/chart`), await chartFacts(ROOT, release))).toEqual([]);
 });
 
+const currentExamples = new Map<string, Promise<Facts>>();
+
+/** Most examples are the same in several releases, so their commands run once. */
+function exampleFacts(manifests: Files, lines: string[]): Promise<Facts> {
+  const key = JSON.stringify([manifests, lines]);
+  return memoized(currentExamples, key, () => outputsOf(run, manifests, lines).then(outputsFacts));
+}
+
 for (const release of RELEASES.slice(3)) {
   test(`the library keeps the type declarations of ${release}`, async () => {
     currentShapes ??= exportedShapes(join(ROOT, 'src/index.ts'));
@@ -72,8 +89,8 @@ for (const release of RELEASES.slice(3)) {
 
   for (const { name, manifests, outputs } of unpacked(`${release}/examples`))
     test(`each command keeps its JSON on the example ${name} of ${release}`, async () => {
-      const current = await outputsOf(run, manifests, Object.keys(outputs));
-      expect(missingFacts(outputsFacts(outputs), outputsFacts(current))).toEqual([]);
+      const current = await exampleFacts(manifests, Object.keys(outputs));
+      expect(missingFacts(outputsFacts(outputs), current)).toEqual([]);
     });
 }
 
