@@ -51,7 +51,7 @@ async function define(release: string): Promise<void> {
   );
 }
 
-for (const release of releasesSince('0.5.0'))
+for (const release of withRepetitions(['0.5.0'], releasesSince('0.6.0')))
   describeWith(['helm', ...MISSING, ...BACK_END_PROGRAMS], `the back ends of ${release}`, () =>
     define(release),
   );

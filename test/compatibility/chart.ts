@@ -5,7 +5,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import { type Facts, RELEASED, RELEASES, valueFacts } from './interfaces.ts';
 
 const GIVEN =
-  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|\/aggregate-to-\w+ =/;
+  /= \S*given\S*$|^\.(kind|config|job\.activeDeadlineSeconds)\b|\.(suspend|completions|imagePullPolicy|cpu|memory) =|DeadlineSeconds = \d+$|\/aggregate-to-\w+ =/;
 
 /**
  * The objects that the chart renders, and the places that the values reach. Each values file of a release is applied
@@ -37,7 +37,9 @@ async function renderedFacts(root: string, values: string): Promise<Facts> {
   const { stdout } = await execa({
     cwd: root,
   })`helm template minutehand charts/minutehand -n minutehand --kube-version 1.34.0 --include-crds -f ${values}`;
-  const objects = parseAllDocuments(stdout).flatMap((document) => document.toJS() ?? []);
+  // An image is identified by its name and tag, so its digest can change.
+  const text = stdout.replace(/@sha256:\w{64}/g, '');
+  const objects = parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
   return Object.fromEntries(
     objects.map((object) => [
       `${object.kind} ${object.metadata.namespace ?? ''}/${object.metadata.name}`,

@@ -1,14 +1,16 @@
 /** Uses the Backups that releases took of PostgreSQL 15, Redis 7.0, MariaDB 10.11, SQLite and a directory, and their strategies. */
 
-import { resolve } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { locate, MISSING } from '#test/cluster/backups/services.ts';
+import { locate, MISSING, PATH } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, contents, DESK, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
-import { missingFacts, released, releasesSince, unpacked } from './interfaces.ts';
+import { missingFacts, RELEASED, released, releasesSince, unpacked } from './interfaces.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const stack = new AsyncDisposableStack();
@@ -140,6 +142,28 @@ function define() {
   describe.each(withRepetitions([releases[0], releases.at(-1)], releases.slice(1, -1)))('%s', defineRelease);
   // Later releases store what today's scripts store, and the contract restores that in the same ways.
   describe.each(withRepetitions(['0.3.0'], releasesSince('0.4.0')))('%s', defineSpecialRestores);
+
+  test.each(releasesSince('0.6.0'))(
+    'an import of the bucket of %s gives each Backup its writer',
+    async (release) => {
+      await shop.reset(classes);
+      await shop.add(PLANS.map((name) => plan(name)));
+      await shop.addReleasedBackups(release, PLANS);
+      const identities = async () =>
+        (await shop.site.points()).map(({ key, uri, writer, contents }) => ({ key, uri, writer, contents }));
+      const recorded = await identities();
+      expect(recorded[0].writer).toMatch(/^[0-9a-f]{8}$/);
+      await shop.site.kubectl('delete backups --all');
+
+      // The site's bucket also has the Backups of the other tests.
+      const source = await temporaryFolder({});
+      await execa`tar -xzf ${join(RELEASED, release, 'bucket.tar.gz')} -C ${source} --exclude=desk-*`;
+      vi.stubEnv('PATH', PATH);
+      onTestFinished(() => void vi.unstubAllEnvs());
+      await shop.site.minutehand(`import backups --source ${source} --writer ${recorded[0].writer}`);
+      expect(await identities()).toEqual(recorded);
+    },
+  );
 
   test.each(withRepetitions([], ['0.3.0']))(
     "the Plans and chart values of %s back up, test and restore with today's chart",

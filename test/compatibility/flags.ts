@@ -90,7 +90,7 @@ function printedFacts(stdout: string): string[] {
 
 /** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback, and `BUCKET` for the recorded bucket. */
 export async function lineFacts(run: Run, line: string, describe = printedFacts): Promise<string[]> {
-  const site = /^(coverage|verify|import) /.test(line) ? siteFiles() : undefined;
+  const site = /^(coverage|verify|import|restore) /.test(line) ? siteFiles() : undefined;
   // An import must find the Backups missing.
   if (site && line.startsWith('import')) site['in/backups.yaml'] = '';
   const objects = line.includes('--kubeconfig')
@@ -154,6 +154,9 @@ export async function lineFacts(run: Run, line: string, describe = printedFacts)
   }).finally(api.close);
 }
 
+/** An hour after the site's newest Backups. */
+const SITE_NOW = '--now 2026-12-26T21:00:00Z';
+
 const ARGUMENTS: Readonly<Record<string, string>> = {
   diff: '--base base',
   explain: 'cj/dump',
@@ -167,9 +170,11 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   verify: 'backup/sessions-29971680',
   import: 'backups --source BUCKET',
   notify: 'test --config sinks.yaml',
+  restore: `plan/orders --yes ${SITE_NOW}`,
 };
 const CLUSTER = '--kubeconfig kubeconfig';
 const RESTORE = 'restorejob --backup sessions-before-upgrade';
+const RESET = 'cj/dump --reset-anchor';
 const SAVED = '-f manifests --config config.yaml';
 
 /** The fields that the commands without a fixture print. */
@@ -181,8 +186,12 @@ export async function commandFacts(run: Run): Promise<Facts> {
     `verify ${ARGUMENTS['verify']} -n shop ${CLUSTER}`,
     `import ${ARGUMENTS['import']} ${CLUSTER}`,
     `notify ${ARGUMENTS['notify']}`,
+    `restore plan/orders backup/sessions-29971680 -n shop --yes ${CLUSTER}`,
+    `restore --all -A --yes ${CLUSTER}`,
+    `suspend -l app=dump -n shop ${CLUSTER}`,
+    `resume etcddefragpolicy monthly-full nightly -n vault-a ${CLUSTER}`,
   ]) {
-    const now = line.startsWith('notify') ? '' : ' --now 2026-12-26T21:00:00Z';
+    const now = line.startsWith('notify') ? '' : ` ${SITE_NOW}`;
     facts[line] = await lineFacts(run, `${line}${now} -o json`, (stdout) => jsonFacts(JSON.parse(stdout)));
   }
   return facts;
@@ -283,6 +292,26 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'verify --namespace': ['shop other'],
   'import --config': ['config.yaml'],
   'notify --config': ['sinks.yaml', '', 'test'],
+  'import --writer': ['none 0123abcd'],
+  'import --from-namespace': ['staging', `${CLUSTER} -n shop`],
+  'adopt --filename': ['in/more', '-f in', RESET],
+  'adopt --kustomize': ['repo/a', '', RESET],
+  'adopt --state': ['state', '-f in', RESET],
+  'suspend --selector': ['app=dump', CLUSTER, '-n shop'],
+  'resume --selector': ['app=dump', CLUSTER, '-n shop'],
+  'suspend --all-namespaces': ['', CLUSTER, '-l app=dump'],
+  'resume --all-namespaces': ['', CLUSTER, '-l app=dump'],
+  'restore --all': ['', CLUSTER, `-n shop --yes ${SITE_NOW}`],
+  'restore --all-namespaces': ['', CLUSTER, `--all --yes ${SITE_NOW}`],
+  'restore --before': ['2026-12-26T18:00:00Z', '-f in', `plan/sessions --yes ${SITE_NOW}`],
+  'restore --name': ['undo'],
+  'restore --namespace': ['shop other'],
+  'restore --now': ['2026-12-26T22:00:00Z'],
+  'restore --parameter': ['bucket=backups'],
+  'restore --target': ['StatefulSet/sessions'],
+  'restore --wait': ['1s', CLUSTER, 'backup/orders-29971920 --name undo --yes'],
+  'restore --writer': ['none 0123abcd'],
+  'restore --yes': ['', CLUSTER, `plan/orders ${SITE_NOW}`],
 };
 
 /** Returns a line without the flag, followed by one line for each of its values. */

@@ -3,7 +3,6 @@
  * `npm run build:types`. Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards.
  * Never record to make the test pass.
  */
-import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, relative, resolve } from 'node:path';
@@ -38,6 +37,7 @@ import { recordNotifications } from './notifications.ts';
 import { recordBackups } from './record-backups.ts';
 import { recordContents } from './record-contents.ts';
 import { recordMysql } from './record-mysql.ts';
+import { recordRestores } from './record-restores.ts';
 import { exportedShapes } from './types.ts';
 
 const CONFIG = 'cronJob: manage\nsnapshotPolicy: {retention: manage}\n';
@@ -68,16 +68,12 @@ registerHooks({
 });
 
 const root = resolve(process.argv[2] ?? '');
-const run: Run = (line, cwd) =>
-  new Promise((done) => {
-    const argv = [join(root, 'dist/minutehand.mjs'), ...line.split(' ')];
-    execFile(
-      process.execPath,
-      argv,
-      { cwd, env: { PATH, HOME: cwd }, maxBuffer: 2 ** 26 },
-      (error, stdout, stderr) => done({ code: Number(error?.code ?? 0), stdout, stderr }),
-    );
-  });
+const { runMinutehand } = await import(join(root, 'test/support/run-cli.ts'));
+/** Runs the checkout's code in this process, because a recording has several hundred commands. */
+const run: Run = (line, cwd) => {
+  const argv = line.split(' ').map((word) => (word === 'kubeconfig' ? resolve(cwd, word) : word));
+  return runMinutehand(argv, { cwd, env: { PATH, HOME: cwd } });
+};
 
 const [previous = '', release = ''] = RELEASES.slice(-2);
 const directory = join(RELEASED, release);
@@ -112,6 +108,7 @@ await packOnce('mariadb', () => recordMysql(root, 'mariadb', "the application's 
 await packOnce('mysql', () => recordMysql(root, 'mysql', 'the administrator'));
 await packOnce('contents', () => recordContents(root));
 await packOnce('back-ends', () => recordBackEnds(root));
+await packOnce('restores', () => recordRestores(root));
 pack('types', await exportedShapes(join(root, 'dist/types/index.d.ts')));
 pack('strategies', manifestsIn(join(root, 'examples/strategies')));
 pack('examples', await recordExamples(run, root));

@@ -1,0 +1,70 @@
+suspend:
+  - --all-namespaces
+  - --selector
+  - -A, --all-namespaces
+  - -l, --selector
+resume:
+  - --all-namespaces
+  - --selector
+  - -A, --all-namespaces
+  - -l, --selector
+adopt:
+  - --exclude
+  - --filename
+  - --kustomize
+  - --recursive
+  - --reset-anchor
+  - --state
+  - --verbose
+  - -R, --recursive
+  - -f, --filename
+  - -k, --kustomize
+import:
+  - --from-namespace
+  - --writer
+restore:
+  - --all
+  - --all-namespaces
+  - --as
+  - --before
+  - --cluster
+  - --config
+  - --context
+  - --despite-running
+  - --dry-run
+  - --dry-run=client
+  - --dry-run=server
+  - --exclude
+  - --filename
+  - --help
+  - --kubeconfig
+  - --kustomize
+  - --name
+  - --namespace
+  - --no-color
+  - --now
+  - --output
+  - --output=json
+  - --output=text
+  - --output=yaml
+  - --parameter
+  - --recursive
+  - --state
+  - --target
+  - --user
+  - --verbose
+  - --wait
+  - --writer
+  - --yes
+  - -A, --all-namespaces
+  - -R, --recursive
+  - -f, --filename
+  - -h, --help
+  - -k, --kustomize
+  - -n, --namespace
+  - -o, --output
+  - -y, --yes
+  - exit 0
+  - exit 1
+  - exit 3
+  - exit 64

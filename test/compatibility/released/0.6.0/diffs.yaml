@@ -1,0 +1,71 @@
+a new RestoreJob:
+  - exit 3
+  - .base string
+  - .basis string
+  - .broken[]
+  - .days[]
+  - .deletions[]
+  - .deletions[].certain boolean
+  - .deletions[].effect string
+  - .deletions[].fix string
+  - .deletions[].message string
+  - .deletions[].object.group string
+  - .deletions[].object.kind string
+  - .deletions[].object.name string
+  - .deletions[].object.namespace string
+  - .deletions[].place.column number
+  - .deletions[].place.document number
+  - .deletions[].place.file string
+  - .deletions[].place.line number
+  - .formatVersion = 1
+  - .head string
+  - .now string
+  - .peaks[]
+  - .peaks[].after null
+  - .peaks[].before null
+  - .referents[]
+  - .referents[].apiVersion string
+  - .referents[].broken[]
+  - .referents[].change string
+  - .referents[].fields[]
+  - .referents[].kind string
+  - .referents[].mended[]
+  - .referents[].name string
+  - .referents[].namespace string
+  - .referents[].place.column number
+  - .referents[].place.document number
+  - .referents[].place.file string
+  - .referents[].place.line number
+  - .referents[].prunes[]
+  - .relevant boolean
+  - .schedules[]
+  - .totals.added number
+  - .totals.affected number
+  - .totals.cancels number
+  - .totals.changed number
+  - .totals.firesNow number
+  - .totals.firingsAdded number
+  - .totals.firingsAfter number
+  - .totals.firingsBefore number
+  - .totals.firingsMoved number
+  - .totals.firingsRemoved number
+  - .totals.invalid number
+  - .totals.neverFires number
+  - .totals.prunes number
+  - .totals.removed number
+  - .totals.unchanged number
+  - .tripped[]
+  - .tripped[].guard string
+  - .tripped[].schedules[]
+  - .tripped[].schedules[].group string
+  - .tripped[].schedules[].kind string
+  - .tripped[].schedules[].name string
+  - .tripped[].schedules[].namespace string
+  - .tripped[].trailers[]
+  - .tripped[].trailers[] string
+  - .unresolved[]
+  - .until string
+  - .deletions[].effect = overwrites-data
+  - .referents[].change = added
+  - .referents[].change = removed
+  - .tripped[].guard = overwrites-data

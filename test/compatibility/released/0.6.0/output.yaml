@@ -1,0 +1,124 @@
+import backups --source BUCKET --kubeconfig kubeconfig:
+  - .artifacts[].plan string
+  - .expiring null
+  - .writers[]
+  - .writers[].application string
+  - .writers[].count number
+  - .writers[].firstTakenAt string
+  - .writers[].isConcurrent boolean
+  - .writers[].isThisCluster boolean
+  - .writers[].lastSizeBytes number
+  - .writers[].lastTakenAt string
+  - .writers[].name null
+  - .writers[].namespace string
+  - .writers[].writer string
+restore plan/orders backup/sessions-29971680 -n shop --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .dryRun boolean
+  - .formatVersion = 1
+  - .restores[]
+  - .restores[].backup.name string
+  - .restores[].backup.sizeBytes number
+  - .restores[].backup.takenAt string
+  - .restores[].backup.writer null
+  - .restores[].backup.writerName null
+  - .restores[].candidates[]
+  - .restores[].namespace string
+  - .restores[].overwrites string
+  - .restores[].passedOver[]
+  - .restores[].plan string
+  - .restores[].restoreJob string
+  - .restores[].state = created
+  - .restores[].target.apiGroup string
+  - .restores[].target.kind string
+  - .restores[].target.name string
+restore --all -A --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .dryRun boolean
+  - .formatVersion = 1
+  - .restores[]
+  - .restores[].backup.name string
+  - .restores[].backup.sizeBytes number
+  - .restores[].backup.takenAt string
+  - .restores[].backup.writer null
+  - .restores[].backup.writerName null
+  - .restores[].candidates[]
+  - .restores[].namespace string
+  - .restores[].overwrites string
+  - .restores[].passedOver[]
+  - .restores[].plan string
+  - .restores[].restoreJob string
+  - .restores[].state = created
+  - .restores[].target.apiGroup string
+  - .restores[].target.kind string
+  - .restores[].target.name string
+suspend -l app=dump -n shop --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .failed[]
+  - .formatVersion = 1
+  - .schedules[]
+  - .schedules[].apiVersion string
+  - .schedules[].formatVersion = 1
+  - .schedules[].kind string
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].outcome string
+  - .schedules[].suspended boolean
+resume etcddefragpolicy monthly-full nightly -n vault-a --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .failed[]
+  - .formatVersion = 1
+  - .schedules[]
+  - .schedules[].apiVersion string
+  - .schedules[].effect.counts.creates number
+  - .schedules[].effect.counts.deletes number
+  - .schedules[].effect.counts.events number
+  - .schedules[].effect.counts.schedules number
+  - .schedules[].effect.counts.statuses number
+  - .schedules[].effect.counts.unchanged number
+  - .schedules[].effect.counts.verdicts.observed number
+  - .schedules[].effect.diagnostics[]
+  - .schedules[].effect.diagnostics[].code = Observed
+  - .schedules[].effect.diagnostics[].fix string
+  - .schedules[].effect.diagnostics[].object.group string
+  - .schedules[].effect.diagnostics[].object.kind string
+  - .schedules[].effect.diagnostics[].object.name string
+  - .schedules[].effect.diagnostics[].object.namespace string
+  - .schedules[].effect.diagnostics[].path[]
+  - .schedules[].effect.diagnostics[].path[] string
+  - .schedules[].effect.diagnostics[].severity string
+  - .schedules[].effect.diagnostics[].what string
+  - .schedules[].effect.formatVersion = 1
+  - .schedules[].effect.graceSeconds number
+  - .schedules[].effect.now string
+  - .schedules[].effect.schedules[]
+  - .schedules[].effect.schedules[].apiVersion string
+  - .schedules[].effect.schedules[].changes[]
+  - .schedules[].effect.schedules[].kind string
+  - .schedules[].effect.schedules[].name string
+  - .schedules[].effect.schedules[].namespace string
+  - .schedules[].effect.schedules[].resourceVersion string
+  - .schedules[].effect.schedules[].uid string
+  - .schedules[].effect.schedules[].verdict.actor string
+  - .schedules[].effect.schedules[].verdict.code = observed
+  - .schedules[].effect.schedules[].verdict.foreseen.code = fired
+  - .schedules[].effect.schedules[].verdict.foreseen.lateSeconds number
+  - .schedules[].effect.schedules[].verdict.foreseen.next string
+  - .schedules[].effect.schedules[].verdict.foreseen.runs[]
+  - .schedules[].effect.schedules[].verdict.foreseen.runs[] string
+  - .schedules[].effect.schedules[].verdict.foreseen.slot string
+  - .schedules[].effect.schedules[].verdict.next null
+  - .schedules[].formatVersion = 1
+  - .schedules[].kind string
+  - .schedules[].name string
+  - .schedules[].namespace string
+  - .schedules[].outcome string
+  - .schedules[].suspended boolean
