@@ -2252,7 +2252,10 @@ spec:
               exit
               ;;
             @*) value=$(printenv "${source#@}") || true ;;
-            *) value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true ;;
+            *)
+              [ -e "$SECRET_DIRECTORY/$source" ] || continue
+              value=$(cat "$SECRET_DIRECTORY/$source" 2>/dev/null) || true
+              ;;
           esac
           [ -n "$value" ] || continue
           printf %s "$value"
