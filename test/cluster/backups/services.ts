@@ -8,6 +8,7 @@ import { execa } from 'execa';
 import type { Start } from '#test/cluster/support/started-process.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { preparedDirectory } from '#test/support/prepared-directory.ts';
 
 const DIRECTORIES = [
   ...globSync('/usr/lib/postgresql/*/bin'),
@@ -76,17 +77,11 @@ export async function startServices(start: Start) {
   const run = async (...words: string[]) =>
     (await execa('env', words, { cwd: root, env, extendEnv: false })).stdout;
   const serve = (...words: string[]) => start('env', ['-i', `PATH=${PATH}`, `HOME=${root}`, ...words]);
-  await run(
-    ...UNPRIVILEGED,
-    'initdb',
-    '--no-sync',
-    '-U',
-    'postgres',
-    '-A',
-    'scram-sha-256',
-    '--pwfile=password',
-    'pg',
+  const initdb = 'initdb --no-sync -U postgres -A scram-sha-256 --pwfile=password'.split(' ');
+  const empty = await preparedDirectory('services', root, (directory) =>
+    run(...UNPRIVILEGED, ...initdb, join(directory, 'pg')),
   );
+  await run('cp', '-a', join(empty, 'pg'), root);
   const processes = [
     await serve(
       ...UNPRIVILEGED,

@@ -5,6 +5,7 @@ import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { preparedDirectory } from '#test/support/prepared-directory.ts';
 import { DEFAULT_IMAGE, type Image, inImage, isolated } from './postgres-images.ts';
 
 export const TOOLS = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'minutehand/tools');
@@ -78,9 +79,13 @@ export async function startPostgres(
     ...settings,
   ];
   await writeFile(join(root, 'settings'), `${lines.join('\n')}\n`);
+  const initdb = '-N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C'.split(' ');
+  const empty = await preparedDirectory(`postgres ${prefix ?? version}`, root, (directory) =>
+    run('initdb', [...initdb, '-X', `${directory}/log`, `${directory}/data`]),
+  );
   const create = primary
     ? `PGAPPNAME=replica1 pg_basebackup -R -N -c fast -p ${primary} -D volume/data`
-    : `initdb -N -U postgres -A md5 --pwfile=password -E UTF8 --locale=C -X ${root}/wal/log volume/data`;
+    : `cp -a ${empty}/data volume/; cp -a ${empty}/log wal/; ln -sfn ${root}/wal/log volume/data/pg_wal`;
   const launch = `mkdir -p volume wal; ${create}; cat settings >>volume/data/postgresql.conf; pg_ctl -D volume/data -l log start`;
   if (volume) {
     const mounts = [

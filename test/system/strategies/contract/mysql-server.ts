@@ -7,6 +7,7 @@ import { execa } from 'execa';
 import { locate, PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
+import { preparedDirectory } from '#test/support/prepared-directory.ts';
 import type { suiteResources } from '#test/system/strategies/pods.ts';
 
 export type Format = 'mariadb' | 'mysql';
@@ -51,18 +52,31 @@ export async function startServer(
   const inImage = [...UNPRIVILEGED, 'env', `PATH=${path}`];
   const run = async (words: string[], input = '') =>
     (await execa('env', [...inImage, ...words], { input, cwd: '/' })).stdout;
-  const settings = [
+  const settingsIn = (parent: string) => [
     '--no-defaults',
-    `--datadir=${root}/data`,
-    `--tmpdir=${root}`,
+    `--datadir=${parent}/data`,
+    `--tmpdir=${parent}`,
     '--innodb-flush-log-at-trx-commit=0',
     '--sync-binlog=0',
   ];
-  await run(
-    format === 'mysql'
-      ? ['mysqld', ...settings, '--initialize-insecure']
-      : ['mariadb-install-db', ...settings, '--auth-root-authentication-method=normal', '--skip-test-db'],
-  );
+  // The line starts with the path of the program's copy.
+  const version = (await run([`${format}d`, '--version'])).replace(/^\S+/, format);
+  const empty = await preparedDirectory(version, root, async (parent) => {
+    await run(
+      format === 'mysql'
+        ? ['mysqld', ...settingsIn(parent), '--initialize-insecure']
+        : [
+            'mariadb-install-db',
+            ...settingsIn(parent),
+            '--auth-root-authentication-method=normal',
+            '--skip-test-db',
+          ],
+    );
+    // A replica needs another server UUID than its primary.
+    await rm(join(parent, 'data/auto.cnf'), { force: true });
+  });
+  await execa('cp', ['-a', '--sparse=always', join(empty, 'data'), root]);
+  const settings = settingsIn(root);
   const socket = `--socket=${root}/socket`;
   const network = [
     socket,
@@ -82,6 +96,8 @@ export async function startServer(
     run([format, ...login, '-N', '--comments', '--binary-mode', ...more], text);
   const launch = async () => {
     const started = await start('env', [...inImage, `${format}d`, ...settings, ...network, ...options]);
+    // Each attempt to connect starts a client, which takes CPU time from the server.
+    await until(`${format} listens`, () => existsSync(`${root}/socket`) || undefined, 120_000);
     await until(`${format} starts`, () => sql('DO 0').catch(() => undefined), 120_000);
     return started;
   };
