@@ -3,6 +3,11 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { PATH, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
+import {
+  openStoredBackups,
+  type StoredBackups,
+  storedBackupsOf,
+} from '#test/compatibility/stored-backups.ts';
 import { hasTurn } from '#test/support/test-length.ts';
 import { cancelAt } from './gate.ts';
 import { refusing } from './refusals.ts';
@@ -93,17 +98,34 @@ export function describeContract<S extends Subject>(
       });
     }
 
-    async function backedUp<Result>(before?: (subject: S) => Promise<Result>, isStorageQuick = true) {
-      const subject = await engine.prepare(role);
-      const expected = await before?.(subject);
+    async function backUp(subject: S, isStorageQuick: boolean) {
       const site = await ChartSite.open(subject.setup, await directory());
       site.isStorageQuick = isStorageQuick;
       succeeds(await site.take());
+      return { site, original: await subject.state() };
+    }
+
+    /** The first Backup of the prepared data. Each test that only restores gets a copy. */
+    let shared: { readonly backups: StoredBackups; readonly original: unknown } | undefined;
+
+    async function shareBackup(subject: S, isStorageQuick: boolean) {
+      if (shared && isStorageQuick) {
+        const site = await openStoredBackups(shared.backups, await directory(), subject.setup);
+        return { site, original: shared.original };
+      }
+      const { site, original } = await backUp(subject, isStorageQuick);
+      shared = { backups: storedBackupsOf(site), original };
+      return { site, original };
+    }
+
+    async function backedUp<Result>(before?: (subject: S) => Promise<Result>, isStorageQuick = true) {
+      const subject = await engine.prepare(role);
+      const expected = await before?.(subject);
+      const { site, original } = await (before ? backUp : shareBackup)(subject, isStorageQuick);
       const restore = async (kill?: AbortSignal) => {
         await site.use(subject.setup);
         return site.restoreNewest({}, kill);
       };
-      const original = await subject.state();
       const restoresExactly = async () => {
         succeeds(await restore());
         expect(await subject.state()).toEqual(original);

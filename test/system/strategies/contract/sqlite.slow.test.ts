@@ -25,6 +25,8 @@ describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
   ]) {
     const prepare = async () => prepareClaim(await directory(), journal, path);
     const fewer = {
+      aims: {},
+      obstacles: {},
       gaps: () => ({}),
       oddities: {},
       disasters: Object.fromEntries(Object.entries(SQLITE.disasters).slice(0, 2)),
