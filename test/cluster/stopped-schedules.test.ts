@@ -1,7 +1,7 @@
 /** Changes that stop a working CronJob, seen by ticks with the chart's roles in a list of namespaces. */
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { HELM } from '#test/support/helm.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import {
@@ -12,8 +12,8 @@ import {
   STOPPING_CHANGES,
 } from '#test/support/stopping-changes.ts';
 import { guideCommands } from './backups/guide.ts';
-import { type ApiServer, startApiServer } from './support/api-server.ts';
-import { describeOnServer } from './support/with-server.ts';
+import type { ApiServer } from './support/api-server.ts';
+import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { MERGE, mustRequest } from './world/api.ts';
 import { runInProcess } from './world/command-line.ts';
 
@@ -32,9 +32,8 @@ function define() {
   const objects = (when: 'before' | 'after') =>
     ALL.flatMap(([name, situation]) => inNamespace(name, situation[when]));
   beforeAll(async () => {
-    server = await startApiServer({});
+    server = await sharedServer();
   });
-  afterAll(() => server?.stop());
 
   test('ticks notify of every change before the slot, and of no look-alike', async () => {
     const { url, received } = await startReceiver();

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
-import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 import {
   imagePath,
@@ -66,7 +66,7 @@ async function define() {
   let services: Awaited<ReturnType<typeof startServices>>;
   const { kubectl, items, install, installedTick, minutehand, work } = guideCommands(() => server);
   beforeAll(async () => {
-    server = await startApiServer(SERVER_OPTIONS);
+    server = await sharedServer();
     services = await startServices(server.start);
     await kubectl('create namespace shop');
     await kubectl('create serviceaccount default');
@@ -82,7 +82,6 @@ async function define() {
   });
   afterAll(async () => {
     await services?.stop();
-    await server?.stop();
   });
 
   /** Applies the guide's Plan for a class, and takes a Backup. */
@@ -138,15 +137,15 @@ async function define() {
     message: expect.stringMatching(new RegExp(`^container restore exited with 1: .*${cause}`)),
   });
 
-  // hosted.test.ts has the class mysql on an API server.
+  // compatibility/classes has the classes mariadb and sqlite on an API server, and hosted.test.ts has mysql.
   test.each(
     withRepetitions(
+      [['postgres-17', 'postgres.sql', postgres]],
       [
-        ['postgres-17', 'postgres.sql', postgres],
         ['mariadb', 'mysql.sql', mysql],
+        ['mysql', 'mysql.sql', mysql],
         ['sqlite', 'sqlite.sql', sqlite],
       ],
-      [['mysql', 'mysql.sql', mysql]],
     ),
   )(
     'with the class %s backs up, tests and restores exactly, runs a refused restore once, and loads a download',
@@ -194,5 +193,6 @@ const PROGRAMS = [
   ...(findPostgres(17) ? [] : ['PostgreSQL 17']),
 ];
 describeOnServer('backups from the chart', () => describeWith(PROGRAMS, "the guide's Plan", define), {
+  ...SERVER_OPTIONS,
   also: ['kube-controller-manager'],
 });

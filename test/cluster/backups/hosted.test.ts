@@ -3,9 +3,9 @@ import { chmod, chown, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { selfSigned, signedBy } from '#test/support/certificate.ts';
 import {
   imagePath,
@@ -52,7 +52,7 @@ async function define() {
     await chmod(key, 0o600);
     await chown(key, 65534, 65534);
     await writeFile(hosts, '127.0.0.1 localhost orders.shop.svc orders-copy.shop.svc catalog.shop.svc\n');
-    server = await startApiServer(SERVER_OPTIONS);
+    server = await sharedServer();
     services = await startServices(server.start);
     secrets['backup-s3'] = services.quickS3;
     await kubectl('create namespace shop');
@@ -63,7 +63,6 @@ async function define() {
   });
   afterAll(async () => {
     await services?.stop();
-    await server?.stop();
   });
 
   /** Applies the guide's manifests with the port of the test's server, and creates the Secret. */
@@ -177,4 +176,8 @@ const PROGRAMS = [
   ...(findPostgres(17) ? [] : ['PostgreSQL 17']),
   ...(HAS_MOUNTS ? [] : ['a mount namespace']),
 ];
-describeOnServer('hosted databases', () => describeWith(PROGRAMS, 'behind a Service', define));
+describeOnServer(
+  'hosted databases',
+  () => describeWith(PROGRAMS, 'behind a Service', define),
+  SERVER_OPTIONS,
+);

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
 import { HELM } from '#test/support/helm.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
@@ -52,7 +52,7 @@ async function tick(minute: number) {
 function define() {
   let rows: Record<string, string>;
   beforeAll(async () => {
-    server = await startApiServer({});
+    server = await sharedServer();
     for (const name of ['shop', 'wiki', 'bare', 'tight']) await kubectl(`create namespace ${name}`);
     await kubectl('create secret generic backup-s3');
     await kubectl('create quota team -n tight --hard=limits.memory=512Mi');
@@ -64,7 +64,6 @@ function define() {
     await tick(0);
     rows = await health();
   });
-  afterAll(() => server?.stop());
 
   test.each(MISTAKES)('before the first slot, status calls %s misconfigured: %s', (name, message) => {
     expect(rows[name]).toMatch(/^Misconfigured/);

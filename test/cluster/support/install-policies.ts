@@ -80,14 +80,14 @@ export async function installPolicies(server: ApiServer): Promise<void> {
   const names = CUSTOM_RESOURCES.map(({ resource }) => `crd/${resource.plural}.${resource.group}`);
   await mustKubectl(server, ['wait', '--for=condition=Established', '--timeout=30s', ...names]);
   await areServed(server);
-  for (const account of ACCOUNTS) {
-    for (const role of [account, 'minutehand-handover', 'minutehand-job-driver', 'minutehand-managed-jobs']) {
-      await mustKubectl(server, ['create', '-f', '-'], binding(account, role));
-    }
-  }
-  await mustKubectl(server, ['create', '-f', '-'], binding(PLAIN_ACCOUNT, 'minutehand-reconcile'));
-  // Grant full access, so that the cases reach the admission policies instead of failing RBAC.
-  await mustKubectl(server, ['create', '-f', '-'], binding('minutehand-job-driver', 'cluster-admin'));
+  const roles = ['minutehand-handover', 'minutehand-job-driver', 'minutehand-managed-jobs'];
+  const items = [
+    ...ACCOUNTS.flatMap((account) => [account, ...roles].map((role) => binding(account, role))),
+    binding(PLAIN_ACCOUNT, 'minutehand-reconcile'),
+    // Grant full access, so that the cases reach the admission policies instead of failing RBAC.
+    binding('minutehand-job-driver', 'cluster-admin'),
+  ];
+  await mustKubectl(server, ['create', '-f', '-'], { apiVersion: 'v1', kind: 'List', items });
   const files = new Set(RULE_CASES.map(({ file }) => file).filter((file) => file.startsWith('admission/')));
   for (const file of files) await takesEffect(server, file);
 }
