@@ -12,6 +12,7 @@ import {
   applyDefaultNamespace,
   applyFields,
   createObject,
+  entriesOf,
   failed,
   removeFinalizers,
   removeObject,
@@ -90,14 +91,17 @@ interface Scene extends StoredObjects {
 
 const DEFAULT_NOW = 1_767_225_600 as Instant;
 
+function sortedByKey(entries: readonly SourcedObject[]): SourcedObject[] {
+  const keyed = entries.map((entry) => ({ entry, key: keyOf(entry.object) }));
+  keyed.sort((a, b) => compareKeys(a.key, b.key));
+  return keyed.map(({ entry }) => entry);
+}
+
 function listType(scene: Scene, type: ResourceType): Listing {
   const instead = scene.listings.get(typeId(type));
   if (instead !== undefined) return instead;
   applyDefaultNamespace(scene, type);
-  const objects = [...scene.entries.values()]
-    .filter(({ object }) => `${keyOf(object).group}/${object.kind}` === typeId(type))
-    .sort((a, b) => compareKeys(keyOf(a.object), keyOf(b.object)));
-  return { state: 'read', objects };
+  return { state: 'read', objects: sortedByKey(entriesOf(scene, type)) };
 }
 
 /** Filters a list like a server that supports every field selector. */
@@ -163,8 +167,7 @@ type Knobs = Omit<MemoryStore, keyof Store>;
 function knobsOf(scene: Scene): Knobs {
   return {
     writes: () => [...scene.writes],
-    objects: () =>
-      [...scene.entries.values()].map(({ object }) => object).sort((a, b) => compareKeys(keyOf(a), keyOf(b))),
+    objects: () => sortedByKey([...scene.entries.values()]).map(({ object }) => object),
     failWrite: (nth, failure) => addFault(scene, nth, { failure }),
     crashBeforeWrite: (nth) => addFault(scene, nth, { crash: 'before' }),
     crashAfterWrite: (nth) => addFault(scene, nth, { crash: 'after' }),

@@ -30,6 +30,15 @@ export function typeId(type: Pick<ResourceType, 'group' | 'kind'>): string {
   return `${type.group}/${type.kind}`;
 }
 
+export function entriesOf(
+  world: StoredObjects,
+  { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
+): SourcedObject[] {
+  return [...world.entries.values()].filter(
+    ({ object }) => object.kind === kind && keyOf(object).group === group,
+  );
+}
+
 export function failed(kind: FailureKind, message: string): WriteResult {
   return { ok: false, failure: { kind, message } };
 }
@@ -68,11 +77,10 @@ export function applyDefaultNamespace(
   world: StoredObjects,
   type: Pick<ResourceType, 'group' | 'kind' | 'namespaced'>,
 ): void {
-  for (const [id, { object, placeOf }] of [...world.entries]) {
-    const isUnsettled =
-      typeId(type) === `${keyOf(object).group}/${object.kind}` && !object.metadata.namespace;
-    if (!type.namespaced || !isUnsettled) continue;
-    world.entries.delete(id);
+  if (!type.namespaced) return;
+  for (const { object, placeOf } of entriesOf(world, type)) {
+    if (object.metadata.namespace) continue;
+    world.entries.delete(keyId(keyOf(object)));
     save(world, { ...object, metadata: { ...object.metadata, namespace: 'default' } }, placeOf);
   }
 }
