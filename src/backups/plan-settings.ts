@@ -131,6 +131,8 @@ function misspellings(keys: readonly string[]): Finding[] {
   return keys.flatMap((key) => {
     const name = intendedName(key);
     if (name === undefined) return [];
+    // A tick reads a Plan's settings many times, and the search for a near name is slow.
+    if (key === ANNOTATION_PREFIX + name && SHORT_NAMES.includes(name)) return [];
     const meant =
       nearestName(name, SHORT_NAMES) ?? (/^(keep|retention)/.test(name) ? 'retention' : undefined);
     if (meant === undefined || key === ANNOTATION_PREFIX + meant) return [];
