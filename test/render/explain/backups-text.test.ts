@@ -54,6 +54,8 @@ test('get backups shows "-" for missing fields and "?" for a missing time', () =
     'RESTORE TEST': '-',
     ARTIFACT: '-',
     DATABASES: '-',
+    VERDICT: '-',
+    KEPT: '-',
   });
 });
 
