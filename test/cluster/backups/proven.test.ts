@@ -149,13 +149,13 @@ function defineRestoreTests() {
 }
 
 function defineMistakes() {
-  test('the backup of an emptied database fails the Plan and expires no older Backup', async () => {
+  test('the backup of an emptied small database gets a warning and expires no older Backup', async () => {
     const { name } = (await newest()).key;
     await postgres.sql('TRUNCATE item', 'shop');
     await annotate('accept-size-');
     expect([...(await site.nextSlot()), ...(await site.sweep()), ...(await site.sweep())]).toEqual([]);
     expect(await health()).toMatchObject({
-      reason: 'DataLoss',
+      reason: 'BackupWarning',
       warnings: [expect.stringContaining(name)],
     });
     await annotate('accept-size=2100-01-01T00:00:00Z');
