@@ -7,6 +7,7 @@ import { formatInstant } from '#core/time/instant.ts';
 import type { DataLoss } from './data-losses.ts';
 import { isRecovered } from './origin.ts';
 import type { ReadyBackup } from './plan-backups.ts';
+import { isService } from './reference.ts';
 import type { Judgement } from './verdict.ts';
 
 const CODES = { size: 'BackupShrank', database: 'BackupLostDatabase', rebuild: 'BackupNotRestored' } as const;
@@ -47,7 +48,7 @@ function adviceFor(loss: DataLoss, databases: readonly string[]): string {
   // An annotation that is only in the cluster would be gone after a rebuild.
   const accept = `accept that with this Plan annotation in Git: minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
   if (!isOpen) return `to let the Backup expire, ${accept}`;
-  if (kind === 'rebuild' && application.kind === 'Service')
+  if (kind === 'rebuild' && isService(application))
     return `a database behind a Service has probably survived; if it has, ${accept}`;
   return `run ${restoreCommand(loss, databases)}, or ${accept}`;
 }

@@ -5,7 +5,7 @@ import { type Acceptance, COMPARISONS, type Comparison } from './comparisons.ts'
 import { isRecovered, wasTakenHere } from './origin.ts';
 import { firstCompleteRestore, type PastRestore, wasUsedByRestore } from './past-restores.ts';
 import type { ReadyBackup } from './plan-backups.ts';
-import { isUndoBackup } from './undo-backup.ts';
+import { withoutUndo } from './undo-backup.ts';
 import { concurrentWriters } from './writers.ts';
 
 export interface DataLoss {
@@ -140,10 +140,6 @@ export function markersOfOrigin(
   const hasNeighbour = withoutOtherWriters(ordinary).length < ordinary.length;
   const oldestOwn = ordinary.filter(({ imported }) => !imported).slice(-1);
   return [...(hasOtherInherited ? restored : []), ...(hasNeighbour ? oldestOwn : [])];
-}
-
-function withoutUndo(backups: readonly ReadyBackup[]): readonly ReadyBackup[] {
-  return backups.filter((one) => !isUndoBackup(one));
 }
 
 /** Imported Backups are of other data if they were written alongside this Plan's, or alongside another cluster's. */

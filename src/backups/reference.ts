@@ -33,7 +33,7 @@ export function applicationOf({ apiGroup, kind, name }: TypedReference): Applica
   return { apiGroup: applicationGroup({ apiGroup, kind }), kind, name };
 }
 
-/** A Service stands for a database outside the cluster, which the loss of the cluster does not affect. */
+/** A Service represents a database outside the cluster, which the loss of the cluster does not affect. */
 export function isService({ kind }: Pick<TypedReference, 'kind'>): boolean {
   return kind === 'Service';
 }

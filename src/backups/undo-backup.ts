@@ -22,3 +22,8 @@ export function isUndoName(name: string): boolean {
 export function isUndoBackup({ key }: Pick<RestorePoint, 'key'>): boolean {
   return isUndoName(key.name);
 }
+
+/** An undo Backup may hold an empty or damaged database, so testing or comparing it would raise a false alarm. */
+export function withoutUndo<Backup extends RestorePoint>(backups: readonly Backup[]): readonly Backup[] {
+  return backups.filter((one) => !isUndoBackup(one));
+}

@@ -1,4 +1,4 @@
-/** The words of a verdict. They are a public interface. */
+/** The verdict and retention reason codes. They are a public interface. */
 
 /** How far a Backup can be trusted, worst first. */
 export const VERDICTS = [

@@ -8,7 +8,7 @@ import type { StorageAccess } from './rclone-settings.ts';
 export interface ArtifactDownload {
   readonly access: StorageAccess;
   readonly file: string;
-  /** Of the stored bytes. */
+  /** The checksum of the artifact before decryption. */
   readonly checksum: string;
   /** An absolute path. */
   readonly target: string;

@@ -7,7 +7,7 @@ import { backupsInUse, isPinnedBackup } from '#backups/retention.ts';
 import type { Referents } from '#core/model/referents.ts';
 
 export interface BackupInventory {
-  /** Of every namespace that could be read, because an import can refer to another namespace's files. */
+  /** The Backups of all readable namespaces, because an import can refer to another namespace's files. */
   readonly backups: readonly RestorePoint[];
   /** The Backups, Plans, BackupJobs and RestoreJobs of the command's namespace. */
   readonly referents: Referents;

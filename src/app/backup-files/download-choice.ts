@@ -15,7 +15,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { memberAt } from '#core/object/value-at.ts';
 
-/** Stands in for a Backup's deleted Plan, with the default settings. */
+/** Builds a placeholder Plan with default settings for a Backup whose Plan was deleted. */
 function formerPlan({ key, plan = '', object }: RestorePoint): KubeObject {
   return {
     apiVersion: apiVersionOf(PLAN),
@@ -46,7 +46,7 @@ async function findPlan(session: Session, name: string): Promise<KubeObject> {
   return match.plan;
 }
 
-/** Makes the choice of `restore`, also for a Plan that is gone. */
+/** Selects the same Backup as `restore`, even if the Plan was deleted. */
 export async function chooseOfPlan(session: Session, name: string, filter: ChoiceFilter): Promise<Selected> {
   const plan = await findPlan(session, name);
   const observed = await listTypes(session, [BACKUP, RESTORE_JOB], () => inNamespacesOf([keyOf(plan)]));

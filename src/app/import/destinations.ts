@@ -154,7 +154,7 @@ export async function readSecret(
 }
 
 export interface StorageOptions {
-  /** An rclone path that stands for the root of the bucket or volume. */
+  /** An rclone path that replaces the root of the bucket or volume. */
   readonly source?: string | undefined;
   readonly env: Environment;
 }

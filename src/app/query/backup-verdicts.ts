@@ -11,7 +11,7 @@ import { settingsFor } from '#core/kind/settings-for.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 
-/** It has no verdict if it is not Ready, is of another driver, or if something that decides could not be read. */
+/** The verdict is unset if the Backup is not Ready, belongs to another driver, or a related object is unreadable. */
 export type ShownBackup = RestorePoint & Partial<Pick<BackupVerdict, keyof ShownVerdict>>;
 
 /** Judges all Backups of this one's Plan. */

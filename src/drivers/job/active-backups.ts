@@ -15,7 +15,7 @@ import {
 } from '#backups/plan-backups.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
-import { isUndoBackup } from '#backups/undo-backup.ts';
+import { withoutUndo } from '#backups/undo-backup.ts';
 import { verificationOf } from '#backups/verification.ts';
 import type { DriverInput, OrderPlan } from '#core/kind/driver.ts';
 import { preconditionOf } from '#core/model/change.ts';
@@ -42,11 +42,6 @@ export function hasUnfinishedTask(backup: KubeObject): boolean {
     verificationOf(backup).verifyingSince !== undefined ||
     isBeingChecked(storageStateOf(backup))
   );
-}
-
-/** An undo Backup may hold an empty or damaged database, so its test would raise a false alarm. */
-function withoutUndo(backups: readonly ReadyBackup[]): readonly ReadyBackup[] {
-  return backups.filter((one) => !isUndoBackup(one));
 }
 
 /**

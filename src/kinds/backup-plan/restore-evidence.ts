@@ -12,7 +12,7 @@ import {
 import type { PlanSettings } from '#backups/plan-settings.ts';
 import { restoreTestMark } from '#backups/queue-mark.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { isUndoBackup } from '#backups/undo-backup.ts';
+import { withoutUndo } from '#backups/undo-backup.ts';
 import { type Judgement, judgeBackups } from '#backups/verdict.ts';
 import { type VerifySchedule, verificationDueAt } from '#backups/verify-schedule.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
@@ -178,7 +178,7 @@ export function restoreEvidence(
     return { warnings: [], problems: [{ reason: 'Unreadable', message: 'its Backups could not be read' }] };
   const judgement = judgeBackups(ready, plan, context);
   const lost = lossEvidence(judgement);
-  const backups = ready.filter((one) => !isUndoBackup(one));
+  const backups = withoutUndo(ready);
   const verification = decidingTest(backups);
   const shared = sharedStorageWarning(backups, context.now);
   const warnings = [

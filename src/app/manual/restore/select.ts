@@ -188,7 +188,7 @@ function withOnePerApplication(all: readonly Selected[]): readonly Selected[] {
   });
 }
 
-/** Warns of what only the other Backups show about a named one. Every restore reports the Backup's own defects. */
+/** Warns if a named Backup may lack data. `prepareRestore` reports missing files and failed tests. */
 async function warnOfVerdicts(session: Session, named: readonly RestorePoint[]): Promise<void> {
   if (named.length === 0) return;
   const { settings, now, notices } = session;
