@@ -32,9 +32,10 @@ async function findPlan(session: Session, name: string): Promise<KubeObject> {
   const backups = (await listAll(session, BACKUP, namespace)).map(restorePointOf).sort(compareRestorePoints);
   const plans = [...existing, ...backups.map(formerPlan)].map((plan) => ({ plan, key: keyOf(plan) }));
   const named = plans.filter(({ key }) => key.name === name);
+  // `distinctBy` keeps the last item. The existing Plan must win, or else the newest Backup's placeholder.
   const matches = preferContextNamespace(
     session,
-    distinctBy(named, ({ key }) => key.namespace),
+    distinctBy(named.toReversed(), ({ key }) => key.namespace),
   );
   const [match] = matches;
   if (match === undefined) {
