@@ -4,33 +4,33 @@ type Loaders = Readonly<Record<string, () => Promise<{ readonly command: Defined
 
 /** The commands, grouped as in the help. Each is loaded on demand to keep start-up fast. */
 export const COMMAND_GROUPS: Readonly<Record<string, Loaders>> = {
-  'Basic commands': {
-    reconcile: () => import('./command/reconcile.ts'),
-    plan: () => import('./command/plan.ts'),
+  'Find a failure': {
+    status: () => import('./command/status.ts'),
+    explain: () => import('./command/explain.ts'),
+    coverage: () => import('./command/coverage.ts'),
   },
-  'Review commands': {
+  'Check a change': {
     diff: () => import('./command/diff.ts'),
     validate: () => import('./command/validate.ts'),
-  },
-  'Inspection commands': {
-    status: () => import('./command/status.ts'),
-    coverage: () => import('./command/coverage.ts'),
     next: () => import('./command/next.ts'),
     timeline: () => import('./command/timeline.ts'),
     simulate: () => import('./command/simulate.ts'),
-    explain: () => import('./command/explain.ts'),
-    get: () => import('./command/get.ts'),
   },
-  'Manual commands': {
+  'Back up and restore': {
     run: () => import('./command/run.ts'),
-    restore: () => import('./command/restore.ts'),
+    get: () => import('./command/get.ts'),
     verify: () => import('./command/verify.ts'),
-    import: () => import('./command/import.ts'),
+    restore: () => import('./command/restore.ts'),
     download: () => import('./command/download.ts'),
+    import: () => import('./command/import.ts'),
     delete: () => import('./command/delete.ts'),
-    backfill: () => import('./command/backfill.ts'),
+  },
+  'Run ticks and control schedules': {
+    plan: () => import('./command/plan.ts'),
+    reconcile: () => import('./command/reconcile.ts'),
     suspend: () => import('./command/suspend.ts'),
     resume: () => import('./command/resume.ts'),
+    backfill: () => import('./command/backfill.ts'),
     adopt: () => import('./command/adopt.ts'),
   },
   'Other commands': {

@@ -6,16 +6,16 @@ import type { CommandHelp, Context, DefinedCommand, FlagParameter, Positional } 
 type HelpRow = readonly [left: string, right: string];
 
 const INTRODUCTION =
-  'Minutehand reconciles scheduled work on Kubernetes. Each pass (a tick) starts the runs whose scheduled time (slot) is due, and then exits.';
+  'Minutehand reconciles scheduled work and database backups on Kubernetes. Each pass (a tick) starts the runs whose scheduled time (slot) is due, and then exits.';
 
 const PROGRAM_EXAMPLES = {
-  'Show which CronJobs in the current cluster are broken, and why': 'status -A',
-  'Show when a CronJob runs next': 'next -f examples/cron-job-dump',
-  'Show how uncommitted edits change the schedules': 'diff --repo . --base git:HEAD',
-  'Preview a tick without a cluster': 'plan -f examples/etcd-defrag',
+  'Find the CronJobs and backups that are failing, and why': 'status -A',
+  'Check how uncommitted edits change the schedules': 'diff --repo . --base git:HEAD',
+  'Take a backup now': 'run plan/db -n shop --wait',
+  'Restore the newest good Backup; it asks before it overwrites': 'restore plan/db -n shop --wait',
+  'Run a tick without a cluster': 'reconcile -f examples/etcd-defrag --state /tmp/state',
 };
 
-const HELP_WIDTH = 100;
 /** A longer label gets its own line. */
 const WIDEST_LEFT = 34;
 
@@ -25,21 +25,21 @@ function labelColumnWidth(rows: readonly HelpRow[]): number {
 }
 
 /** Formats two columns, wrapping the right one. */
-function formatTwoColumns(rows: readonly HelpRow[], left = labelColumnWidth(rows)): string {
+function formatTwoColumns(rows: readonly HelpRow[], width: number, left = labelColumnWidth(rows)): string {
   const indent = ' '.repeat(left + 5);
   return rows
     .map(([label, text]) => {
       const head = `  ${label.padEnd(left)}   `;
-      if (label.length <= left) return hanging(head, text, HELP_WIDTH).trimEnd();
-      return `  ${label}\n${hanging(indent, text, HELP_WIDTH)}`;
+      if (label.length <= left) return hanging(head, text, width).trimEnd();
+      return `  ${label}\n${hanging(indent, text, width)}`;
     })
     .join('\n');
 }
 
-function wrapParagraphs(text: string): string {
+function wrapParagraphs(text: string, width: number): string {
   return text
     .split('\n\n')
-    .map((block) => wrap(block.replaceAll('\n', ' '), HELP_WIDTH).join('\n'))
+    .map((block) => wrap(block.replaceAll('\n', ' '), width).join('\n'))
     .join('\n\n');
 }
 
@@ -140,7 +140,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Groups a command's flags, starting with its own. */
-function flagSections(rows: readonly FlagRow[]): readonly string[] {
+function flagSections(rows: readonly FlagRow[], width: number): readonly string[] {
   const shared = new Set(Object.values(GROUPS).flat());
   // `run` has its own --target.
   if (!rows.some(({ name }) => name === 'repo')) shared.delete('target');
@@ -155,7 +155,7 @@ function flagSections(rows: readonly FlagRow[]): readonly string[] {
   const left = labelColumnWidth(rows.map(({ row }) => row));
   return groups.map(({ title, rows: group }) => {
     const shown = group.map(({ row }) => row);
-    return `${groups.length === 1 ? 'Flags' : title}:\n${formatTwoColumns(shown, left)}`;
+    return `${groups.length === 1 ? 'Flags' : title}:\n${formatTwoColumns(shown, width, left)}`;
   });
 }
 
@@ -174,15 +174,13 @@ function exampleSection(examples: CommandHelp['examples'], program: string): str
   return `Examples (in a clone of the repository: npx ${program} …):\n${shown.join('\n\n')}`;
 }
 
-function section(title: string, rows: readonly HelpRow[]): readonly string[] {
-  return rows.length === 0 ? [] : [`${title}:\n${formatTwoColumns(rows)}`];
+function section(title: string, rows: readonly HelpRow[], width: number): readonly string[] {
+  return rows.length === 0 ? [] : [`${title}:\n${formatTwoColumns(rows, width)}`];
 }
 
-function exitCodeSection(own: CommandHelp['exitCodes']): string {
+function exitCodeSection(own: CommandHelp['exitCodes'], width: number): string {
   const codes = { 0: 'success', 64: 'invalid command line or configuration', ...own };
-  const shown = Object.entries(codes).map(([code, when]) =>
-    hanging(`  ${code.padEnd(2)}  `, when, HELP_WIDTH),
-  );
+  const shown = Object.entries(codes).map(([code, when]) => hanging(`  ${code.padEnd(2)}  `, when, width));
   return `Exit codes:\n${shown.join('\n')}`;
 }
 
@@ -201,7 +199,12 @@ function page(parts: readonly string[]): string {
   return `${parts.filter((part) => part !== '').join('\n\n')}\n`;
 }
 
-export function commandHelp(command: DefinedCommand, program: string, commandName: string): string {
+export function commandHelp(
+  command: DefinedCommand,
+  program: string,
+  commandName: string,
+  width: number,
+): string {
   const { positional, flags = {} } = command.parameters;
   const named = new Set(Object.keys(flags));
   const { placeholder = '', brief = '' } = positional?.kind === 'array' ? positional.parameter : {};
@@ -209,26 +212,30 @@ export function commandHelp(command: DefinedCommand, program: string, commandNam
     `${command.brief}.`,
     usageOf(command, `${program} ${commandName}`),
     exampleSection(command.examples, program),
-    wrapParagraphs(command.fullDescription ?? ''),
-    ...section('Argument', positional?.kind === 'array' ? [[placeholder, brief]] : []),
-    ...flagSections([...flagRows(command.parameters), HELP_ROW]),
-    ...section('Environment', rowsFor(ENVIRONMENT, named)),
-    ...section('Files', rowsFor(FILES, named)),
-    exitCodeSection(command.exitCodes),
+    wrapParagraphs(command.fullDescription ?? '', width),
+    ...section('Argument', positional?.kind === 'array' ? [[placeholder, brief]] : [], width),
+    ...flagSections([...flagRows(command.parameters), HELP_ROW], width),
+    ...section('Environment', rowsFor(ENVIRONMENT, named), width),
+    ...section('Files', rowsFor(FILES, named), width),
+    exitCodeSection(command.exitCodes, width),
   ]);
 }
 
-export function programHelp(all: ReadonlyMap<string, DefinedCommand>, program: string): string {
+export function programHelp(
+  all: ReadonlyMap<string, DefinedCommand>,
+  program: string,
+  width: number,
+): string {
   const groups = Object.entries(COMMAND_GROUPS).map(([title, commands]) => ({
     title,
     rows: Object.keys(commands).map((name): HelpRow => [name, all.get(name)?.brief ?? '']),
   }));
   const left = labelColumnWidth(groups.flatMap(({ rows }) => rows));
   return page([
-    wrapParagraphs(INTRODUCTION),
+    wrapParagraphs(INTRODUCTION, width),
     `Usage: ${program} COMMAND [flags]`,
     exampleSection(PROGRAM_EXAMPLES, program),
-    ...groups.map(({ title, rows }) => `${title}:\n${formatTwoColumns(rows, left)}`),
-    `Run "${program} COMMAND --help" for the examples, flags and exit codes of a command.`,
+    ...groups.map(({ title, rows }) => `${title}:\n${formatTwoColumns(rows, width, left)}`),
+    `Run "${program} COMMAND --help" for its examples, flags and exit codes.`,
   ]);
 }

@@ -13,9 +13,12 @@ import { isCommand, loadCommands } from './commands.ts';
 import { type Context, type DefinedCommand, type ParsedCommand, SHORT_FLAGS } from './define-command.ts';
 import type { Io } from './io.ts';
 
+const HELP_WIDTH = 100;
+
 function application(
   commands: ReadonlyMap<string, DefinedCommand>,
   takesFiles: boolean,
+  width: number,
 ): Application<Context> {
   return buildApplication(
     buildRouteMap<string, Context>({ routes: Object.fromEntries(commands), docs: { brief: '' } }),
@@ -37,7 +40,7 @@ function application(
             const [program = '', asked = ''] = result.prefix;
             const target = commands.get(asked);
             this.process.stdout.write(
-              target ? commandHelp(target, program, asked) : programHelp(commands, program),
+              target ? commandHelp(target, program, asked, width) : programHelp(commands, program, width),
             );
           },
         },
@@ -88,6 +91,7 @@ export async function parseCommandLine(argv: readonly string[], io: Io): Promise
       chosen.command = command;
     },
   };
-  await run(application(commands, 'filename' in flags), withOwnSpelling(expanded, flags), context);
+  const width = Math.min(io.stdout.columns || HELP_WIDTH, HELP_WIDTH);
+  await run(application(commands, 'filename' in flags, width), withOwnSpelling(expanded, flags), context);
   return chosen.command ?? usageCode(Number(parser.exitCode), io, expanded);
 }

@@ -1,3 +1,5 @@
+import type { FlagParameter } from '#cli/define-command.ts';
+
 /** The flag syntax needed to split a command line. */
 export interface FlagSyntax {
   /** Flags that take no value. */
@@ -71,13 +73,18 @@ export function commandFirst(argv: readonly string[]): readonly string[] {
 }
 
 /** Replaces other spellings of a command's flags and their values. */
-export function withOwnSpelling(argv: readonly string[], flags: object): readonly string[] {
+export function withOwnSpelling(
+  argv: readonly string[],
+  flags: Readonly<Record<string, FlagParameter>>,
+): readonly string[] {
   const period = ['for', 'window'].find((name) => name in flags);
+  const { output } = flags;
+  const wide = output?.kind === 'enum' && output.values.includes('wide') ? 'wide' : 'text';
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
   return argv.map((word, at) => {
     if (at >= end) return word;
-    if (word === '--output=wide' || (word === 'wide' && argv[at - 1] === '--output'))
-      return word.replace('wide', 'text');
+    const isWide = word === '--output=wide' || (word === 'wide' && argv[at - 1] === '--output');
+    if (isWide) return word.replace('wide', wide);
     const isBareWait = word === '--wait' && /^--|^[a-z]/i.test(argv[at + 1] ?? '--');
     if ('wait' in flags && (isBareWait || word === '--wait=true')) return `--wait=${DEFAULT_WAIT}`;
     return period ? word.replace(/^--(for|window)(?==|$)/, `--${period}`) : word;

@@ -149,10 +149,18 @@ export const outputFlags = {
   'no-color': switchFlag('Disable colored output'),
 } as const;
 
+const WIDE_BRIEF = 'Output format; wide shows all columns on a terminal';
+
+/** The output flags of a command that prints a table. */
+export const tableFlags = {
+  ...outputFlags,
+  output: defaultChoiceFlag(['text', 'json', 'yaml', 'wide'], WIDE_BRIEF),
+} as const;
+
 /** The output flags of a command that lists objects. */
 export const listFlags = {
   ...outputFlags,
-  output: defaultChoiceFlag(['text', 'json', 'yaml', 'name'], 'Output format'),
+  output: defaultChoiceFlag(['text', 'json', 'yaml', 'name', 'wide'], WIDE_BRIEF),
   'no-headers': switchFlag('Print one line for each row of the table, and nothing else'),
 } as const;
 

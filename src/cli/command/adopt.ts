@@ -5,9 +5,9 @@ import {
   decisionFlags,
   dryRunFlag,
   inputFlags,
-  outputFlags,
   selectionFlags,
   switchFlag,
+  tableFlags,
 } from '#cli/args/flags.ts';
 import { objectArgument, referencesOf } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';
@@ -51,7 +51,7 @@ schedules that Minutehand already manages. For a state directory, add -f and --s
       ...dryRunFlag,
       brief: 'Only show the field managers (client), or validate on the API server without storing (server)',
     },
-    ...outputFlags,
+    ...tableFlags,
   },
   positional: { kind: 'array', minimum: 0, parameter: objectArgument(0).parameter },
   run(given, io, args) {
@@ -67,15 +67,17 @@ schedules that Minutehand already manages. For a state directory, add -f and --s
     if (isSelection || names.length > 1) {
       const which = isSelection ? ({ all: true, kind: first } as const) : names;
       const adopting = adoptMany(call, which);
-      return presentResult(io, flags, adopting, ({ document }) =>
-        resetAnchor ? resetText(document().schedules, flags['dry-run']) : adoptManyText(document().schedules),
+      return presentResult(io, flags, adopting, ({ document }, style) =>
+        resetAnchor
+          ? resetText(document().schedules, flags['dry-run'])
+          : adoptManyText(document().schedules, style),
       );
     }
     if (first === undefined) throw invalidOptions('specify KIND/NAME, -l or --all');
-    return presentResult(io, flags, adopt(call, first), (result) => {
+    return presentResult(io, flags, adopt(call, first), (result, style) => {
       if (resetAnchor) return resetText([result.document()], flags['dry-run']);
       const { statusFields: owners, outcome } = result.document();
-      return adoptText({ key: result.key, owners, outcome });
+      return adoptText({ key: result.key, owners, outcome }, style);
     });
   },
 });

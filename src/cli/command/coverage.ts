@@ -28,7 +28,7 @@ const FLAGS = {
   now: decisionFlags.now,
   config: decisionFlags.config,
   ...listFlags,
-  output: { ...listFlags.output, values: ['text', 'json', 'yaml', 'markdown', 'name'] },
+  output: { ...listFlags.output, values: ['text', 'json', 'yaml', 'markdown', 'name', 'wide'] },
   'fail-on': {
     kind: 'enum',
     values: ['unprotected', 'unknown', 'missing-source'],

@@ -9,16 +9,16 @@ import {
   decisionFlags,
   dryRunFlag,
   optionalFlag,
-  outputFlags,
   selectionFlags,
   switchFlag,
+  tableFlags,
 } from '#cli/args/flags.ts';
 import { referencesOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { deletePreviewText, deleteResultText } from '#cli/output/delete-text.ts';
-import { presentResult } from '#cli/output/present.ts';
+import { presentResult, printPreview } from '#cli/output/present.ts';
 import { printNotice } from '#cli/output/stderr.ts';
 import { plural } from '#core/text/plural.ts';
 
@@ -35,7 +35,7 @@ const FLAGS = {
   namespace: { ...selectionFlags.namespace, brief: "Namespace of the Backups (default: the context's)" },
   now: decisionFlags.now,
   config: decisionFlags.config,
-  ...outputFlags,
+  ...tableFlags,
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
 
@@ -78,14 +78,14 @@ function subjectsOf({ plan }: Flags, args: readonly string[]): DeleteSubjects {
   return { plan };
 }
 
-function reviewerOf(io: Io, { output, yes }: Flags): DeletionReviewer {
+function reviewerOf(io: Io, flags: Flags): DeletionReviewer {
   return {
     show(rows) {
-      if (output === 'text') io.stdout.write(deletePreviewText(rows));
-      else if (!yes && io.confirm) io.stderr.write(deletePreviewText(rows));
+      printPreview(io, flags, (style) => deletePreviewText(rows, style));
     },
     async approve(count) {
-      if (yes || (await io.confirm?.(`Delete ${plural(count, 'Backup')}, including the files?`))) return true;
+      if (flags.yes || (await io.confirm?.(`Delete ${plural(count, 'Backup')}, including the files?`)))
+        return true;
       const advice = io.confirm ? '' : '; without a terminal, confirm with --yes';
       printNotice(io, notice(`nothing was deleted${advice}`, 'error'));
       return false;

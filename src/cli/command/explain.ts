@@ -17,7 +17,7 @@ import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
 export const command = defineCommand({
-  brief: 'Explain a schedule, BackupJob, RestoreJob or managed Job',
+  brief: 'Show the details and history of a schedule, run or Backup',
   description: `For a schedule, starts with its problem and the cause, if it has one. It then shows its rules,
 the last run, which slot is due and why, and the previous and next slots.
 For a Plan, also shows what is backed up, where to, what is kept and the latest Backups.

@@ -8,9 +8,9 @@ import {
   decisionFlags,
   dryRunFlag,
   optionalFlag,
-  outputFlags,
   selectionFlags,
   switchFlag,
+  tableFlags,
 } from '#cli/args/flags.ts';
 import { wordArgument } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
@@ -43,11 +43,11 @@ const FLAGS = {
   'all-namespaces': { ...selectionFlags['all-namespaces'], brief: 'Import for all Plans (default)' },
   now: decisionFlags.now,
   config: decisionFlags.config,
-  ...outputFlags,
+  ...tableFlags,
 } as const;
 
 export const command = defineCommand({
-  brief: 'Rebuild Backups from their bucket',
+  brief: 'Rebuild Backups from their bucket after a cluster is lost',
   description: `Lists the storage of each Plan and creates a Backup for every artifact that has none. Reports
 artifacts without a record, and records or Backups without an artifact. The storage is only read.
 A known Backup follows its renamed Plan or its moved artifact.
@@ -73,6 +73,6 @@ that expire. It refuses to mix two clusters that have used the storage at the sa
       throw invalidOptions(`"${resource}" is not a supported resource: use import backups`);
     const { own, source, writer, 'from-namespace': fromNamespace } = flags;
     const importing = importBackups(callOf(io, flags, { own, source, writer, fromNamespace }));
-    return presentResult(io, flags, importing, ({ document }) => importText(document(), flags));
+    return presentResult(io, flags, importing, ({ document }, style) => importText(document(), flags, style));
   },
 });

@@ -58,7 +58,7 @@ const FLAGS = {
 type Flags = FlagValues<typeof FLAGS>;
 
 export const command = defineCommand({
-  brief: 'Run a schedule now, or restore a Backup',
+  brief: 'Take a backup now, or run any other schedule once',
   description: `With KIND/NAME, creates the schedule's runs once and marks them with minutehand.dev/manual. A
 manual run does not use up a slot or count against a budget, and it works for a suspended schedule. The
 usual history and retention rules of the kind apply; a Snapshot gets the origin "manual".

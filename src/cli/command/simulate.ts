@@ -7,9 +7,9 @@ import {
   defaultFlag,
   inputFlags,
   optionalFlag,
-  outputFlags,
   repeatedFlag,
   repositoryFlags,
+  tableFlags,
   tickFlags,
 } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
@@ -83,7 +83,7 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
     ...repositoryFlags,
     ...tickFlags,
     ...budgetFlags,
-    ...outputFlags,
+    ...tableFlags,
     now: {
       ...tickFlags.now,
       brief: 'Start time (default: now); the first tick is at the next --tick-offset',

@@ -47,8 +47,8 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
     ...tickFlags,
     ...listFlags,
     output: defaultChoiceFlag(
-      ['text', 'json', 'yaml', 'markdown', 'html', 'name'],
-      'Output format; html is a self-contained page',
+      ['text', 'json', 'yaml', 'markdown', 'html', 'name', 'wide'],
+      'Output format; wide shows all columns on a terminal, and html is a self-contained page',
     ),
     history: {
       kind: 'boolean',

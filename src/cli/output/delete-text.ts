@@ -2,7 +2,18 @@ import type { DeleteDocument, DeletionRow } from '#app/backup-files/delete.ts';
 import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { table } from '#render/text/table.ts';
+import type { TextOptions } from '#render/text/palette.ts';
+import { type Column, table } from '#render/text/table.ts';
+import { fitLine } from '#render/text/wrap.ts';
+
+const COLUMNS: readonly (Column | string)[] = [
+  'NAMESPACE',
+  'BACKUP',
+  'TAKEN',
+  { title: 'SIZE', optional: 1 },
+  'FILES',
+  { title: 'ARTIFACT', optional: 2 },
+];
 
 function cellsOf({ namespace, name, takenAt, sizeBytes, files, uri }: DeletionRow): readonly string[] {
   const count = files?.length ? `${files.length}` : 'none found';
@@ -17,13 +28,13 @@ function lastGoodLine({ namespace, name, plan }: DeletionRow): string {
 }
 
 /** Lists the Backups to delete. Each refused one has its own error. */
-export function deletePreviewText(rows: readonly DeletionRow[]): string {
+export function deletePreviewText(rows: readonly DeletionRow[], style: TextOptions): string {
   const planned = rows.filter(({ state }) => state === 'planned');
   if (planned.length === 0) return '';
   return [
-    ...table(['NAMESPACE', 'BACKUP', 'TAKEN', 'SIZE', 'FILES', 'ARTIFACT'], planned.map(cellsOf)),
+    ...table(COLUMNS, planned.map(cellsOf), style),
     '',
-    ...planned.filter(({ lastGood }) => lastGood).map(lastGoodLine),
+    ...planned.filter(({ lastGood }) => lastGood).map((row) => fitLine(lastGoodLine(row), style)),
     '',
   ].join('\n');
 }

@@ -7,31 +7,68 @@ import type { CommonFlags } from '#cli/args/flags.ts';
 import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { table } from '#render/text/table.ts';
+import type { TextOptions } from '#render/text/palette.ts';
+import { type Column, table } from '#render/text/table.ts';
+import { fitCommand } from '#render/text/wrap.ts';
 import { followUp } from './follow-up.ts';
 
-function tableLines(heads: readonly string[], rows: readonly (readonly string[])[]): readonly string[] {
+type Columns = readonly (Column | string)[];
+
+const ARTIFACT_COLUMNS: Columns = [
+  'RESULT',
+  'NAMESPACE',
+  'BACKUP',
+  { title: 'TAKEN', optional: 1 },
+  { title: 'SIZE', optional: 2 },
+  { title: 'ARTIFACT', isWide: true },
+  { title: 'WRITER', isWide: true },
+  { title: 'NOTE', isReason: true },
+];
+const WRITER_COLUMNS: Columns = [
+  'WRITER',
+  'NAMESPACE',
+  'APPLICATION',
+  'BACKUPS',
+  { title: 'FIRST', optional: 3 },
+  { title: 'LAST', optional: 1 },
+  { title: 'LAST SIZE', optional: 2 },
+  { title: 'NOTE', isReason: true },
+];
+const EXPIRING_COLUMNS: Columns = [
+  'NAMESPACE',
+  'BACKUP',
+  { title: 'PLAN', optional: 2 },
+  'TAKEN',
+  { title: 'SIZE', optional: 1 },
+];
+
+function tableLines(
+  columns: Columns,
+  rows: readonly (readonly string[])[],
+  style: TextOptions,
+): readonly string[] {
   const escaped = rows.map((cells) => cells.map(escapeText));
-  return rows.length === 0 ? [] : [...table(heads, escaped), ''];
+  return rows.length === 0 ? [] : [...table(columns, escaped, style), ''];
 }
 
-function artifactLines(artifacts: readonly ImportRow[]): readonly string[] {
+function artifactLines(artifacts: readonly ImportRow[], style: TextOptions): readonly string[] {
   const rows = artifacts
     .filter(({ state, message }) => state !== 'exists' || message)
-    .map(({ state, namespace, name = '-', writer = '-', takenAt, sizeBytes, uri, message = '' }) => [
+    .map(({ state, namespace, name, writer = '-', takenAt, sizeBytes, uri, message = '' }) => [
       state,
       namespace,
-      name,
+      // A terminal has no column for the artifact, which is the only name of one without a record.
+      name ?? (style.isFitted ? uri : '-'),
       takenAt ?? '-',
       sizeText(sizeBytes ?? undefined),
       uri,
       writer,
       message,
     ]);
-  return tableLines(['RESULT', 'NAMESPACE', 'BACKUP', 'TAKEN', 'SIZE', 'ARTIFACT', 'WRITER', 'NOTE'], rows);
+  return tableLines(ARTIFACT_COLUMNS, rows, style);
 }
 
-function writerLines(writers: readonly WriterRow[]): readonly string[] {
+function writerLines(writers: readonly WriterRow[], style: TextOptions): readonly string[] {
   if (new Set(writers.map(({ writer }) => writer)).size < 2) return [];
   const rows = writers.map((one) => [
     writerText(one.writer, one.name),
@@ -45,13 +82,10 @@ function writerLines(writers: readonly WriterRow[]): readonly string[] {
       .filter(Boolean)
       .join(', '),
   ]);
-  return tableLines(
-    ['WRITER', 'NAMESPACE', 'APPLICATION', 'BACKUPS', 'FIRST', 'LAST', 'LAST SIZE', 'NOTE'],
-    rows,
-  );
+  return tableLines(WRITER_COLUMNS, rows, style);
 }
 
-function expiringLines({ expiring, dryRun }: ImportDocument): readonly string[] {
+function expiringLines({ expiring, dryRun }: ImportDocument, style: TextOptions): readonly string[] {
   if (expiring === null) return [];
   const verb = dryRun ? 'would' : 'will';
   if (expiring.length === 0) return [`Retention ${verb} delete no Backup now.`];
@@ -64,7 +98,7 @@ function expiringLines({ expiring, dryRun }: ImportDocument): readonly string[] 
   ]);
   return [
     `Retention ${verb} delete ${plural(expiring.length, 'expired Backup')}, including the files:`,
-    ...tableLines(['NAMESPACE', 'BACKUP', 'PLAN', 'TAKEN', 'SIZE'], rows),
+    ...tableLines(EXPIRING_COLUMNS, rows, style),
   ];
 }
 
@@ -132,7 +166,11 @@ function namespaceAdvice(
 
 type ImportFlags = CommonFlags & { readonly writer?: string | undefined; readonly own?: boolean | undefined };
 
-function advice({ artifacts, writers }: ImportDocument, flags: ImportFlags): readonly string[] {
+function advice(
+  { artifacts, writers }: ImportDocument,
+  flags: ImportFlags,
+  style: TextOptions,
+): readonly string[] {
   const restorable = artifacts
     .filter(({ state, imported }) => state === 'imported' || (state === 'exists' && imported))
     .filter(({ name = '' }) => !isUndoName(name));
@@ -143,22 +181,22 @@ function advice({ artifacts, writers }: ImportDocument, flags: ImportFlags): rea
   return [
     ...(canOwn ? ['Retention ignores the imported Backups until you run this command with --own.'] : []),
     ...(commands.length > 0 ? ['To restore the applications that are still lost:'] : []),
-    ...commands.map((line) => `  ${line}`),
+    ...commands.map((line) => (line.startsWith('#') ? `  ${line}` : fitCommand('  ', line, style))),
   ];
 }
 
-export function importText(document: ImportDocument, flags: ImportFlags): string {
+export function importText(document: ImportDocument, flags: ImportFlags, style: TextOptions): string {
   const { artifacts, writers, dryRun, complete } = document;
   if (artifacts.length === 0) return complete ? 'No artifacts were found.\n' : '';
   const counts = [...Map.groupBy(artifacts, ({ state }) => state)].map(
-    ([state, rows]) => `${rows.length} ${state}`,
+    ([state, rows]) => `${rows.length} ${state === 'exists' ? 'already known' : state}`,
   );
   return [
-    ...artifactLines(artifacts),
-    ...writerLines(writers),
+    ...artifactLines(artifacts, style),
+    ...writerLines(writers, style),
     `${plural(artifacts.length, 'artifact')}: ${counts.join(', ')}.`,
-    ...expiringLines(document),
-    ...(dryRun ? ['This was a dry run; nothing was stored.'] : advice(document, flags)),
+    ...expiringLines(document, style),
+    ...(dryRun ? ['This was a dry run; nothing was stored.'] : advice(document, flags, style)),
     '',
   ].join('\n');
 }

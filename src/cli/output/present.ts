@@ -1,6 +1,6 @@
 import { EXIT, EXIT_BY_STATUS, type ExitCode } from '#app/exit-code.ts';
 import { notice, type UseCaseResult } from '#app/result.ts';
-import type { CommonFlags, listFlags, OutputFormat, outputFlags } from '#cli/args/flags.ts';
+import type { CommonFlags, listFlags, OutputFormat, tableFlags } from '#cli/args/flags.ts';
 import { DEFAULT_STATE, manifestsOf } from '#cli/args/options.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
@@ -33,12 +33,13 @@ type TextRenderer = (options: TextOptions & { readonly failedReads: boolean }) =
 /** Prints a result in the format of -o. Returns the exit code for its status. */
 export async function printResult(
   io: Io,
-  flags: FlagValues<typeof outputFlags>,
+  flags: FlagValues<typeof tableFlags>,
   { document, status, failedReads = false }: UseCaseResult,
   render: TextRenderer,
 ): Promise<ExitCode> {
   const text = (): string => render({ ...textOptions(io.stdout, io, flags), failedReads });
-  io.stdout.write(await documentRenderers({ document, text })[flags.output]());
+  const format = flags.output === 'wide' ? 'text' : flags.output;
+  io.stdout.write(await documentRenderers({ document, text })[format]());
   return EXIT_BY_STATUS[status];
 }
 
@@ -92,11 +93,23 @@ export async function present<R extends UseCaseResult>(
 /** Awaits a use case, and prints its result in the format of -o, and its problems. */
 export function presentResult<R extends UseCaseResult>(
   io: Io,
-  flags: CommonFlags & FlagValues<typeof outputFlags>,
+  flags: CommonFlags & FlagValues<typeof tableFlags>,
   useCase: Promise<R>,
   text: (result: R, style: Parameters<TextRenderer>[0]) => string,
 ): Promise<ExitCode> {
   return present(io, flags, useCase, (result) =>
     printResult(io, flags, result, (style) => text(result, style)),
   );
+}
+
+/** Shows what a command is about to do. With JSON or YAML, only a person who will be asked sees it, on stderr. */
+export function printPreview(
+  io: Io,
+  flags: FlagValues<typeof tableFlags> & { readonly yes: boolean },
+  render: (style: TextOptions) => string,
+): void {
+  const isText = flags.output === 'text' || flags.output === 'wide';
+  if (!isText && (flags.yes || !io.confirm)) return;
+  const stream = isText ? io.stdout : io.stderr;
+  stream.write(render(textOptions(stream, io, flags)));
 }

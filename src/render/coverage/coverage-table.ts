@@ -15,11 +15,8 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
-import { rowsText, table } from '#render/text/table.ts';
-import { hanging } from '#render/text/wrap.ts';
-
-/** If less width than this remains, the last column is printed below its row. */
-const MIN_REASON_WIDTH = 40;
+import { type Column, rowsText, table } from '#render/text/table.ts';
+import { fitLine, hanging } from '#render/text/wrap.ts';
 
 const TONES: Readonly<Record<CoverageState, ColorRole>> = {
   unprotected: 'bad',
@@ -33,8 +30,14 @@ export function coverageRowName({ key, volume }: Pick<CoverageRow, 'key' | 'volu
   return `${keyText(key).replace(/^PersistentVolumeClaim/, 'PVC')}${volume === undefined ? '' : ` (${volume})`}`;
 }
 
-function columns({ isLive }: CoverageReport): readonly string[] {
-  return ['Coverage', 'Data', 'Longest gap', ...(isLive ? ['Last success'] : []), 'Backup or reason'];
+function columns({ isLive }: CoverageReport): readonly Column[] {
+  return [
+    { title: 'Coverage' },
+    { title: 'Data' },
+    { title: 'Longest gap', optional: 2 },
+    ...(isLive ? [{ title: 'Last success', optional: 1 }] : []),
+    { title: 'Backup or reason', isReason: true },
+  ];
 }
 
 /** The cells are safe for a terminal. */
@@ -76,25 +79,8 @@ function summary({ rows, unresolved, complete }: CoverageReport): string {
   return `${total} The list is incomplete: ${plural(unresolved.length, 'unrendered input')} may declare more data.${hint}`;
 }
 
-/** Returns the head and one text for each row. The last column is wrapped. */
-function fitted(
-  titles: readonly string[],
-  rows: readonly (readonly string[])[],
-  width: number,
-): readonly string[] {
-  const starts = table(
-    titles.slice(0, -1),
-    rows.map((row) => row.slice(0, -1)),
-  );
-  const indent = starts.reduce((widest, line) => Math.max(widest, line.length), 0) + 2;
-  return [titles, ...rows].map((row, index) => {
-    const [start = '', last = ''] = [starts[index], row.at(-1)];
-    if (width - indent >= MIN_REASON_WIDTH) return hanging(start.padEnd(indent), last, width);
-    return index === 0 ? start : `${start}\n${hanging('    ', last, width)}`;
-  });
-}
-
-export function coverageText(report: CoverageReport, { palette, width, rowsOnly }: TextOptions): string {
+export function coverageText(report: CoverageReport, options: TextOptions): string {
+  const { palette, width, rowsOnly } = options;
   if (rowsOnly) {
     const targetOf = ({ target }: CoverageRow): readonly string[] =>
       target === undefined ? [] : [escapeText(target)];
@@ -103,19 +89,19 @@ export function coverageText(report: CoverageReport, { palette, width, rowsOnly 
   const tables = [
     ...Map.groupBy(report.rows.map(targetShortener(report.rows)), ({ target }) => target),
   ].flatMap(([target, rows]) => {
-    const [head = '', ...lines] = fitted(
-      columns(report).map((title) => title.toUpperCase()),
+    const [head = '', ...lines] = table(
+      columns(report),
       rows.map((row) => cells(row, report)),
-      width,
+      options,
     );
     const colored = rows.map(({ state }, index) =>
       lines[index]?.replace(state, palette[TONES[state]](state)),
     );
-    return [...(target === undefined ? [] : [`${escapeText(target)}:`]), palette.faint(head), ...colored, ''];
+    return [...(target === undefined ? [] : [`${escapeText(target)}:`]), head, ...colored, ''];
   });
   const missing = report.missingSources
     .map(targetShortener([...report.rows, ...report.missingSources]))
-    .map((one) => `  ${missingText(one, report)}`);
+    .map((one) => fitLine(`  ${missingText(one, report)}`, options));
   return [
     ...tables,
     ...(missing.length > 0 ? ['Backups without a source:', ...missing, ''] : []),
@@ -134,13 +120,7 @@ export function coverageMarkdown(report: CoverageReport): string {
         return [row.state === 'unprotected' ? `**${state}**` : state, ...rest];
       });
       const heading = target === undefined ? '' : `#### ${escapeMarkdown(target)}\n\n`;
-      return (
-        heading +
-        markdownTable(
-          columns(report).map((title) => ({ title })),
-          body,
-        )
-      );
+      return heading + markdownTable(columns(report), body);
     },
   );
   const missing = report.missingSources

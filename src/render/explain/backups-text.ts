@@ -8,11 +8,12 @@ import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { headedTable, rowsText } from '#render/text/table.ts';
+import { type Column, rowsText, table } from '#render/text/table.ts';
 
-function testText({ verification, verifyingSince }: BackupRow, now: Instant): string {
+function testText({ verification, verifyingSince }: BackupRow, now: Instant, isBrief = false): string {
   if (verifyingSince !== undefined) return 'in progress';
-  return verification === undefined ? '-' : verificationText(verification, now);
+  if (verification === undefined) return '-';
+  return isBrief ? verification.result.toLowerCase() : verificationText(verification, now);
 }
 
 /** For example `Ready,Incomplete`. The text is not escaped. */
@@ -30,34 +31,40 @@ function backupPhaseText({ phase, imported, observation, warnings, contents }: B
     .join(',');
 }
 
-/** The text of each column, before escaping. */
-const COLUMNS: Readonly<Record<string, (backup: BackupRow, now: Instant) => string>> = {
-  NAMESPACE: ({ key }) => key.namespace,
-  NAME: ({ key }) => key.name,
-  APPLICATION: ({ application }) => `${application.kind}/${application.name}`,
-  PLAN: ({ plan }) => plan ?? '-',
-  'TAKEN (UTC)': ({ takenAt }) => (takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, '')),
-  AGE: ({ takenAt }, now) => (takenAt === undefined ? '?' : distanceText(takenAt - now)),
-  PHASE: backupPhaseText,
-  SIZE: ({ sizeBytes }) => sizeText(sizeBytes),
-  'RESTORE TEST': testText,
-  ARTIFACT: ({ uri }) => uri ?? '-',
-  DATABASES: ({ contents }) => listed(contents?.databases ?? [], 4) || '-',
-  VERDICT: ({ verdict }) => verdict ?? '-',
-  KEPT: ({ keptFor }) => (keptFor ? keptFor.join(',') || 'expired' : '-'),
-};
+interface BackupColumn extends Column {
+  /** The text before escaping. */
+  readonly cell: (backup: BackupRow, now: Instant, isBrief?: boolean) => string;
+}
+
+const COLUMNS: readonly BackupColumn[] = [
+  { title: 'NAMESPACE', cell: ({ key }) => key.namespace },
+  { title: 'NAME', cell: ({ key }) => key.name },
+  { title: 'APPLICATION', optional: 5, cell: ({ application }) => `${application.kind}/${application.name}` },
+  { title: 'PLAN', optional: 6, cell: ({ plan }) => plan ?? '-' },
+  {
+    title: 'TAKEN (UTC)',
+    optional: 4,
+    cell: ({ takenAt }) => (takenAt === undefined ? '?' : utcText(takenAt).replace(/ UTC$/, '')),
+  },
+  { title: 'AGE', cell: ({ takenAt }, now) => (takenAt === undefined ? '?' : distanceText(takenAt - now)) },
+  { title: 'PHASE', cell: backupPhaseText },
+  { title: 'SIZE', optional: 1, cell: ({ sizeBytes }) => sizeText(sizeBytes) },
+  { title: 'RESTORE TEST', optional: 2, cell: testText },
+  { title: 'ARTIFACT', isWide: true, cell: ({ uri }) => uri ?? '-' },
+  { title: 'DATABASES', isWide: true, cell: ({ contents }) => listed(contents?.databases ?? [], 4) || '-' },
+  { title: 'VERDICT', cell: ({ verdict }) => verdict ?? '-' },
+  { title: 'KEPT', optional: 3, cell: ({ keptFor }) => (keptFor ? keptFor.join(',') || 'expired' : '-') },
+];
 
 /** Renders one row per Backup, in the given order. */
-export function backupsText(
-  backups: readonly BackupRow[],
-  now: Instant,
-  { palette, rowsOnly }: TextOptions,
-): string {
-  const rows = backups.map((backup) => Object.values(COLUMNS).map((cell) => escapeText(cell(backup, now))));
-  if (rowsOnly) return rowsText(rows);
+export function backupsText(backups: readonly BackupRow[], now: Instant, options: TextOptions): string {
+  const rows = backups.map((backup) =>
+    COLUMNS.map(({ cell }) => escapeText(cell(backup, now, options.isFitted))),
+  );
+  if (options.rowsOnly) return rowsText(rows);
   if (rows.length === 0)
     return 'No backups were found.\nIf the storage has Backups of an earlier cluster, run minutehand import backups.\n';
-  return `${headedTable(Object.keys(COLUMNS), rows, palette).join('\n')}\n`;
+  return `${table(COLUMNS, rows, options).join('\n')}\n`;
 }
 
 function retentionText({ strategy, retention, retentionPaused }: PlanExplanation): string {

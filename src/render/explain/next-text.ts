@@ -5,16 +5,21 @@ import { targetShortener } from '#core/text/target-name.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { localText, utcText } from '#render/text/moment-text.ts';
+import { localText, utcText, weekdayClockText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { headedTable, rowsText } from '#render/text/table.ts';
+import { type Column, rowsText, table } from '#render/text/table.ts';
 import { incompleteLines, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { fitLine } from '#render/text/wrap.ts';
 
 interface Row {
   readonly schedule: ScheduleForecast;
   readonly slot: ForecastSlot;
 }
+
+const LOCAL: Column = { title: 'LOCAL', optional: 1 };
+const IN: Column = { title: 'IN', optional: 2 };
+const NOTE: Column = { title: 'NOTE', isReason: true };
 
 function noteOf({ schedule, slot }: Row): string {
   const notes = [
@@ -43,16 +48,24 @@ function timeCells(
   zone: Zone | undefined,
   now: Instant,
   hasZones: boolean,
+  { isFitted }: TextOptions,
 ): readonly string[] {
   const inUtc = (at: Instant): string => utcText(at).replace(/ UTC$/, '');
-  const local = zone && `${spanned(slot, (at) => localText(at, zone))} ${escapeText(zone.name)}`;
+  const inZone = isFitted ? weekdayClockText : localText;
+  const local = zone && `${spanned(slot, (at) => inZone(at, zone))} ${escapeText(zone.name)}`;
   return [spanned(slot, inUtc), ...(hasZones ? [local ?? '-'] : []), distanceText(slot.slot - now)];
 }
 
-function cells(row: Row, now: Instant, hasTargets: boolean, hasZones: boolean): readonly string[] {
+function cells(
+  row: Row,
+  now: Instant,
+  hasTargets: boolean,
+  hasZones: boolean,
+  options: TextOptions,
+): readonly string[] {
   const { schedule, slot } = row;
   return [
-    ...timeCells(slot, localZone(schedule), now, hasZones),
+    ...timeCells(slot, localZone(schedule), now, hasZones, options),
     objectText(schedule.key),
     ...(hasTargets ? [escapeText(schedule.target ?? '')] : []),
     noteOf(row),
@@ -71,23 +84,17 @@ export function nextSlotsText(
     .map(targetShortener(schedules))
     .flatMap((schedule) => schedule.slots.map((slot): Row => ({ schedule, slot })))
     .sort((a, b) => a.slot.slot - b.slot.slot || compareKeys(a.schedule.key, b.schedule.key));
-  const head = [
-    'UTC',
-    ...(hasZones ? ['LOCAL'] : []),
-    'IN',
-    'OBJECT',
-    ...(hasTargets ? ['TARGET'] : []),
-    'NOTE',
-  ];
-  const lines = rows.map((row) => cells(row, now, hasTargets, hasZones));
+  const head = ['UTC', ...(hasZones ? [LOCAL] : []), IN, 'OBJECT', ...(hasTargets ? ['TARGET'] : []), NOTE];
+  const lines = rows.map((row) => cells(row, now, hasTargets, hasZones, options));
   if (options.rowsOnly) return rowsText(lines);
   if (schedules.length === 0) return `${noneText(options)}\n`;
-  const listed = rows.length === 0 ? [] : headedTable(head, lines, options.palette);
+  const listed = rows.length === 0 ? [] : table(head, lines, options);
   const none = schedules
     .filter(({ slots }) => slots.length === 0)
     .map(({ key, why = '' }) => `No next slot for ${objectText(key)}: ${escapeText(why)}.`);
   const gap = listed.length > 0 && none.length > 0 ? [''] : [];
-  return `${[...listed, ...gap, ...none, ...incompleteLines(options)].join('\n')}\n`;
+  const notes = [...none, ...incompleteLines(options)].map((line) => fitLine(line, options));
+  return `${[...listed, ...gap, ...notes].join('\n')}\n`;
 }
 
 /** Lists the slots of an expression that belongs to no object. */
@@ -95,12 +102,15 @@ export function expressionSlotsText(
   slots: readonly ForecastSlot[],
   zone: Zone,
   now: Instant,
-  { palette, rowsOnly }: TextOptions,
+  options: TextOptions,
 ): string {
   const local = localZone({ zone });
-  const rows = slots.map((slot) => [...timeCells(slot, local, now, !!local), escapeText(slot.note ?? '')]);
-  if (rowsOnly) return rowsText(rows);
+  const rows = slots.map((slot) => [
+    ...timeCells(slot, local, now, !!local, options),
+    escapeText(slot.note ?? ''),
+  ]);
+  if (options.rowsOnly) return rowsText(rows);
   if (rows.length === 0) return 'The expression has no next slot.\n';
-  const head = ['UTC', ...(local ? ['LOCAL'] : []), 'IN', 'NOTE'];
-  return `${headedTable(head, rows, palette).join('\n')}\n`;
+  const head = ['UTC', ...(local ? ['LOCAL'] : []), IN, NOTE];
+  return `${table(head, rows, options).join('\n')}\n`;
 }

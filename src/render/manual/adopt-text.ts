@@ -4,7 +4,9 @@ import type { ObjectKey } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { objectText } from '#render/text/object-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
 import { table } from '#render/text/table.ts';
+import { fitLine } from '#render/text/wrap.ts';
 
 /** The previous status owners and the result of `adopt`. `client` and `server` are dry runs. */
 export interface Adoption {
@@ -22,13 +24,13 @@ const OUTCOMES: Readonly<Record<Adoption['outcome'], string>> = {
   failed: 'Not adopted.',
 };
 
-export function adoptText({ key, owners, outcome }: Adoption): string {
+export function adoptText({ key, owners, outcome }: Adoption, style: TextOptions): string {
   const rows = owners.map(({ field, managers }) => [
     field,
     managers.length === 0 ? 'unknown' : listed(managers.map(escapeText)),
   ]);
-  const who = rows.length === 0 ? [] : [...table(['STATUS FIELD', 'WRITTEN BY'], rows), ''];
-  return `${[objectText(key), '', ...who, OUTCOMES[outcome]].join('\n')}\n`;
+  const who = rows.length === 0 ? [] : [...table(['STATUS FIELD', 'WRITTEN BY'], rows, style), ''];
+  return `${[fitLine(objectText(key), style), '', ...who, fitLine(OUTCOMES[outcome], style)].join('\n')}\n`;
 }
 
 const RESULTS: Readonly<Record<Adoption['outcome'], string>> = {
@@ -42,7 +44,7 @@ const RESULTS: Readonly<Record<Adoption['outcome'], string>> = {
 type AdoptedSchedule = ObjectDocument &
   Pick<Adoption, 'outcome'> & { readonly statusFields: Adoption['owners'] };
 
-export function adoptManyText(schedules: readonly AdoptedSchedule[]): string {
+export function adoptManyText(schedules: readonly AdoptedSchedule[], style: TextOptions): string {
   if (schedules.length === 0) return 'No schedule to adopt was found.\n';
   const rows = schedules.map(({ kind, namespace, name, statusFields, outcome }) => {
     const managers = new Set(statusFields.flatMap((field) => field.managers));
@@ -50,7 +52,7 @@ export function adoptManyText(schedules: readonly AdoptedSchedule[]): string {
       escapeText,
     );
   });
-  return `${table(['SCHEDULE', 'STATUS WRITTEN BY', 'RESULT'], rows).join('\n')}\n`;
+  return `${table(['SCHEDULE', 'STATUS WRITTEN BY', 'RESULT'], rows, style).join('\n')}\n`;
 }
 
 type ResetSchedule = AdoptedSchedule & { readonly repairs?: readonly string[] };

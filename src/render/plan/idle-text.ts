@@ -6,6 +6,8 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { momentText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
+import { type Column, table } from '#render/text/table.ts';
+import { fitLine } from '#render/text/wrap.ts';
 import { verdictCounts } from './summary-text.ts';
 import { nextSlotOf, nextText, VERDICT_STYLES, type VerdictView, verdictWord } from './verdict-text.ts';
 
@@ -14,7 +16,7 @@ export interface IdleSchedule {
   readonly view: VerdictView;
 }
 
-const WIDEST_NAME = 48;
+const COLUMNS: readonly Column[] = [{ title: '' }, { title: '' }, { title: '', isReason: true }];
 
 /** Whether the schedule has no changes and needs no attention. */
 export function isIdle({ verdict, changes }: ScheduleChanges): boolean {
@@ -80,15 +82,19 @@ export function idleCountLines(idle: readonly IdleSchedule[]): readonly string[]
 }
 
 /** Lists idle schedules, or only their totals if there are more than `limit`. */
-export function idleText(idle: readonly IdleSchedule[], limit: number, { palette }: TextOptions): string {
-  if (idle.length > limit) return idleCountLines(idle).join('\n');
-  const names = idle.map(({ schedule }) => objectText(schedule.key));
-  const nameWidth = Math.min(WIDEST_NAME, Math.max(...names.map((name) => name.length)));
-  const codeWidth = Math.max(...idle.map(({ schedule }) => schedule.verdict.code.length));
-  const lines = idle.map(({ schedule, view }, index) => {
-    const { verdict } = schedule;
-    const code = verdictWord(verdict.code, palette) + ' '.repeat(codeWidth - verdict.code.length);
-    return `${code}  ${(names[index] ?? '').padEnd(nameWidth)}  ${idleDetail(verdict, view)}`.trimEnd();
-  });
-  return lines.join('\n');
+export function idleText(idle: readonly IdleSchedule[], limit: number, options: TextOptions): string {
+  if (idle.length > limit)
+    return idleCountLines(idle)
+      .map((line) => fitLine(line, options))
+      .join('\n');
+  const rows = idle.map(({ schedule: { key, verdict }, view }) => [
+    verdict.code,
+    objectText(key),
+    idleDetail(verdict, view),
+  ]);
+  const [, ...lines] = table(COLUMNS, rows, options);
+  const colored = idle.map(({ schedule: { verdict } }, index) =>
+    lines[index]?.replace(verdict.code, verdictWord(verdict.code, options.palette)),
+  );
+  return colored.join('\n');
 }

@@ -12,8 +12,9 @@ import { escapeText } from '#render/text/escape-text.ts';
 import { momentText, shortMomentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
-import { headedTable } from '#render/text/table.ts';
+import { type Column, table } from '#render/text/table.ts';
 import { incompleteLines, noneText, type UnreadOptions } from '#render/text/unread-text.ts';
+import { fitLine } from '#render/text/wrap.ts';
 import { simulatedOrderLines } from './simulated-orders-text.ts';
 
 export interface SimulationTextOptions extends TextOptions, UnreadOptions {
@@ -116,18 +117,22 @@ function missedCount({ account }: ScheduleSimulation): number {
   return missed.reduce((sum, [, count]) => sum + count, 0);
 }
 
-const COLUMNS: Readonly<Record<string, (schedule: ScheduleSimulation) => string>> = {
-  OBJECT: ({ key }) => objectText(key),
-  FIRED: ({ account }) => grouped(account.fates.fired ?? 0),
-  MISSED: (schedule) => grouped(missedCount(schedule)),
-  HELD: ({ account }) => (account.held.slots === 0 ? '' : spanText(account.held.seconds)),
-  REPLACED: ({ account }) => grouped(account.replaced),
-  GAP: ({ account }) => gapText(account.starts),
-  'SUCCESS GAP': ({ account }) => gapText(account.successes),
-  'FIRST START': ({ account, zone }) => shortMoment(account.starts.first, zone),
-  'LAST START': ({ account, zone }) => shortMoment(account.starts.last, zone),
-  'A RUN TAKES': durationText,
-};
+const COLUMNS: readonly (Column & { readonly cell: (schedule: ScheduleSimulation) => string })[] = [
+  { title: 'OBJECT', cell: ({ key }) => objectText(key) },
+  { title: 'FIRED', cell: ({ account }) => grouped(account.fates.fired ?? 0) },
+  { title: 'MISSED', cell: (schedule) => grouped(missedCount(schedule)) },
+  {
+    title: 'HELD',
+    optional: 1,
+    cell: ({ account }) => (account.held.slots === 0 ? '' : spanText(account.held.seconds)),
+  },
+  { title: 'REPLACED', optional: 4, cell: ({ account }) => grouped(account.replaced) },
+  { title: 'GAP', optional: 2, cell: ({ account }) => gapText(account.starts) },
+  { title: 'SUCCESS GAP', optional: 3, cell: ({ account }) => gapText(account.successes) },
+  { title: 'FIRST START', optional: 6, cell: ({ account, zone }) => shortMoment(account.starts.first, zone) },
+  { title: 'LAST START', optional: 7, cell: ({ account, zone }) => shortMoment(account.starts.last, zone) },
+  { title: 'A RUN TAKES', optional: 5, cell: durationText },
+];
 
 function missedText({ key, zone }: ScheduleSimulation, missed: MissedSlots): string {
   const { fate, first, last, count, settledAt, by, reason, runs = [], heldSeconds } = missed;
@@ -232,19 +237,22 @@ export function simulationText(simulation: Simulation, options: SimulationTextOp
     if (jobs.length === 0) return `${noneText(options)}\n`;
     return `${[palette.strong(period), ...jobs, ...incompleteLines(options)].join('\n')}\n`;
   }
-  const rows = schedules.map((schedule) => Object.values(COLUMNS).map((cell) => cell(schedule)));
+  const rows = schedules.map((schedule) => COLUMNS.map(({ cell }) => cell(schedule)));
+  const fitted = (line: string): string => fitLine(line, options);
   const missed = schedules.flatMap(missedLines);
   const remarks = remarkLines(schedules, options);
   return `${[
     palette.strong(
-      `${plural(schedules.length, 'schedule')}, ${period}; ${endsText(schedules, options.outcome)}`,
+      fitted(`${plural(schedules.length, 'schedule')}, ${period}; ${endsText(schedules, options.outcome)}`),
     ),
-    ...totalLines(schedules),
+    ...totalLines(schedules).map(fitted),
     '',
-    ...headedTable(Object.keys(COLUMNS), rows, palette),
+    ...table(COLUMNS, rows, options),
     ...(jobs.length === 0 ? [] : ['', ...jobs]),
-    ...(missed.length === 0 ? [] : ['', 'Slots that did not run:', ...missed.map((line) => `  ${line}`)]),
-    ...(remarks.length === 0 ? [] : ['', ...remarks]),
-    ...incompleteLines(options),
+    ...(missed.length === 0
+      ? []
+      : ['', 'Slots that did not run:', ...missed.map((line) => fitted(`  ${line}`))]),
+    ...(remarks.length === 0 ? [] : ['', ...remarks.map(fitted)]),
+    ...incompleteLines(options).map(fitted),
   ].join('\n')}\n`;
 }

@@ -22,8 +22,8 @@ import { maskedText } from '#render/text/masked-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { ColorRole, TextOptions } from '#render/text/palette.ts';
-import { rowsText, table } from '#render/text/table.ts';
-import { hanging } from '#render/text/wrap.ts';
+import { type Column, rowsText, table } from '#render/text/table.ts';
+import { fitCommand, fitLine, hanging } from '#render/text/wrap.ts';
 import { historyStateText, OUTCOME_SYMBOLS, outcomeName, successRateText } from './history-text.ts';
 
 export const HEALTH_COLORS: Readonly<Record<HealthState, ColorRole>> = {
@@ -47,19 +47,24 @@ export const HEALTH_COLUMNS = [
 ];
 
 /** The cells are safe for a terminal. Markup needs its own escaping. */
-export function healthCells(row: ScheduleHealth, now: Instant): readonly string[] {
+export function healthCells(row: ScheduleHealth, now: Instant, isBrief = false): readonly string[] {
   const { lastSuccess, activeRun, next, verification } = row;
   const remarks = [
     ...(row.state === 'healthy' ? [] : [row.message]),
     ...furtherWarnings(row).map((one) => `warning: ${one}`),
-    ...(verification?.result === 'Passed' ? [`restore test ${verificationText(verification, now)}`] : []),
+    ...(verification?.result === 'Passed'
+      ? [
+          `restore test ${verificationText(isBrief ? { ...verification, restoreSeconds: undefined } : verification, now)}`,
+        ]
+      : []),
   ];
-  const minute = (at: Instant): string => formatInstant(at).slice(0, 16).replace('T', ' ');
+  const date = (at: Instant): string =>
+    isBrief ? '' : `${formatInstant(at).slice(0, 16).replace('T', ' ')}, `;
   const activeFor = activeRun?.since === undefined ? 'yes' : spanText(now - activeRun.since);
   return [
     row.state,
     objectText(row.key),
-    lastSuccess === undefined ? '-' : `${minute(lastSuccess)}, ${distanceText(lastSuccess - now)}`,
+    lastSuccess === undefined ? '-' : date(lastSuccess) + distanceText(lastSuccess - now),
     `${row.consecutiveFailures ?? '-'}${row.isFailureCountLowerBound ? '+' : ''}`,
     activeRun === undefined ? '-' : activeFor,
     next === undefined ? '-' : distanceText(next - now),
@@ -79,20 +84,24 @@ function historyCells({ history }: ScheduleHealth): readonly string[] {
 }
 
 /** Adds the cron expression before the reason, and the run history if any schedule has one. */
-function statusTable({ rows, now, expressions }: HealthReport) {
+function statusTable({ rows, now, expressions }: HealthReport, isBrief = false) {
   const hasHistory = rows.some(({ history }) => history);
   const widened = (cells: readonly string[], cron: string, history: readonly string[]) =>
     cells.toSpliced(-1, 0, cron, ...(hasHistory ? history : []));
   return {
     columns: widened(HEALTH_COLUMNS, 'Cron', HISTORY_COLUMNS),
     cells: rows.map((row) =>
-      widened(healthCells(row, now), escapeText(expressions?.get(keyId(row.key)) || '-'), historyCells(row)),
+      widened(
+        healthCells(row, now, isBrief),
+        escapeText(expressions?.get(keyId(row.key)) || '-'),
+        historyCells(row),
+      ),
     ),
   };
 }
 
 /** Explains the symbols that the table shows, and the state of the history. */
-function historyNotes({ rows, history }: HealthReport): readonly string[] {
+function historyNotes({ rows, history }: HealthReport, hasSymbols = true): readonly string[] {
   const shown = new Set(
     rows.flatMap((row) => summarize(row.history)?.slots.map(({ outcome }) => outcome) ?? []),
   );
@@ -101,7 +110,7 @@ function historyNotes({ rows, history }: HealthReport): readonly string[] {
   );
   const state = historyStateText(history);
   return [
-    ...(legend.length === 0 ? [] : [`Recent slots, oldest first: ${legend.join(', ')}.`]),
+    ...(legend.length === 0 || !hasSymbols ? [] : [`Recent slots, oldest first: ${legend.join(', ')}.`]),
     ...(state ? [maskedText(state)] : []),
   ];
 }
@@ -120,26 +129,38 @@ export function healthSummary({ rows, complete }: Omit<HealthReport, 'now'>): st
   return complete ? summary : `${summary} Some input could not be read, so schedules may be missing.`;
 }
 
-export function statusText(report: HealthReport, { palette, width, rowsOnly }: TextOptions): string {
+const FITTING: Readonly<Record<string, Partial<Column>>> = {
+  'Last success (UTC)': { title: 'Last success' },
+  Failures: { optional: 1 },
+  Active: { optional: 3 },
+  Next: { optional: 2 },
+  Cron: { isWide: true },
+  Recent: { optional: 4 },
+  Success: { isWide: true },
+  Usual: { isWide: true },
+  Reason: { isReason: true },
+};
+
+export function statusText(report: HealthReport, options: TextOptions): string {
+  const { palette, width, rowsOnly, isFitted } = options;
   const { rows } = report;
-  const { columns, cells } = statusTable(report);
-  if (rowsOnly) return rowsText(cells);
-  const titles = columns.map((title) => title.toUpperCase());
-  const [head = '', ...lines] = table(titles, cells);
+  if (rowsOnly) return rowsText(statusTable(report).cells);
+  const { columns: titles, cells } = statusTable(report, isFitted);
+  const columns = titles.map((title) => ({ title, ...(isFitted && FITTING[title]) }));
+  const [head = '', ...lines] = table(columns, cells, options);
   const colored = rows.flatMap((row, index) => {
     const { cause, logs } = escapedCauseAndLogs(row);
     return [
       lines[index]?.replace(row.state, palette[HEALTH_COLORS[row.state]](row.state)),
       ...(cause ? [hanging('    cause: ', cause, width)] : []),
       ...quotedLogLines(row.logTail, '    cause: '.length, width),
-      // A wrapped command cannot be pasted.
-      ...(logs ? [`    logs:  ${logs}`] : []),
+      ...(logs ? [fitCommand('    logs:  ', logs, options)] : []),
     ];
   });
   return [
-    ...(rows.length === 0 ? [] : [palette.faint(head), ...colored, '']),
-    healthSummary(report),
-    ...historyNotes(report).map((note) => palette.faint(note)),
+    ...(rows.length === 0 ? [] : [head, ...colored, '']),
+    fitLine(healthSummary(report), options),
+    ...historyNotes(report, head.includes('RECENT')).map((note) => palette.faint(fitLine(note, options))),
     '',
   ].join('\n');
 }

@@ -54,6 +54,12 @@ export function momentText(at: Instant, zone: Zone | undefined): string {
   return `${localText(at, zone)} ${escapeText(zone.name)} (${inUtc} UTC)`;
 }
 
+/** For example `Sun 04:00`, for a narrow column next to the date in UTC. */
+export function weekdayClockText(at: Instant, zone: Zone): string {
+  const { day, clock } = civil(at, offsetAt(zone, at));
+  return `${day} ${clock}`;
+}
+
 /** The local time of day, such as `02:35`. */
 export function clockText(at: Instant, zone: Zone | undefined): string {
   return civil(at, zone === undefined ? 0 : offsetAt(zone, at)).clock;

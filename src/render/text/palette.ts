@@ -33,6 +33,8 @@ export interface TextOptions {
   readonly palette: Palette;
   /** The line width. It is fixed if the output is not a terminal. */
   readonly width: number;
+  /** Tables and their notes must fit the width. This holds on a terminal, except with `-o wide`. */
+  readonly isFitted?: boolean;
   /** A list prints one line for each row, without its heading, details or summary. */
   readonly rowsOnly?: boolean;
 }

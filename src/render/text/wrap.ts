@@ -1,3 +1,5 @@
+import type { TextOptions } from './palette.ts';
+
 /** Matches spaces that allow a line break, excluding those inside durations and timestamps. */
 const BREAK =
   / (?!(?:d|h|min|s|late|ago)\b|(?<=\b(?:in|d|h|min) )\d+ (?:d|h|min|s)\b|\d{4}-\d\d-\d\d\b|[+-]?\d\d:\d\d|UTC\))/;
@@ -36,4 +38,28 @@ export function hanging(label: string, text: string, width: number): string {
 export function cut(text: string, width: number): string {
   const characters = [...text];
   return characters.length <= width ? text : `${characters.slice(0, Math.max(1, width - 1)).join('')}…`;
+}
+
+/** Wraps a line for a terminal, and keeps its indentation. A pipe gets it whole, for grep. */
+export function fitLine(line: string, { width, isFitted }: TextOptions): string {
+  if (!isFitted || line.length <= width) return line;
+  const text = line.trimStart();
+  return hanging(' '.repeat(line.length - text.length), text, width);
+}
+
+const SHELL_WORD = /(?:'[^']*'|"[^"]*"|\\.|\S)+/g;
+const CONTINUATION = ' \\';
+
+/** Wraps a shell command for a terminal with backslashes, so that it can still be pasted. */
+export function fitCommand(label: string, command: string, { width, isFitted }: TextOptions): string {
+  if (!isFitted || label.length + command.length <= width) return label + command;
+  const indent = ' '.repeat(label.length - label.trimStart().length + 2);
+  const [program = '', ...words] = command.match(SHELL_WORD) ?? [];
+  const lines = [label + program];
+  for (const word of words) {
+    const joined = `${lines.at(-1)} ${word}`;
+    if (joined.length + CONTINUATION.length <= width) lines[lines.length - 1] = joined;
+    else lines.push(indent + word);
+  }
+  return lines.join(`${CONTINUATION}\n`);
 }

@@ -26,7 +26,7 @@ const BUDGET = ['--max-creates N', '--max-creates-per-lane N', '--max-deletes N'
 const SHARD = '--shard I/N';
 const READING = ['--full', '--events on|off'];
 const OUTPUT = ['-o, --output text|json|yaml', '--no-color'];
-const LIST_OUTPUT = ['-o, --output text|json|yaml|name', '--no-headers', '--no-color'];
+const LIST_OUTPUT = ['-o, --output text|json|yaml|name|wide', '--no-headers', '--no-color'];
 const FROM = '--from FILE';
 const HELP = ['-h, --help'];
 
@@ -101,7 +101,8 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--max-creates N',
     '--max-creates-per-lane N',
     '--max-deletes N',
-    ...OUTPUT,
+    '-o, --output text|json|yaml|wide',
+    '--no-color',
     '--from FILE',
     '--for DURATION',
     '--duration [KIND=]DURATION',
@@ -297,6 +298,13 @@ describe('help', () => {
     const { code, stdout } = await runMinutehand([]);
     expect(code).toBe(0);
     for (const verb of Object.keys(VERBS)) expect(stdout).toMatch(new RegExp(`^ {2}${verb} {3,}\\S`, 'm'));
+  });
+
+  test('without a command fits 80 columns, and has an example for each common task', async () => {
+    const { stdout } = await runMinutehand([], { terminal: { stdout: true, columns: 80 } });
+    expect(stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
+    for (const start of ['status -A', 'diff --repo', 'run plan/', 'restore plan/', 'reconcile'])
+      expect(stdout).toContain(`  minutehand ${start}`);
   });
 
   test('is the same for `help COMMAND` and `COMMAND --help`', async () => {
