@@ -29,7 +29,7 @@ const DUMP = ['-f', 'examples/cron-job-dump'];
 const CASES: readonly (readonly [line: string, words: readonly string[], head?: string])[] = [
   ['pl', ['plan']],
   ['plan', ['plan']],
-  ['re', ['reconcile', 'restore', 'resume']],
+  ['re', ['restore', 'reconcile', 'resume']],
   ['--', ['--help', '--version']],
   ['nosuch ', []],
   ['constructor -', []],
