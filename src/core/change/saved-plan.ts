@@ -97,8 +97,8 @@ function entryText(saved: JsonObject | undefined, current: JsonObject | undefine
 const PROSE = new Set(['message', 'note', 'detail', 'actor', 'what', 'why', 'fix']);
 /** Status fields that only report results. Plans saved by an earlier version lack them. */
 const RESULTS = ['lastSuccessfulTime', 'lastFailureTime', 'consecutiveFailures'];
-/** Annotations that only report results. Plans saved by an earlier version lack them. */
-const RECORDS = ['minutehand.dev/artifact', 'minutehand.dev/warnings'];
+/** Annotations that only report results, or follow from the spec. Plans saved by an earlier version lack them. */
+const RECORDS = ['minutehand.dev/artifact', 'minutehand.dev/warnings', 'minutehand.dev/spec-hash'];
 
 /** Whether a change only records a result or emits an event. For a finished order, whether all its changes do. */
 function onlyRecords(value: Json): boolean {

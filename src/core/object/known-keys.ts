@@ -65,6 +65,7 @@ export const KNOWN_ANNOTATIONS: readonly string[] = [
   'chosen-backup',
   'record',
   'pinned-strategy',
+  'spec-hash',
   'checked-backups',
   'backoff',
   'passwd',

@@ -6,6 +6,7 @@ import type { Settings } from '#core/kind/kind.ts';
 import { filterListing, listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import { compareSources, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { controllerOf } from '#core/object/owner.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { type ReconcileInput, type Reconciliation, reconcile } from './reconcile.ts';
@@ -67,11 +68,16 @@ export function limitedToStarting(
   created: readonly KubeObject[],
   mayChange: (id: string) => boolean,
 ): Driver {
-  const isCreated = new Set(created);
-  function narrow(observed: Observed): Observed {
+  const own = new Set(created);
+  const schedules = new Set(created.flatMap((order) => controllerOf(order)?.uid ?? []));
+  const isCreated = (order: KubeObject): boolean => own.has(order);
+  // A start also depends on the workloads of its schedule's earlier orders.
+  const isRelated = (order: KubeObject): boolean =>
+    isCreated(order) || schedules.has(controllerOf(order)?.uid ?? '');
+  function narrow(observed: Observed, isKept = isCreated): Observed {
     const narrowed = new Map(observed);
     for (const type of driver.orders) {
-      const listing = filterListing(listingOf(observed, type), (order) => isCreated.has(order));
+      const listing = filterListing(listingOf(observed, type), isKept);
       narrowed.set(typeId(type), listing);
     }
     return narrowed;
@@ -84,7 +90,7 @@ export function limitedToStarting(
   return {
     ...driver,
     archives: [],
-    ...(lookups && { lookups: (observed: Observed) => lookups(narrow(observed)) }),
+    ...(lookups && { lookups: (observed: Observed) => lookups(narrow(observed, isRelated)) }),
     openIn: (observed) => driver.openIn(narrow(observed)),
     wants: (input) => driver.wants(narrowInput(input)),
     works: (input) =>

@@ -4,29 +4,39 @@
  */
 
 import { jobPhase } from '#api/job-phase.ts';
+import { isJobStalled } from '#api/job-trouble.ts';
 import { orderPhase } from '#backups/order-phase.ts';
 import { hasUnconfirmedCreate, isQueueReason, readyReasonOf, SUPERSEDED } from '#backups/ready-reasons.ts';
 import { applicationIn } from '#backups/reference.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
 import { scheduledSlotOf } from '#backups/scheduled-slot.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
-import type { DriverInput, OrderPlan } from '#core/kind/driver.ts';
+import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
-import { textMember } from '#core/object/value-at.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { findJob } from './job-state.ts';
+import { evaluateBackupJob } from './backup-order.ts';
+import { podsOfJob } from './job-cause.ts';
+import { findJob, isTerminating } from './job-state.ts';
 import { BACKUP_ORDER, orderOf } from './order.ts';
 import { eventOf, orderPlan } from './order-plan.ts';
+import { waitingSince } from './pod-wait.ts';
+import { SPEC_HASH_ANNOTATION } from './resources.ts';
+import { planStart, type StartableOrder } from './start.ts';
 import { startedAt, statusOf, statusSteps } from './status.ts';
 
 interface Scheduled {
   readonly object: KubeObject;
   readonly slot: Instant;
 }
+
+/** A Job with less time before its deadline is about to fail, and would take the newer slot with it. */
+const MIN_SECONDS_LEFT = 300;
 
 /** Keyed by one tick's list of a namespace's BackupJobs. */
 const byPlan = new WeakMap<readonly KubeObject[], ReadonlyMap<string | undefined, readonly KubeObject[]>>();
@@ -89,6 +99,53 @@ function chosenFor(
   return candidates.find(hasUnconfirmedCreate) ?? queued ?? candidates[0] ?? backupJob;
 }
 
+interface StalledBackup extends Scheduled {
+  readonly job: KubeObject;
+}
+
+/** The earlier BackupJobs of the series whose Jobs have no ready pod. */
+function stalledBefore(backupJob: KubeObject, input: DriverInput): readonly StalledBackup[] {
+  const slot = scheduledSlotOf(backupJob);
+  if (slot === undefined || hasUnconfirmedCreate(backupJob)) return [];
+  return seriesOf(backupJob, input).flatMap((one) => {
+    if (one.slot >= slot || orderPhase(one.object) !== 'running' || isTerminating(one.object)) return [];
+    const found = findJob(orderOf(BACKUP_ORDER, one, input), input);
+    return found.state === 'own' && isJobStalled(found.job, input.now) ? { ...one, job: found.job } : [];
+  });
+}
+
+/** Requests the pods that show whether an earlier backup has started. */
+export function backlogReads({ order }: StartableOrder, input: DriverInput): readonly LabelledReference[] {
+  if (order.kindInfo !== BACKUP_ORDER) return [];
+  return stalledBefore(order.object, input).map(({ job }) => podsOfJob(job));
+}
+
+function isNearDeadline({ spec, status }: KubeObject, now: Instant): boolean {
+  const startTime = timeOf(readTime(status, 'startTime')) ?? now;
+  const allowed = Number(memberAt(spec, 'activeDeadlineSeconds') ?? Infinity);
+  return startTime + allowed - now < MIN_SECONDS_LEFT;
+}
+
+function specHashOf(job: KubeObject | undefined): string | undefined {
+  return job?.metadata.annotations?.[SPEC_HASH_ANNOTATION];
+}
+
+/** Whether the earlier BackupJob would get the same Job today. If not, the change may be the fix. */
+function isUpToDate(earlier: StalledBackup, { source }: OrderPlan, input: OrderInput): boolean {
+  const start = evaluateBackupJob(source, input);
+  if (start.state !== 'startable' || specHashOf(earlier.job) === undefined) return false;
+  const { steps } = planStart({ ...start, order: orderOf(BACKUP_ORDER, earlier, input) }, input);
+  const create = steps.find((step) => step.verb === 'create');
+  return specHashOf(create?.change.object) === specHashOf(earlier.job);
+}
+
+/** Returns the earlier BackupJob that takes this backup as soon as its pod starts. */
+function waitingAhead(plan: OrderPlan, input: OrderInput): KubeObject | undefined {
+  return stalledBefore(plan.source.object, input)
+    .filter(({ job }) => waitingSince(job, input) !== undefined && !isNearDeadline(job, input.now))
+    .find((one) => isUpToDate(one, plan, input))?.object;
+}
+
 /** The API has no phase for a skipped run. Without `completedAt`, alerts and failure counts ignore the BackupJob. */
 function planSuperseded({ source }: OrderPlan, chosen: KubeObject, input: DriverInput): OrderPlan {
   const order = orderOf(BACKUP_ORDER, source, input);
@@ -104,12 +161,13 @@ function planSuperseded({ source }: OrderPlan, chosen: KubeObject, input: Driver
 }
 
 /** Replaces the starts that would repeat a dump. */
-export function collapseBacklogs(plans: readonly OrderPlan[], input: DriverInput): readonly OrderPlan[] {
+export function collapseBacklogs(plans: readonly OrderPlan[], input: OrderInput): readonly OrderPlan[] {
   const starts = plans.filter(({ type, state }) => type === BACKUP_JOB && state === 'started');
   const startable = new Set(starts.map(({ source }) => source.object));
   return plans.map((plan) => {
     const { object } = plan.source;
-    const chosen = startable.has(object) ? chosenFor(object, startable, input) : object;
+    if (!startable.has(object)) return plan;
+    const chosen = waitingAhead(plan, input) ?? chosenFor(object, startable, input);
     return chosen === object ? plan : planSuperseded(plan, chosen, input);
   });
 }

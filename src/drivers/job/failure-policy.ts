@@ -15,8 +15,8 @@ const KILLED = [137, 143];
 const LOST = 255;
 
 /** The first rule that matches decides, so an evicted pod's exit code does not matter. */
-const IGNORE_EVICTIONS = {
-  action: 'Ignore',
+const COUNT_EVICTIONS = {
+  action: 'Count',
   onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }],
 };
 
@@ -32,24 +32,31 @@ function restoreRules(containers: readonly (string | undefined)[]): readonly Jso
   return present.map((name) => failUnless(name, KILLED));
 }
 
-/**
- * A strategy asks for all retries with its own `backoffLimit`. The API server fills in the default, so that value is
- * no request.
- */
-export function failurePolicy(
-  field: TemplateField,
-  template: JsonObject,
-  backoffLimit: number,
-): JsonObject | undefined {
-  if (backoffLimit !== DEFAULT_BACKOFF_LIMIT) return undefined;
-  if (textMember(template.spec, 'restartPolicy') !== 'Never') return undefined;
+function retriesInterruptions(template: JsonObject): boolean {
+  return textAt(template, 'metadata', 'annotations', RETRY_INTERRUPTIONS_ANNOTATION) === 'true';
+}
+
+/** Only tests and restores have rules, because a Job with any rule never replaces the pod of a lost node. */
+function failureRules(field: TemplateField, template: JsonObject): readonly JsonObject[] {
+  if (textMember(template.spec, 'restartPolicy') !== 'Never') return [];
   const containers = containersOf(template).map((one) => textMember(one, 'name'));
-  const rules: JsonObject[] = [];
-  if (textAt(template, 'metadata', 'annotations', RETRY_INTERRUPTIONS_ANNOTATION) === 'true') {
-    rules.push(IGNORE_EVICTIONS);
-    if (field === 'verifyTemplate' && containers.includes('verify'))
-      rules.push(failUnless('verify', [...KILLED, LOST]));
-  }
-  if (field === 'restoreTemplate') rules.push(...restoreRules(containers));
-  return rules.length > 0 ? { rules } : undefined;
+  const evictions = retriesInterruptions(template) ? [COUNT_EVICTIONS] : [];
+  if (field === 'restoreTemplate') return [...evictions, ...restoreRules(containers)];
+  const isTest = field === 'verifyTemplate' && containers.includes('verify');
+  if (!isTest || !retriesInterruptions(template)) return [];
+  return [...evictions, failUnless('verify', [...KILLED, LOST])];
+}
+
+/**
+ * Returns the fields of a Job's spec that control retries. A strategy asks for all retries with its own `backoffLimit`.
+ * The API server fills in the default, so that value is no request.
+ */
+export function retryFields(field: TemplateField, template: JsonObject, backoffLimit: number): JsonObject {
+  const rules = backoffLimit === DEFAULT_BACKOFF_LIMIT ? failureRules(field, template) : [];
+  // An interrupted restore puts the old data back, so its replacement must wait for it.
+  const isExclusive = field === 'restoreTemplate' && retriesInterruptions(template);
+  return {
+    ...(rules.length > 0 && { podFailurePolicy: { rules } }),
+    ...(isExclusive && { podReplacementPolicy: 'Failed' }),
+  };
 }

@@ -35,7 +35,7 @@ import {
 } from './cleanup/finished-jobs.ts';
 import { planFinishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
-import { collapseBacklogs } from './collapse.ts';
+import { backlogReads, collapseBacklogs } from './collapse.ts';
 import { causeReads } from './job-cause.ts';
 import { isTerminating } from './job-state.ts';
 import { lookups, plansNeededInFull } from './lookups.ts';
@@ -79,6 +79,7 @@ function wants(input: DriverInput): Wants {
       ...holderReads(input),
       ...[...cleanupsOf(evaluations, []).keys()].flatMap((namespace) => finishedJobReads(namespace, input)),
       ...starts.flatMap(targetReads),
+      ...starts.flatMap((one) => backlogReads(one, input)),
       ...starts.flatMap((one) => restorePodReads(one, input)),
       ...running.filter((one) => needsJobPods(one, input)).map(({ order }) => podsOf(order)),
     ],
@@ -128,7 +129,7 @@ function works(input: OrderInput): readonly OrderPlan[] {
 
 function mayDelete(object: KubeObject, order: KubeObject): boolean {
   if (order.kind === JOB.kind) return object === order && isFinishedOwnJob(order);
-  if (object !== order && isFinishedOwnJob(object) && jobPhase(object) === 'succeeded') return true;
+  if (object !== order && isFinishedOwnJob(object)) return true;
   if (order.kind === RESTORE_JOB.kind) return object === order && !isOpenOrder(order);
   return isJobBackup(order) && (object === order ? isMarkedDeleting(order) : jobPhase(object) === 'failed');
 }

@@ -2,7 +2,7 @@ import { jobPhase } from '#api/job-phase.ts';
 import { diagnoseJob, hasRunningContainer, isJobStalled, warningEventReads } from '#api/job-trouble.ts';
 import { CAUSE_ANNOTATION } from '#backups/annotations.ts';
 import { BACKUP } from '#backups/resources.ts';
-import { causeText, normalizedCause } from '#core/decide/pod-cause.ts';
+import { causeText, normalizedCause, splitLogs } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -10,8 +10,9 @@ import type { Instant } from '#core/time/instant.ts';
 import { isTerminating } from './job-state.ts';
 import { failureOf, ownPods, podsOf } from './pod-reports.ts';
 import { annotation } from './recovery/record.ts';
+import { hasWorkClaim, releaseClaimSteps } from './work-volume.ts';
 
-function podsOfJob({ metadata: { name, namespace = '' } }: KubeObject): LabelledReference {
+export function podsOfJob({ metadata: { name, namespace = '' } }: KubeObject): LabelledReference {
   return podsOf({ namespace, jobName: name });
 }
 
@@ -50,7 +51,15 @@ export function currentCause(
 /** Describes a failed Job. If its pods are gone, it uses the stored cause and events. */
 export function failureCause(job: KubeObject, stored: string | undefined, live: Live): string {
   const pods = readJobPods(job, live) ?? [];
-  return failureOf(pods, job, stored ?? (pods.length === 0 ? diagnoseJob(job, pods, live)?.text : undefined));
+  const known = stored ?? (pods.length === 0 ? diagnoseJob(job, pods, live)?.text : undefined);
+  const cause = failureOf(pods, job, known);
+  // The log is deleted with the claim.
+  return hasWorkClaim(job) ? splitLogs(cause).text : cause;
+}
+
+/** A failed Job whose pods could not be read stays for now, because only they have the cause. */
+export function releaseFailedClaimSteps(job: KubeObject, live: Live): readonly OrderStep[] {
+  return readJobPods(job, live) === undefined ? [] : releaseClaimSteps(job);
 }
 
 /**

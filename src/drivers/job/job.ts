@@ -4,16 +4,22 @@ import type { TypedReference } from '#backups/reference.ts';
 import type { RenderedValue, RenderTemplate } from '#core/kind/driver.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
+import { fnv1a32 } from '#core/object/hash.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
-import { failurePolicy, type TemplateField } from './failure-policy.ts';
+import { retryFields, type TemplateField } from './failure-policy.ts';
 import type { PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
 import { containersOf, jobSettingsOf, withScripts, withSettings } from './pod-settings.ts';
-import { IGNORED_DEADLINE_ANNOTATION, MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from './resources.ts';
+import {
+  IGNORED_DEADLINE_ANNOTATION,
+  MODE_LABEL,
+  PINNED_STRATEGY_ANNOTATION,
+  SPEC_HASH_ANNOTATION,
+} from './resources.ts';
 import { DEFAULT_BACKOFF_LIMIT, type JobBackupStrategySpec } from './strategy.ts';
 import { renderValue } from './templates/render-template.ts';
 import { withWorkVolume } from './work-volume.ts';
@@ -83,7 +89,7 @@ export function renderJobSpec(
     backoffLimit,
     activeDeadlineSeconds,
     ttlSecondsAfterFinished,
-    podFailurePolicy: failurePolicy(field, pod, backoffLimit),
+    ...retryFields(field, pod, backoffLimit),
     template: pod,
   });
   return { ok: true, value };
@@ -104,6 +110,7 @@ export function buildJob(source: JobBuildInput): JobBuildResult {
     if (uri === '') return { ok: false, problem: 'spec.artifact.uri: renders to an empty string' };
     pinned.artifact = { uri };
   }
+  const slot = order.object.metadata.annotations?.[SLOT_ANNOTATION];
   const job: KubeObject = {
     apiVersion: apiVersionOf(JOB),
     kind: JOB.kind,
@@ -114,7 +121,8 @@ export function buildJob(source: JobBuildInput): JobBuildResult {
       annotations: omitUndefined({
         [PINNED_STRATEGY_ANNOTATION]: canonicalJson(pinned),
         [OWNER_UID_ANNOTATION]: order.uid ?? '',
-        [SLOT_ANNOTATION]: order.object.metadata.annotations?.[SLOT_ANNOTATION],
+        [SLOT_ANNOTATION]: slot,
+        [SPEC_HASH_ANNOTATION]: slot && fnv1a32(canonicalJson(rendered.value)),
       }),
       ownerReferences: [controllerReference(order.object)],
     },

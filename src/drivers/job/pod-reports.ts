@@ -171,7 +171,7 @@ export function failureOf(pods: readonly KubeObject[], job: KubeObject, known?: 
 /** The Job controller sets the start time in the step that creates the first pod. */
 const FIRST_POD_SECONDS = 5;
 
-/** A Job does not count an evicted pod, so only the age of its oldest pod shows that there may have been one before. */
+/** A Job of 0.6.0 does not count an evicted pod, so only the age of its oldest pod shows that it may have had one. */
 function mayHaveLostFirstPod(pods: readonly KubeObject[], job: KubeObject): boolean {
   const rules = itemsAt(job.spec, 'podFailurePolicy', 'rules');
   if (!rules.some((rule) => textMember(rule, 'action') === 'Ignore')) return false;

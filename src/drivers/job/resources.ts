@@ -9,6 +9,9 @@ export const RESTORE_JOB_LABEL = `${JOB_DRIVER_GROUP}/restorejob`;
 /** Holds a `PinnedStrategy` as JSON. */
 export const PINNED_STRATEGY_ANNOTATION = 'minutehand.dev/pinned-strategy';
 
+/** On the Job of a scheduled backup: the hash of its spec, before defaults and admission change that. */
+export const SPEC_HASH_ANNOTATION = 'minutehand.dev/spec-hash';
+
 /** On the Job of a storage check: the names of its Backups, in the order of its report. */
 export const CHECKED_BACKUPS_ANNOTATION = 'minutehand.dev/checked-backups';
 
@@ -21,8 +24,8 @@ export const TARGET_ANNOTATION = `${JOB_DRIVER_GROUP}/target`;
 export const IGNORED_DEADLINE_ANNOTATION = `${JOB_DRIVER_GROUP}/ignored-deadline`;
 
 /**
- * On a pod template, with the value `true`: an eviction uses up no retry, and a test's own failure gets none. Other
- * strategies keep their Jobs, so that a saved plan of an earlier release still applies.
+ * On a pod template, with the value `true`: an evicted test or restore is retried, a test's own failure is not, and a
+ * restore has one pod at a time. Other strategies keep their Jobs, so that a saved plan of an earlier release still applies.
  */
 export const RETRY_INTERRUPTIONS_ANNOTATION = `${JOB_DRIVER_GROUP}/retry-interruptions`;
 

@@ -42,7 +42,13 @@ import {
 } from './artifact-job.ts';
 import type { BackupGroup } from './backup-groups.ts';
 import { withClassAdvice } from './extension-advice.ts';
-import { causeOnBackup, failureCause, readJobPods, trackArtifactJob } from './job-cause.ts';
+import {
+  causeOnBackup,
+  failureCause,
+  readJobPods,
+  releaseFailedClaimSteps,
+  trackArtifactJob,
+} from './job-cause.ts';
 import { jobEnd } from './job-state.ts';
 import { WAIT_SECONDS } from './order-plan.ts';
 import { podsOf, reportedLines, restoreSecondsOf } from './pod-reports.ts';
@@ -205,6 +211,13 @@ function recordPass(test: RestoreTest, job: KubeObject, input: OrderInput): Back
   return { ...passed, steps: [...(passed.steps ?? []), ...releaseClaimSteps(job)] };
 }
 
+function recordFailure(test: RestoreTest, job: KubeObject, input: OrderInput): BackupDecision {
+  const cause = failureCause(job, causeOnBackup(test.backup, job), input.live);
+  const message = withClassAdvice(cause, test.backup, input);
+  const failed = recordResult(test, jobEnd(job, 'Failed') ?? input.now, { result: 'Failed', message });
+  return { ...failed, steps: [...(failed.steps ?? []), ...releaseFailedClaimSteps(job, input.live)] };
+}
+
 export function decideRestoreTest(test: RestoreTest, input: OrderInput): BackupDecision {
   const { backup, jobName } = test;
   const jobs = input.live.labelled(artifactJobsOf(backup, 'verify'));
@@ -212,11 +225,7 @@ export function decideRestoreTest(test: RestoreTest, input: OrderInput): BackupD
   const job = jobOfTest(test, input.live);
   if (job === undefined) return startTest(test, input);
   const phase = jobPhase(job);
-  if (phase === 'failed')
-    return recordResult(test, jobEnd(job, 'Failed') ?? input.now, {
-      result: 'Failed',
-      message: withClassAdvice(failureCause(job, causeOnBackup(backup, job), input.live), backup, input),
-    });
+  if (phase === 'failed') return recordFailure(test, job, input);
   if (phase !== 'succeeded') {
     const { cause, steps } = trackArtifactJob(backup, job, input);
     const detail = `Job ${jobName} tests the restore${cause ? `, but has no ready pod: ${cause}` : ''}`;

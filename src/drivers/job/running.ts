@@ -15,7 +15,7 @@ import { formatIfSet } from '#core/time/instant.ts';
 import { usesActiveLabel } from './active-backups.ts';
 import { createBackupSteps, planTakenBackup, stateOfBackup } from './backup.ts';
 import { foundNoDatabase, planEmptyTarget } from './empty-target.ts';
-import { currentCause, failureCause } from './job-cause.ts';
+import { currentCause, failureCause, releaseFailedClaimSteps } from './job-cause.ts';
 import { isTerminating, jobEnd, type PinnedStrategy } from './job-state.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
@@ -229,8 +229,21 @@ function failureText(running: RunningOrder, input: OrderInput, outcome: RestoreO
   return causeText({ ...cause, text });
 }
 
-export function planRunning(running: RunningOrder, input: OrderInput): OrderPlan {
+function planFailedJob(running: RunningOrder, end: RestoreEnd, input: OrderInput): OrderPlan {
   const { order, job, facts, backup } = running;
+  const isEmpty = backup && isUndoName(order.name) && foundNoDatabase(knownPods(running, input), job);
+  const plan = isEmpty
+    ? planEmptyTarget(order)
+    : planFailure(order, failureText(running, input, end.restoreOutcome), {
+        ...end,
+        at: jobEnd(job, 'Failed') ?? order.now,
+        facts: [...facts, jobFact(running, 'failed'), ...endFacts(end)],
+      });
+  return { ...plan, steps: [...plan.steps, ...releaseFailedClaimSteps(job, input.live)] };
+}
+
+export function planRunning(running: RunningOrder, input: OrderInput): OrderPlan {
+  const { job, backup } = running;
   const end = restoreEndOf(running, input);
   switch (jobPhase(job)) {
     case 'succeeded':
@@ -242,13 +255,7 @@ export function planRunning(running: RunningOrder, input: OrderInput): OrderPlan
         warnings: reportedLines('warning', knownPods(running, input), job),
       });
     case 'failed':
-      if (backup && isUndoName(order.name) && foundNoDatabase(knownPods(running, input), job))
-        return planEmptyTarget(order);
-      return planFailure(order, failureText(running, input, end.restoreOutcome), {
-        ...end,
-        at: jobEnd(job, 'Failed') ?? order.now,
-        facts: [...facts, jobFact(running, 'failed'), ...endFacts(end)],
-      });
+      return planFailedJob(running, end, input);
     case 'unknown':
       return oddJob(running);
     case 'pending':

@@ -99,12 +99,16 @@ export function withWorkVolume(
   return workStorageClass ? withClaim(pod, workStorageClass, claimedBytes(pod, settings, atLeast)) : pod;
 }
 
+export function hasWorkClaim(job: KubeObject): boolean {
+  const volume = workVolumeOf(valueAt(job.spec, ['template', 'spec']));
+  return Boolean(memberAt(volume, 'ephemeral'));
+}
+
 /**
- * Deletes a succeeded Job whose pod has claimed a work volume, because the claim lasts as long as the pod.
+ * Deletes a finished Job whose pod has claimed a work volume, because the claim lasts as long as the pod.
  * These steps must follow those that record the Job's result.
  */
 export function releaseClaimSteps(job: KubeObject): readonly OrderStep[] {
-  const volume = workVolumeOf(valueAt(job.spec, ['template', 'spec']));
-  if (!memberAt(volume, 'ephemeral')) return [];
+  if (!hasWorkClaim(job)) return [];
   return [{ verb: 'remove', batch: 0, change: orderDelete(JOB, job, 'HistoryLimit'), isStill: () => true }];
 }

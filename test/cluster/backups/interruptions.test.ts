@@ -1,10 +1,12 @@
-/** Evictions and failed tests with the real Job controller. The test stands in for the kubelet. */
+/** Evictions, failed tests and waiting pods with the real Job controller. The test stands in for the kubelet. */
+
 import { beforeAll, expect, test } from 'vitest';
 import { JOB, POD } from '#api/resources.ts';
 import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { mustRequest, patchStatus, read } from '#test/cluster/world/api.ts';
+import { hourlyPlans } from './hourly-plans.ts';
 import { installSite, SERVER_OPTIONS, type Site } from './site.ts';
 
 const PODS = '/api/v1/namespaces/shop/pods';
@@ -49,7 +51,7 @@ describeOnServer(
       await site.server.controllerManager(['job-controller', 'garbage-collector-controller']);
     });
 
-    test('an eviction is named and uses up no retry, and the success releases the claim', async () => {
+    test('an eviction is named and counted, the pod is replaced before it ends, and the success releases the claim', async () => {
       await site.kubectl('create -f -', {
         apiVersion: 'backups.cozystack.io/v1alpha1',
         kind: 'BackupJob',
@@ -60,8 +62,6 @@ describeOnServer(
         },
       });
       await tick();
-      // Any failure that counts now ends the Job.
-      await site.kubectl('patch job evicted-backup -p {"spec":{"backoffLimit":0}}');
       const first = await startPod('backup');
       expect(first.spec.volumes).toContainEqual({ name: 'work', ephemeral: expect.anything() });
       const { name } = first.metadata;
@@ -72,9 +72,11 @@ describeOnServer(
       await tick();
       expect(JSON.stringify((await get(BACKUP_JOB, 'evicted')).status)).toContain('EvictionByEvictionAPI');
 
+      const second = await startPod('backup');
       await endPod(name, 'upload', 143, '');
-      await endPod((await startPod('backup')).metadata.name, 'upload', 0, REPORT);
+      await endPod(second.metadata.name, 'upload', 0, REPORT);
       await site.kubectl('wait --for=condition=Complete --timeout=60s job/evicted-backup');
+      expect((await get(JOB, 'evicted-backup')).status.failed).toBe(1);
       await tick();
       expect((await get(BACKUP, 'evicted')).status).toMatchObject({
         phase: 'Ready',
@@ -83,19 +85,35 @@ describeOnServer(
       expect(await site.list(JOB)).toEqual([]);
     });
 
-    test('a restore test that fails with a cause has one pod, and its message is that cause', async () => {
+    test('a restore test that fails with a cause has one pod, records that cause and releases the claim', async () => {
       await site.minutehand('verify backup/evicted');
       await tick();
       await endPod((await startPod('verify')).metadata.name, 'verify', 1, 'The check returned no row.');
       await site.kubectl('wait --for=condition=Failed --timeout=60s jobs --all');
+      expect((await site.list(POD)).filter(({ metadata }) => metadata.name.includes('verify'))).toHaveLength(
+        1,
+      );
       await tick();
       const { annotations } = (await get(BACKUP, 'evicted')).metadata;
       expect(JSON.parse(annotations['minutehand.dev/verification']).message).toMatch(
         /^container verify exited with 1: The check returned no row/,
       );
-      expect((await site.list(POD)).filter(({ metadata }) => metadata.name.includes('verify'))).toHaveLength(
-        1,
-      );
+      expect(await site.list(JOB)).toEqual([]);
+    });
+
+    test('with a limit of two and three Plans whose pods cannot start, an hourly Plan misses no backup, and the three dump once', async () => {
+      const blocked = ['a', 'b', 'c'];
+      const { tickAt, runPods, reasonsIn } = await hourlyPlans(site, [...blocked, 'healthy'], 2);
+      for (const minute of [0, 16, 17, 60, 61, 120, 121, 122]) {
+        await tickAt(minute);
+        await runPods('healthy');
+      }
+      expect(await reasonsIn('healthy')).toEqual(Array(3).fill('BackupCompleted'));
+
+      for (const namespace of blocked) await runPods(namespace);
+      await tickAt(130);
+      for (const namespace of blocked)
+        expect(await reasonsIn(namespace)).toEqual(['BackupCompleted', 'Superseded', 'Superseded']);
     });
   },
   { ...SERVER_OPTIONS, also: ['kube-controller-manager'] },

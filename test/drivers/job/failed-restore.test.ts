@@ -55,6 +55,7 @@ test.each([
   site.restore('first');
   await site.work();
   const job = site.all('Job').find((one) => modeOf(one) === 'restore');
+  expect(job.spec.podReplacementPolicy).toBe('Failed');
   expect(job.spec.podFailurePolicy?.rules.filter(({ action }) => action === 'FailJob')).toEqual(
     names?.map((containerName) => ({
       action: 'FailJob',

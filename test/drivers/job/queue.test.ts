@@ -183,10 +183,13 @@ test.each([
   });
 });
 
-test('a queue behind a pod that cannot pull its image is stuck after 15 minutes, and names the image', async () => {
-  const site = new QueueCluster(1, together('a/db', 'b/db'));
-  await site.tick();
-  const job = site.first('Job');
+test.each([
+  ['backup', 1, 'b backup'],
+  ['verify', 3, 'b verify'],
+])('a %s pod that cannot pull its image gives up its place after 15 minutes', async (_mode, turns, next) => {
+  const site = new QueueCluster(1, together('a/db', 'b/db'), { verify: 'each' });
+  await site.turns(turns);
+  const [job] = site.unfinished();
   site.store.edit(keyOf(job), (old) => ({
     ...old,
     status: { active: 1, startTime: formatInstant(site.now) },
@@ -200,9 +203,10 @@ test('a queue behind a pod that cannot pull its image is stuck after 15 minutes,
     status: { phase: 'Pending', containerStatuses: [{ name: 'main', state: { waiting } }] },
   });
   await site.tickAfter(14);
-  expect((await site.healthIn('b'))?.reason).toBe('Queued');
+  expect(site.running()).toEqual([]);
   await site.tick();
-  expect(await site.healthIn('b')).toMatchObject({ state: 'stuck', cause: expect.stringContaining('mover') });
+  expect(site.running()).toEqual([next]);
+  expect(site.all('Job').map(nameOf)).toContain(nameOf(job));
 });
 
 test('an hourly backup that starts after five hours in the queue has not run too long', async () => {

@@ -83,9 +83,11 @@ test.each([
   [1, 'unchanged'],
   [600, 'partly-changed'],
 ])(
-  'a refusal by the only pod, created %i s after the Job started, gives %s, because an evicted pod is not counted',
+  'a refusal by the only pod, created %i s after the Job started, gives %s, because a Job of 0.6.0 ignores evictions',
   async (seconds, outcome) => {
-    const { site, addPod, setStatus } = await restoring();
+    const { site, job, addPod, setStatus } = await restoring();
+    const podFailurePolicy = { rules: [{ action: 'Ignore' }] };
+    site.store.edit(keyOf(job), (old) => ({ ...old, spec: { ...old.spec, podFailurePolicy } }));
     addPod('pod', ATTEMPTS.refused);
     const startTime = formatInstant(site.now - seconds);
     setStatus({ startTime, failed: 1, conditions: [{ type: 'Failed', status: 'True' }] });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { RESTORED_AT_ANNOTATION } from '#backups/annotations.ts';
 import { podCause } from '#core/decide/pod-cause.ts';
 import { backupClass, backupJob, createdObject, planOrder, strategy } from './support/given.ts';
 import { statusField } from './support/site.ts';
@@ -16,6 +17,7 @@ const requestsOf = (job) =>
 class Site extends StorageCluster {
   jobs = [];
   failure: string | undefined;
+  failingMode: string | undefined;
 
   constructor(settings, annotations = {}) {
     super(annotations);
@@ -24,6 +26,7 @@ class Site extends StorageCluster {
 
   async runPod(job) {
     this.jobs.push(job);
+    if (modeOf(job) === this.failingMode) return [{ name: 'main', exitCode: 1, message: 'wrong login' }];
     if (modeOf(job) !== 'backup') return super.runPod(job);
     if (this.failure) return [{ name: 'dump', exitCode: 1, message: this.failure }];
     const message = JSON.stringify({ sizeBytes: 4 * GIB, dataBytes: 20 * GIB, checksum: 'sha256:0' });
@@ -67,6 +70,34 @@ describe('with workStorageClass', () => {
     expect(site.ran.filter((mode) => mode !== 'check')).toEqual(['backup', 'verify', 'restore']);
     expect(site.all('Job').filter(claimOf)).toEqual([]);
     expect(statusField(site.first('RestoreJob'), 'phase')).toBe('Succeeded');
+    expect(site.first('Backup').metadata.annotations).toHaveProperty([RESTORED_AT_ANNOTATION]);
+  });
+
+  test.each([
+    ['backup', 'BackupJob'],
+    ['verify', 'Backup'],
+    ['restore', 'RestoreJob'],
+  ])('a failed %s Job is deleted, and its %s has the cause without a log command', async (mode, kind) => {
+    const site = new Site(CLAIMING, { verify: 'each' });
+    site.failingMode = mode;
+    await site.backUp();
+    if (mode === 'restore') site.restore('undo');
+    await site.work();
+    expect(site.ran.filter((one) => one === mode)).toHaveLength(1);
+    expect(site.all('Job').filter(claimOf)).toEqual([]);
+    expect(JSON.stringify(site.first(kind))).toContain('wrong login');
+    expect(JSON.stringify(site.first(kind))).not.toContain('kubectl logs');
+  });
+
+  test('a failed Job that an interrupted tick has left is deleted when the next backup starts', async () => {
+    const site = new Site(CLAIMING);
+    site.failingMode = 'backup';
+    site.intercept = ({ verb }) => (verb === 'delete' ? { state: 'crashBefore' } : undefined);
+    await site.backUp();
+    expect(site.all('Job').filter(claimOf)).toHaveLength(1);
+    site.intercept = undefined;
+    await site.backUp();
+    expect(site.all('Job').filter(claimOf)).toEqual([]);
   });
 
   test.each([
@@ -110,6 +141,13 @@ describe('with workStorageClass', () => {
     const site = await new Site({ ...CLAIMING, pod: { securityContext: { fsGroup: null } } }).backUp();
     expect(workOf(site.last('backup'))).toEqual({ name: 'work', emptyDir: {} });
   });
+});
+
+test('of the shipped Jobs, only a test and a restore have a failure policy, which counts evictions', async () => {
+  const site = await new Site({}, EVERY_MODE).runEveryMode();
+  const firstAction = (mode: string) => site.last(mode).spec.podFailurePolicy?.rules[0].action;
+  expect(['backup', 'check', 'delete'].map(firstAction)).toEqual([undefined, undefined, undefined]);
+  expect(['verify', 'restore'].map(firstAction)).toEqual(['Count', 'Count']);
 });
 
 test('a fixed work volume of 1 TiB is claimed by a backup, and not by a check or a deletion', async () => {

@@ -12,6 +12,7 @@ import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { jobEnd } from '#drivers/job/job-state.ts';
 import { MODE_LABEL } from '#drivers/job/resources.ts';
+import { hasWorkClaim } from '#drivers/job/work-volume.ts';
 
 const KEEP_SECONDS = { succeeded: 3600, failed: 3 * 86_400 };
 /** A Plan's runs end with their slot in minutes, or with the time of a manual request. */
@@ -55,12 +56,14 @@ function supersededJobs(series: readonly KubeObject[]): readonly KubeObject[] {
 }
 
 /**
- * Selects the Jobs that are superseded or too old.
+ * Selects the Jobs that are superseded, are too old, or still have a work claim.
  * @param finished the finished Jobs of one namespace
  */
 export function surplusJobs(finished: readonly KubeObject[], now: Instant): readonly KubeObject[] {
   const superseded = new Set([...Map.groupBy(finished, seriesOf).values()].flatMap(supersededJobs));
   return finished.filter((job) => {
+    // An interrupted tick or an earlier release has left this claim.
+    if (hasWorkClaim(job)) return true;
     // Tests and checks always have a time to live. On another Job, it is the strategy's own rule for keeping it.
     if (timeToLive(job) !== null) return superseded.has(job) && modeOf(job) !== 'backup';
     const age = now - (endOf(job) ?? now);

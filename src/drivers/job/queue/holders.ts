@@ -7,21 +7,23 @@ import { LIMIT_SETTING, restoreTestMark } from '#backups/queue-mark.ts';
 import { BACKUP_REJECTED, readyReasonOf } from '#backups/ready-reasons.ts';
 import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import { testJobName, verificationOf } from '#backups/verification.ts';
-import { splitLogs } from '#core/decide/pod-cause.ts';
+import { namesExit, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, LabelledReference, OrderInput } from '#core/kind/driver.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { memberAt } from '#core/object/value-at.ts';
 import type { QueueWait } from '#core/run/queue-wait.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { artifactJobsOf } from '#drivers/job/artifact-job.ts';
-import { causeOnBackup } from '#drivers/job/job-cause.ts';
+import { causeOnBackup, readJobPods } from '#drivers/job/job-cause.ts';
 import { findJob } from '#drivers/job/job-state.ts';
 import { BACKUP_ORDER, orderOf } from '#drivers/job/order.ts';
+import { waitingSince } from '#drivers/job/pod-wait.ts';
 import { jobOfTest, TEST_STARTED } from '#drivers/job/restore-test.ts';
 import { startedAt, storedCause, wasJobCreated } from '#drivers/job/status.ts';
 
@@ -54,7 +56,21 @@ function hasEnded(job: KubeObject): boolean {
   return ['succeeded', 'failed'].includes(jobPhase(job));
 }
 
-function runningBackup(object: KubeObject, input: DriverInput): Holder | undefined {
+/**
+ * Returns undefined if the run has waited too long for its pod, and so gives up its place. If the tick has not read the
+ * pods, as in another shard, the stored cause decides.
+ */
+function unlessUnstarted(holder: Holder, job: KubeObject | undefined, input: OrderInput): Holder | undefined {
+  const { since, cause } = holder;
+  const arePodsRead = job !== undefined && readJobPods(job, input.live) !== undefined;
+  const wasWaiting = cause !== undefined && !namesExit(cause) && !memberAt(job?.status, 'ready');
+  const storedWait = wasWaiting ? since : undefined;
+  const wait = arePodsRead ? waitingSince(job, input) : storedWait;
+  if (wait === undefined) return holder;
+  return input.now - Math.max(since, wait) < NO_POD_SECONDS ? { ...holder, cause: undefined } : undefined;
+}
+
+function runningBackup(object: KubeObject, input: OrderInput): Holder | undefined {
   if (!isOpenOrder(object)) return undefined;
   const order = orderOf(BACKUP_ORDER, { object }, input);
   const found = findJob(order, input);
@@ -62,17 +78,20 @@ function runningBackup(object: KubeObject, input: DriverInput): Holder | undefin
   const mayBeRunning =
     found.state === 'unreadable' && wasJobCreated(order) && readyReasonOf(object) !== BACKUP_REJECTED;
   if (!isRunning && !mayBeRunning) return undefined;
-  return { object, since: startedAt(order) ?? input.now, cause: storedCause(order) };
+  const holder = { object, since: startedAt(order) ?? input.now, cause: storedCause(order) };
+  return unlessUnstarted(holder, isRunning ? found.job : undefined, input);
 }
 
-function runningTest(backup: KubeObject, { live }: OrderInput): Holder | undefined {
+function runningTest(backup: KubeObject, input: OrderInput): Holder | undefined {
+  const { live } = input;
   const requestedAt = verificationOf(backup).verifyingSince;
   if (requestedAt === undefined) return undefined;
   const { wait, attempts } = restoreTestMark(backup);
   const holder = { object: backup, since: attempts?.last ?? requestedAt };
   if (live.labelled(artifactJobsOf(backup, 'verify')).state !== 'read') return wait ? undefined : holder;
   const job = jobOfTest({ backup, jobName: testJobName(backup, requestedAt) }, live);
-  return job === undefined || hasEnded(job) ? undefined : { ...holder, cause: causeOnBackup(backup, job) };
+  if (job === undefined || hasEnded(job)) return undefined;
+  return unlessUnstarted({ ...holder, cause: causeOnBackup(backup, job) }, job, input);
 }
 
 /** A follow-up has not read the Jobs that the tick's first decision created. */

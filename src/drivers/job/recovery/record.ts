@@ -105,9 +105,10 @@ export function recordSteps(order: Order, status: JsonObject, input: DriverInput
 /** Writes the record before a restore's Job is created, and before any final status. */
 export function withRecordSteps(order: Order, work: OrderPlan, input: DriverInput): OrderPlan {
   const { state, steps } = work;
-  const last = steps.at(-1);
+  // A Job with a work claim is deleted after the final status.
+  const last = steps.findLast(({ verb }) => verb !== 'remove');
   const starts = state === 'started' && order.kindInfo.mode === 'restore';
   if (last?.verb !== 'apply' || !(starts || state === 'succeeded' || state === 'failed')) return work;
-  const index = starts ? steps.findIndex(({ verb }) => verb === 'create') : steps.length - 1;
+  const index = starts ? steps.findIndex(({ verb }) => verb === 'create') : steps.indexOf(last);
   return { ...work, steps: steps.toSpliced(index, 0, ...recordSteps(order, last.change.fields, input)) };
 }
