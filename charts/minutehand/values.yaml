@@ -57,7 +57,7 @@ notifications:
   type: slack
   # Replaces the JSON body of the type webhook. Each string in it is a Liquid template.
   body: {}
-  # Report a failing schedule once it has had no success for this long. Default: 15m, but 0s for alertmanager and webhook.
+  # Report a failing schedule once it has had no success for this long. Default: 35m, but 0s for alertmanager and webhook.
   alertAfter: ""
   # Labels of a schedule that its alerts in Alertmanager get, such as [team].
   labels: []

@@ -37,7 +37,7 @@ export async function withTelemetry(
   const ping = usable(flags.ping) ?? configured.ping;
   const pingFail = usable(flags['ping-fail']) ?? configured.pingFail;
   const pushes = (pushgateway ?? ping ?? pingFail) !== undefined || isOtlpEnabled(io.env);
-  if (flags['dry-run'] !== undefined || !pushes) return exitCode;
+  if (flags['dry-run'] !== undefined || record.isSkipped || !pushes) return exitCode;
   const { otlpSink, pingSink, pushgatewaySink } = await import('#app/sinks/http-sinks.ts');
   const sinks = [
     pingSink(ping, pingFail),

@@ -23,7 +23,8 @@
 {{- $_ = set $tick "args" (concat $tick.args (.Values.extraArgs | default list)) }}
 {{- $_ = set $tick "resources" (.Values.resources | default dict) }}
 
-{{- $env := .Values.env | default list }}
+{{- /* Unlike a setting, a variable does not change the exit codes of a tick that a person runs. */}}
+{{- $env := prepend (.Values.env | default list) (dict "name" "MINUTEHAND_TICK_SECONDS" "value" (toString $podSeconds)) }}
 {{- with .Values.caBundle }}
 {{- /* A missing ConfigMap must not keep the tick from starting runs. */}}
 {{- $source := dict "name" .configMap "optional" true "items" (list (dict "key" (.key | default "ca.crt") "path" "ca.crt")) }}
@@ -38,7 +39,7 @@
 {{- /* Unlike backoffLimit, this lets the other shards finish if one fails. */}}
 {{- $_ = set (unset $job "backoffLimit") "backoffLimitPerIndex" 0 }}
 {{- end }}
-{{- with $env }}{{ $_ = set $tick "env" . }}{{ end }}
+{{- $_ = set $tick "env" $env }}
 
 {{- $_ = set $pod.spec "serviceAccountName" .Values.serviceAccount.name }}
 {{- if include "minutehand.assignsUsers" . }}{{ $_ = set $pod.spec "securityContext" (omit $pod.spec.securityContext "runAsUser" "runAsGroup") }}{{ end }}

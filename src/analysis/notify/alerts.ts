@@ -93,7 +93,7 @@ function labelsOf({ labels }: HealthObservation, { labelKeys = [] }: View): Aler
   return chosen.length > 0 ? Object.fromEntries(chosen) : undefined;
 }
 
-/** Starts an alert, or lets one that waits become due. A success during the wait drops it. */
+/** Starts an alert, or lets one that waits become due. A success during the wait drops it. A loss of data never waits. */
 function open(
   id: string,
   seen: HealthObservation,
@@ -101,7 +101,7 @@ function open(
   earlier: Partial<Alert> = {},
 ): Alert | undefined {
   const { since = view.now, flapping = false } = earlier;
-  const isReady = isDue(seen, view.alertAfter, view.now, since);
+  const isReady = seen.latestLoss !== undefined || isDue(seen, view.alertAfter, view.now, since);
   if (!isReady && hasJustSucceeded(seen)) return undefined;
   const { health, reason } = seen;
   return {

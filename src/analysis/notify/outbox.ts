@@ -1,5 +1,6 @@
 import type { HealthState } from '#analysis/health/health.ts';
 import type { LogTail } from '#core/model/container-log.ts';
+import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { type Alert, advanceAlerts, ENDINGS, keyOfId, type View } from './alerts.ts';
@@ -154,4 +155,11 @@ export function planOutbox(before: SinkState, view: View, policy: SinkPolicy, is
       overflow: untracked === 0 ? undefined : overflow,
     },
   };
+}
+
+/** A firing alert that the message did not name stays due, so a later message names it. */
+export function stateAfterDelivery({ unsent, sent }: Outbox, unnamed: readonly AlertEvent[]): SinkState {
+  const ids = new Set(unnamed.filter(({ status }) => status === 'firing').map(({ key }) => keyId(key)));
+  const due = new Map(unsent.alerts.filter(({ id }) => ids.has(id)).map((alert) => [alert.id, alert]));
+  return { ...sent, alerts: sent.alerts.map((alert) => due.get(alert.id) ?? alert) };
 }

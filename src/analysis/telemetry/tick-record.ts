@@ -36,6 +36,8 @@ export interface SinkReport {
 
 export interface TickRecord {
   readonly exitCode: number;
+  /** The tick did nothing, because another one was running. */
+  readonly isSkipped?: boolean;
   /** Unset if the tick failed before reading the clock. */
   readonly now?: Instant;
   /** Unset if the tick failed before applying. */

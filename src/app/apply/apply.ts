@@ -1,6 +1,6 @@
 import type { AppliedOrder, AppliedRetention, AppliedSchedule, ApplyReport } from '#core/change/applied.ts';
 import type { OrderChanges, RetentionChanges, ScheduleChanges } from '#core/change/change-set.ts';
-import { isOnlyRejected, isRejection, lacksJobPermission } from '#core/change/rejections.ts';
+import { isOnlyRejected, lacksJobPermission } from '#core/change/rejections.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { compareKeys, keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
@@ -11,7 +11,8 @@ import { applyOrder } from './apply-order.ts';
 import { applyRemovals, applySchedule, SCHEDULE_ROUNDS, UNTIL_RECORDED } from './apply-schedule.ts';
 import type { NamespaceQueue } from './namespace-queue.ts';
 import { markAdmitted, refundUnusedBudget } from './reuse-budget.ts';
-import { type Isolation, withoutIsolation } from './slow-namespaces.ts';
+import { type Isolation, PUT_OFF, withoutIsolation } from './slow-namespaces.ts';
+import { stoppedByWebhook } from './webhook-outage.ts';
 import type { Progress } from './writes.ts';
 
 export interface ApplyOptions {
@@ -24,6 +25,8 @@ export interface ApplyOptions {
   readonly reuseBudget?: boolean;
   /** A write that is rejected because of its namespace or object is a warning, and not a failure. */
   readonly toleratesRejections?: boolean;
+  /** An admission webhook that is down in only one namespace is a warning, and not a failure. */
+  readonly toleratesNamespaceOutage?: boolean;
   /** Whether the installation withholds the permission for Jobs in a namespace on purpose. */
   readonly forbidsJobsIn?: (namespace: string) => Promise<boolean>;
   /** Default: every round waits for all namespaces. */
@@ -34,7 +37,6 @@ export interface ApplyOptions {
 
 const STOPPED = 'stopped before this change';
 const OUT_OF_TIME = 'left to a later tick, because the time for cleanup is used up';
-const PUT_OFF = 'left to a later tick, because writes in this namespace are slow';
 /** A namespace that had one slow write usually catches up in this time. */
 const CATCH_UP_MS = 3000;
 
@@ -165,6 +167,8 @@ async function buildReport(context: ApplyContext, options: ApplyOptions): Promis
   const owners = [...schedules, ...retention, ...works];
   const isTolerant = options.toleratesRejections === true && halt.reason === undefined;
   const tolerated = new Set(isTolerant ? owners.filter(({ applied }) => isOnlyRejected(applied)) : []);
+  if (options.toleratesNamespaceOutage && halt.reason === undefined)
+    for (const one of stoppedByWebhook(owners)) tolerated.add(one);
   for (const one of works)
     if (
       halt.reason === undefined &&
@@ -191,7 +195,7 @@ function asWarnings(
   const ids = new Set(
     owners.flatMap(({ applied }) =>
       applied
-        .filter((one) => isRejection(one) || lacksJobPermission(one))
+        .filter(({ change, state }) => state === 'failed' && change.verb !== 'event')
         .map(({ change }) => keyId(change.key)),
     ),
   );

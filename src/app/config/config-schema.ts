@@ -265,7 +265,7 @@ function notificationFields() {
     ),
     remindAfter: remindAfter('Time between reminders of unhealthy schedules, or never (default: 24h)'),
     alertAfter: duration(
-      'Time without a success before a failing schedule is reported (default: 15m for chat, 0s for webhook and alertmanager)',
+      'Time without a success before a failing schedule is reported (default: 35m for chat, 0s for webhook and alertmanager)',
     ),
     sinks: described(
       z

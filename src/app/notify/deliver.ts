@@ -11,7 +11,7 @@ import {
   type SinkRequest,
   webhookRequest,
 } from '#render/notify/notification.ts';
-import { type BodyTemplate, READY_TEMPLATES } from '#render/notify/templates.ts';
+import { type BodyTemplate, READY_TEMPLATES, unnamedEvents } from '#render/notify/templates.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { cut } from '#render/text/wrap.ts';
 import { ownTemplate, renderBody, templateProblem } from './templated-body.ts';
@@ -24,6 +24,10 @@ export interface DeliveryFailure {
   readonly retryAfterSeconds?: number | undefined;
   /** The sink rejected the content, so the same message would fail again. */
   readonly isRejected?: boolean;
+}
+
+export interface Delivery extends Pick<SinkRequest, 'unnamed'> {
+  readonly failure?: DeliveryFailure;
 }
 
 export const SEND_TIMEOUT_MS = 5000;
@@ -40,7 +44,7 @@ async function templatedRequest(
     return { reason: `its template fails: ${maskedText(rendered.problem)}`, isRejected: true };
   const url = new URL(address);
   for (const [name, value] of Object.entries(template.query ?? {})) url.searchParams.set(name, value);
-  return jsonRequest(url.href, rendered.value);
+  return { ...jsonRequest(url.href, rendered.value), unnamed: unnamedEvents(notification, template) };
 }
 
 async function requestOf(
@@ -92,19 +96,21 @@ export async function deliver(
   sink: SinkSettings,
   notification: Notification | undefined,
   timeoutMs: PushRequest['timeoutMs'] = SEND_TIMEOUT_MS,
-): Promise<DeliveryFailure | undefined> {
+): Promise<Delivery> {
   const url = await readUrl(sink, ports);
-  if (typeof url !== 'string') return url;
+  if (typeof url !== 'string') return { failure: url };
   const problem = await templateProblem(ports, sink);
-  if (problem !== undefined) return { reason: maskedText(problem) };
-  if (notification === undefined) return undefined;
+  if (problem !== undefined) return { failure: { reason: maskedText(problem) } };
+  if (notification === undefined) return {};
   const request = await requestOf(ports, sink, notification, url);
-  if ('reason' in request) return request;
-  const reply = await ports.push({ ...request, method: 'POST', timeoutMs });
-  if (reply.state === 'taken' || reply.state === 'partial') return undefined;
-  return {
+  if ('reason' in request) return { failure: request };
+  const { unnamed = [], ...content } = request;
+  const reply = await ports.push({ ...content, method: 'POST', timeoutMs });
+  if (reply.state === 'taken' || reply.state === 'partial') return { unnamed };
+  const failure = {
     reason: cut(maskedText(reply.reason), 200),
     retryAfterSeconds: reply.retryAfterSeconds,
     isRejected: reply.isRejected === true,
   };
+  return { failure };
 }

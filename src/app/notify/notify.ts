@@ -1,7 +1,7 @@
 import type { ScheduleHealth } from '#analysis/health/health.ts';
 import type { View } from '#analysis/notify/alerts.ts';
 import { rejectedWrites, toHealthObservations } from '#analysis/notify/observation.ts';
-import { type Outbox, planOutbox, type SinkState } from '#analysis/notify/outbox.ts';
+import { type Outbox, planOutbox, type SinkState, stateAfterDelivery } from '#analysis/notify/outbox.ts';
 import type { SinkReport, TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import type { SinkSettings } from '#app/config/config.ts';
 import { type LeaseName, readDuration, readReminder, readSelector } from '#app/config/parsers.ts';
@@ -19,6 +19,8 @@ export interface NotifyRequest {
   readonly lease: LeaseName;
   readonly shard: Shard | undefined;
   readonly outcome: TickOutcome;
+  /** A failing sink of some namespaces is only a warning, if a sink without filters gets the same alerts. */
+  readonly toleratesNamespaceOutage: boolean;
   readonly readHealth: () => Promise<{
     readonly health: readonly ScheduleHealth[];
     readonly complete: boolean;
@@ -38,7 +40,8 @@ const PATIENCE_SECONDS = 600;
 /** How long a sending tick blocks other senders: longer than a delivery, but expired by the next tick after a crash. */
 const CLAIM_SECONDS = 8;
 const MAX_RETRY_SECONDS = 3600;
-const CHAT_ALERT_AFTER = '15m';
+/** One failure of a job that runs every 15 minutes leaves 30 minutes between two successes. */
+const CHAT_ALERT_AFTER = '35m';
 
 function problem(what: string, isError: boolean, fix?: string): Diagnostic {
   return { code: 'NotificationFailed', severity: isError ? 'error' : 'warning', what, ...(fix && { fix }) };
@@ -101,7 +104,7 @@ async function send(
   { session: { now, config }, ports, shard, leftMs, elapsedMs }: NotifyRequest,
   outbox: Outbox & { readonly sink: SinkSettings; readonly repeats: boolean },
 ): Promise<SendResult> {
-  const { sink, repeats, unsent, message, sent } = outbox;
+  const { sink, repeats, unsent, message } = outbox;
   const { retryAt = now, failingSince = now } = unsent;
   const result = { name: sink.name, events: message?.events.length ?? 0 };
   if (message !== undefined && now < retryAt && retryAt <= now + MAX_RETRY_SECONDS)
@@ -118,13 +121,23 @@ async function send(
     deliver(ports, sink, notification && { ...notification, isBrief }, Math.ceil(Math.max(1, ms)));
   const first = await attempt(false, timeoutMs);
   // Rejected events would be part of every later message, so the summary replaces them.
-  const rejection = first?.isRejected && !repeats ? first : undefined;
-  const failure = rejection ? await attempt(true, deadline - elapsedMs()) : first;
-  if (failure === undefined)
-    return { ...result, state: { ...sent, failingSince: undefined, retryAt: undefined }, rejection };
+  const rejection = first.failure?.isRejected && !repeats ? first.failure : undefined;
+  const { failure, unnamed = [] } = rejection ? await attempt(true, deadline - elapsedMs()) : first;
+  if (failure === undefined) {
+    const state = { ...stateAfterDelivery(outbox, unnamed), failingSince: undefined, retryAt: undefined };
+    return { ...result, events: result.events - unnamed.length, state, rejection };
+  }
   const wait = failure.retryAfterSeconds;
   const next = wait === undefined ? undefined : instant(now + Math.min(wait, MAX_RETRY_SECONDS));
   return { ...result, state: { ...unsent, failingSince, retryAt: next }, failure };
+}
+
+function isTolerated(name: string, results: readonly SendResult[], request: NotifyRequest): boolean {
+  const sinks = request.session.config.notifications?.sinks ?? [];
+  const working = results.filter(({ failure }) => failure === undefined).map((one) => one.name);
+  const isOfNamespaces = sinks.some((one) => one.name === name && one.namespaces);
+  const hasFallback = sinks.some((one) => working.includes(one.name) && !one.namespaces && !one.selector);
+  return request.toleratesNamespaceOutage && isOfNamespaces && hasFallback;
 }
 
 function isRace(failure: WriteFailure | undefined): boolean {
@@ -171,7 +184,7 @@ export async function notify(request: NotifyRequest): Promise<NotifyResult> {
       ? []
       : problem(
           `the sink ${name} has been failing since ${formatInstant(failingSince)}: ${failure.reason}`,
-          isLasting(failingSince),
+          isLasting(failingSince) && !isTolerated(name, results, request),
           'check it with minutehand notify test; later ticks send its pending notifications',
         ),
   );

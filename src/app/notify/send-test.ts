@@ -34,7 +34,7 @@ export async function testNotifications(
     chosen.map(async (sink) => ({
       name: sink.name,
       type: sink.type,
-      error: (await deliver(ports, sink, notification))?.reason ?? null,
+      error: (await deliver(ports, sink, notification)).failure?.reason ?? null,
     })),
   );
   const failed = sinks.filter(({ error }) => error !== null).length;

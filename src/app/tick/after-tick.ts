@@ -28,7 +28,10 @@ import { dependsOnlyOnRuns, findStillHealthy } from './still-healthy.ts';
 import { decideTick, type Tick, wholeChangeSet } from './tick.ts';
 import type { TickResult } from './tick-result.ts';
 
-type AfterRequest = Pick<NotifyRequest, 'session' | 'ports' | 'shard' | 'elapsedMs'> & {
+type AfterRequest = Pick<
+  NotifyRequest,
+  'session' | 'ports' | 'shard' | 'elapsedMs' | 'toleratesNamespaceOutage'
+> & {
   /** The run history and the notification state are named after it. */
   readonly lease: LeaseName | undefined;
   readonly notifies: boolean;

@@ -21,6 +21,23 @@ interface LeaseRequest {
   readonly coversAll: boolean;
 }
 
+/** Another process holds the Lease. */
+class LeaseHeldError extends MinutehandError {
+  readonly holder: LeaseHolder;
+
+  constructor(summary: string, holder: LeaseHolder) {
+    super('Unavailable', summary);
+    this.holder = holder;
+  }
+}
+
+/** Whether the error only means that a tick is running, and has not yet used up its time. */
+export function isOverlap(error: unknown, nowMs: number, tickSeconds: number): error is MinutehandError {
+  if (!(error instanceof LeaseHeldError)) return false;
+  const { since, stuck } = error.holder;
+  return stuck === undefined && since !== undefined && Math.abs(nowMs / 1000 - since) <= tickSeconds;
+}
+
 /** Shards run concurrently, so each has its own Lease. */
 function leaseName({ namespace, name }: LeaseName, shard: Shard | undefined): LeaseName {
   return shard === undefined ? { namespace, name } : { namespace, name: `${name}-${shard.index}` };
@@ -41,14 +58,17 @@ function expiryText({ until, stuck }: LeaseHolder, { namespace, name }: LeaseNam
 async function acquire({ take, description }: LeaseLock, lease: LeaseName): Promise<AcquiredLease> {
   const attempt = await take();
   if (attempt.state === 'taken') return attempt.lease;
-  const unavailable = (why: string) => new MinutehandError('Unavailable', `${description} ${why}`);
   if (attempt.state === 'failed') {
     const fix = attempt.fix === undefined ? '' : `; ${attempt.fix}`;
-    throw unavailable(`could not be acquired: ${attempt.message}: nothing was written${fix}`);
+    throw new MinutehandError(
+      'Unavailable',
+      `${description} could not be acquired: ${attempt.message}: nothing was written${fix}`,
+    );
   }
   const { by } = attempt;
   const since = by.since === undefined ? '' : ` since ${formatInstant(by.since)}`;
-  throw unavailable(`is held by ${by.name}${since}: nothing was written; ${expiryText(by, lease)}`);
+  const held = `${description} is held by ${by.name}${since}`;
+  throw new LeaseHeldError(`${held}: nothing was written; ${expiryText(by, lease)}`, by);
 }
 
 function readLag(

@@ -34,7 +34,10 @@ function assertNotificationsHaveLease(
   );
 }
 
-type TickCall = Call<ReconcileOptions & { readonly health?: boolean }, Ports & SinkPorts>;
+type TickCall = Call<
+  ReconcileOptions & { readonly health?: boolean; readonly isChartTick?: boolean },
+  Ports & SinkPorts
+>;
 
 /** Opens the store, takes the Lease and runs one tick. */
 export async function reconcileStore(call: TickCall, observer?: TickObserver): Promise<TickResult> {
@@ -76,7 +79,9 @@ async function reconcileSession(
   const notifies = Boolean(session.config.notifications?.sinks?.length) && dryRun === undefined;
   // The run history and the notification state are named after this Lease.
   const named = session.ref.kind === 'cluster' ? lease : DEFAULT_LEASE;
-  const toleratesRejections = (options.rejectedWrites ?? session.config.rejectedWrites) === 'report';
+  const rejectedWrites = options.rejectedWrites ?? session.config.rejectedWrites;
+  const toleratesRejections = rejectedWrites === 'report';
+  const toleratesNamespaceOutage = options.isChartTick === true && rejectedWrites !== 'fail';
   const coversAll = session.saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
   const wantsMetrics = observer !== undefined && (options.health || session.config.telemetry?.health);
   const readsHealth = (wantsMetrics || notifies) && !dryRun;
@@ -88,14 +93,14 @@ async function reconcileSession(
     const { onProgress } = options;
     const request = { ...evaluateOptionsOf(session, options), onPhaseEnd: observer?.onPhaseEnd };
     const run = { lease: held, startedMs, onProgress, toleratesRejections, keepsSchedules, isHealthOff };
-    const result = await runTick(session, request, { ...run, isolation });
+    const result = await runTick(session, request, { ...run, isolation, toleratesNamespaceOutage });
     observer?.onFacts({ outcome: result.outcome });
     return result;
   });
   if (!readsHealth || ports.isStopped()) return applied;
   const { afterTick } = await import('./after-tick.ts');
   const request = { session, ports, shard, lease: named, notifies, elapsedMs, isolation };
-  const { result, facts } = await afterTick(request, applied);
+  const { result, facts } = await afterTick({ ...request, toleratesNamespaceOutage }, applied);
   const { health: _rows, ...summary } = facts;
   observer?.onFacts(wantsMetrics ? facts : summary);
   return result;

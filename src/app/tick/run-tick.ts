@@ -24,6 +24,7 @@ type RunOptions = Optional<{
   /** The time from which the budget for cleanup counts. */
   startedMs: number;
   toleratesRejections: boolean;
+  toleratesNamespaceOutage: boolean;
   onProgress: (done: number, total: number) => void;
   /** Keeps the long lists of schedules in the result, for the health check. */
   keepsSchedules: boolean;
@@ -38,7 +39,7 @@ export async function runTick(
   options: RunOptions,
 ): Promise<TickResult> {
   const { saved } = session;
-  const { lease, isolation, toleratesRejections, keepsSchedules } = options;
+  const { lease, isolation, keepsSchedules } = options;
   const limits = limitsOf(session, options);
   const isDirectory = session.ref.kind === 'directory';
   // Preparing a state directory assigns UIDs and resource versions, so compare those first.
@@ -69,7 +70,7 @@ export async function runTick(
     try {
       const decision = await decide();
       if (decision)
-        later.push(await apply(store, check(decision), limits, { lease, isolation, toleratesRejections }));
+        later.push(await apply(store, check(decision), limits, { ...options, onProgress: undefined }));
     } catch (error) {
       if (!(error instanceof MinutehandError)) throw error;
       later.push(error);
@@ -155,7 +156,7 @@ async function apply(
   store: Store,
   checked: Omit<AppliedPass, 'report'>,
   limits: Limits,
-  { lease, isolation, onProgress, toleratesRejections = false }: RunOptions,
+  { lease, isolation, onProgress, toleratesRejections = false, toleratesNamespaceOutage = false }: RunOptions,
   onWaiting?: () => void,
 ): Promise<AppliedPass> {
   await lease?.renewIfDue();
@@ -167,6 +168,7 @@ async function apply(
       return forbidsJobsIn(namespace, await scheduler);
     },
     toleratesRejections,
+    toleratesNamespaceOutage,
     reuseBudget: !checked.saved && checked.passedSelfCheck,
     onSchedule: onProgress,
     isolation,

@@ -129,3 +129,10 @@ export function shardOf({ shard }: CommonFlags, env: Io['env']): Shard | undefin
   const text = `${index}/${count}`;
   return parseOption(`JOB_COMPLETION_INDEX/MINUTEHAND_SHARDS (${text})`, () => readShard(text));
 }
+
+/** How long a tick may last. Only the chart's CronJob sets it. */
+export function tickSecondsOf({ MINUTEHAND_TICK_SECONDS: text }: Io['env']): number | undefined {
+  if (!text) return undefined;
+  if (/^[1-9]\d*$/.test(text)) return Number(text);
+  throw invalidOptions(`MINUTEHAND_TICK_SECONDS is ${JSON.stringify(text)}; set it to a number such as 50`);
+}

@@ -1,9 +1,10 @@
 import { withoutRepetitiveDiagnostics } from '#analysis/telemetry/advice.ts';
 import { LOG_FORMATS, REJECTED_WRITES, readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
-import type { ExitCode } from '#app/exit-code.ts';
+import { EXIT, type ExitCode } from '#app/exit-code.ts';
 import { hasFilters, selectionOf } from '#app/load/select.ts';
-import { invalidOptions } from '#app/result.ts';
+import { invalidOptions, notice } from '#app/result.ts';
 import type { TickObserver } from '#app/sinks/sink.ts';
+import { isOverlap } from '#app/tick/lease.ts';
 import { reconcileStore } from '#app/tick/reconcile.ts';
 import {
   budgetFlags,
@@ -18,11 +19,11 @@ import {
   switchFlag,
   tickFlags,
 } from '#cli/args/flags.ts';
-import { optionsOf, shardOf, storeOf, withDefaultState } from '#cli/args/options.ts';
+import { optionsOf, shardOf, storeOf, tickSecondsOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import { printResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
-import { printProblems, withErrorReporting } from '#cli/output/stderr.ts';
+import { printNotice, printProblems, withErrorReporting } from '#cli/output/stderr.ts';
 import { presentPlan, reconcileText } from '#cli/output/tick-view.ts';
 import { type TelemetryFlags, type TickLog, telemetryFlagProblem, withTelemetry } from '#cli/telemetry.ts';
 import { reconcileExitCode } from '#cli/tick-exit-code.ts';
@@ -113,7 +114,7 @@ does not change the exit code. A dry run sends nothing.`,
     const format = given['log-format'] ?? (given.output === 'text' ? 'text' : undefined);
     const flags = { ...given, output: given.output ?? 'text', ...(format && { 'log-format': format }) };
     return withTelemetry(flags, io, (log, observer) =>
-      withErrorReporting(log.io, flags, () => runTick(withDefaultState(flags), log, observer)),
+      withErrorReporting(log.io, flags, () => runOrSkipTick(withDefaultState(flags), log, observer)),
     );
   },
 });
@@ -138,6 +139,24 @@ function checkFlags(flags: Flags): void {
   if (conflict !== undefined) throw invalidOptions(conflict);
 }
 
+/** Pods that have waited for a node start together. In the chart, the later ones leave the work to the first. */
+async function runOrSkipTick(
+  flags: Flags & TelemetryFlags,
+  log: TickLog,
+  observer: TickObserver,
+): Promise<ExitCode> {
+  const { io } = log;
+  const tickSeconds = tickSecondsOf(io.env);
+  try {
+    return await runTick(flags, log, observer);
+  } catch (error) {
+    if (tickSeconds === undefined || !isOverlap(error, io.clock(), tickSeconds)) throw error;
+    printNotice(io, notice(error.message));
+    observer.onFacts({ isSkipped: true });
+    return EXIT.done;
+  }
+}
+
 async function runTick(
   flags: Flags & TelemetryFlags,
   { io, isJson }: TickLog,
@@ -152,7 +171,15 @@ async function runTick(
 
   const progress = startProgress(io, (done, total) => `applied ${done} of ${total} schedules`);
   const { health, 'rejected-writes': rejectedWrites } = flags;
-  const tickOptions = { ...options, dryRun, health, rejectedWrites, onProgress: progress.update };
+  const isChartTick = tickSecondsOf(io.env) !== undefined;
+  const tickOptions = {
+    ...options,
+    dryRun,
+    health,
+    isChartTick,
+    rejectedWrites,
+    onProgress: progress.update,
+  };
   const result = await reconcileStore({ ports: io, ref: store, options: tickOptions }, observer);
   progress.clear();
   // The JSON log replaces the text output.

@@ -1,7 +1,7 @@
 /** Groups the events of a chat message, so that one cause is one entry. */
 
-import { type AlertEvent, EVENT_STATUSES } from '#analysis/notify/outbox.ts';
-import { type EventDocument, eventDocument } from './notification.ts';
+import { EVENT_STATUSES } from '#analysis/notify/outbox.ts';
+import type { EventDocument } from './notification.ts';
 
 /** Events with the same status and cause. The entry shows the details of the first. */
 export type Entry = readonly [EventDocument, ...EventDocument[]];
@@ -20,12 +20,12 @@ function causeKey(event: EventDocument, index: number): string {
 }
 
 /** Reminders come last, because the sink has already received them. */
-function rank({ status }: AlertEvent): number {
+function rank({ status }: EventDocument): number {
   return status === 'reminder' ? EVENT_STATUSES.length : EVENT_STATUSES.indexOf(status);
 }
 
-export function entriesOf(events: readonly AlertEvent[]): readonly Entry[] {
-  const documents = events.toSorted((a, b) => rank(a) - rank(b)).map(eventDocument);
-  const groups = [...Map.groupBy(documents, causeKey).values()];
+export function entriesOf(events: readonly EventDocument[]): readonly Entry[] {
+  const sorted = events.toSorted((a, b) => rank(a) - rank(b));
+  const groups = [...Map.groupBy(sorted, causeKey).values()];
   return groups.flatMap(([first, ...others]): Entry[] => (first ? [[first, ...others]] : []));
 }

@@ -12,11 +12,14 @@ export interface Notification extends NotificationMessage {
   readonly cluster?: string | undefined;
   readonly shard?: Shard | undefined;
   readonly isTest?: boolean;
-  /** The sink rejected the full message, so this one has only the summary. */
+  /** The sink rejected the full message, so this one has only the summary, and for a chat the names. */
   readonly isBrief?: boolean;
 }
 
-export type SinkRequest = Required<Pick<PushRequest, 'url' | 'headers' | 'body'>>;
+export interface SinkRequest extends Required<Pick<PushRequest, 'url' | 'headers' | 'body'>> {
+  /** The events that the body only counts. */
+  readonly unnamed?: readonly AlertEvent[];
+}
 
 export function jsonRequest(url: string, body: unknown): SinkRequest {
   return { url, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };

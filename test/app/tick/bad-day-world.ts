@@ -108,6 +108,7 @@ export function badDayWorld(objects: object[], budgets = {}) {
   };
   const world = {
     memory,
+    env: io.env,
     /** Returns how many seconds a write takes, and whether it is allowed then. */
     webhook: (_write) => undefined,
     /** The number of writes that reached the webhook. */

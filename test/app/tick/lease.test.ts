@@ -8,6 +8,7 @@ import { openCluster } from '#store/cluster/open-cluster.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { policy } from '#test/support/given-tick.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
+import { startReceiver } from '#test/support/receiver.ts';
 import { type CliOverrides, type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
@@ -138,6 +139,24 @@ describe('a tick with a Lease', () => {
     expect(next.code).toBe(0);
     expect(lease()?.spec).not.toHaveProperty('holderIdentity');
   });
+
+  test.each([
+    ['for 10 s', '02:59:10', {}, 0, []],
+    ['for 51 s', '02:59:51', {}, 1, ['/failure']],
+    ['with a duration of an hour', '02:59:10', { leaseDurationSeconds: 3600 }, 1, ['/failure']],
+  ])(
+    'that is held %s at %s (%j) exits with %i in the chart, and pings %j',
+    async (_name, at, spec, code, pings) => {
+      await reconcile('02:58:10');
+      holdIt(at, spec);
+      const { url, received } = await startReceiver();
+      const flags = [...LEASED, '--ping', `${url}/success`, '--ping-fail', `${url}/failure`];
+      const result = await reconcile(at, flags, { env: { MINUTEHAND_TICK_SECONDS: '50' } });
+      expect(result).toMatchObject({ code, stderr: expect.stringContaining('is held by') });
+      expect(received.map(({ path }) => path)).toEqual(pings);
+      expect(completed()).toBe('2026-06-10T02:58:10Z');
+    },
+  );
 
   const DELETE = 'if no tick is running, release it with kubectl delete lease tick -n ops\n';
   const STUCK: readonly (readonly [what: string, renewed: string, more: JsonObject, reported: string])[] = [

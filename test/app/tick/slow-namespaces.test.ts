@@ -161,3 +161,20 @@ test.each([
     expect((await world.run('status -A', 2)).stdout.includes('maxCreates')).toBe(isBlamed);
   },
 );
+
+test.each([
+  ['in the chart', 'atlas', 'Job creates', 0, 0],
+  ['in the chart', 'atlas', 'Job creates', 30, 0],
+  ['in the chart', 'atlas', 'all writes', 10, 0],
+  ['in the chart', 'atlas', 'all writes', 3600, 3],
+  ['in the chart', 'atlas and mill', 'Job creates', 0, 3],
+  ['elsewhere', 'atlas', 'Job creates', 0, 3],
+])(
+  '%s, a webhook in %s that fails %s after %i s gives the exit code %i',
+  async (where, namespaces, writes, seconds, code) => {
+    const world = worldWith(25, writes, {});
+    world.webhook = (write) => namespaces.includes(write.namespace) && WRITES[writes](write) && { seconds };
+    if (where === 'in the chart') world.env.MINUTEHAND_TICK_SECONDS = '50';
+    for (const minute of [0, 1]) expect((await world.run('reconcile', minute)).code).toBe(code);
+  },
+);

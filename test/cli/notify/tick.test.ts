@@ -223,3 +223,48 @@ test('a sink that also rejects the summary keeps its alerts, and its JSON error 
   behave('take');
   expect((await tick(1, [broken('a')])).events).toEqual(['firing a']);
 });
+
+test.each([{ type: 'slack' }, { type: 'ntfy' }, { type: 'discord' }, { body: { content: '{{ text }}' } }])(
+  'a sink with %j gets the names of 100 alerts once each, over several ticks',
+  async (settings) => {
+    const { tick } = await notificationFixture([{ ...SINK, ...settings }]);
+    const names = Array.from({ length: 100 }, (_, index) => `job-${index}`);
+    const bodies: string[] = [];
+    const push: CliOverrides['push'] = async ({ body }) => {
+      bodies.push(String(body));
+      return { state: 'taken' };
+    };
+    for (const minute of [0, 15, 16, 17])
+      await tick(
+        minute,
+        names.map((name) => broken(name)),
+        [],
+        { push },
+      );
+    expect(bodies.length).toBeGreaterThan(1);
+    expect(
+      bodies
+        .join()
+        .match(/job-\d+/g)
+        .sort(),
+    ).toEqual(names.sort());
+  },
+);
+
+test.each([
+  ['in the chart', { namespaces: ['vault'] }, {}, 0],
+  ['in the chart', { namespaces: ['vault'] }, { namespaces: ['harbor'] }, 3],
+  ['in the chart', {}, {}, 3],
+  ['elsewhere', { namespaces: ['vault'] }, {}, 3],
+])(
+  '%s, a failing sink with %j and a working one with %j give the exit code %i',
+  async (where, failing, working, code) => {
+    const world = await notificationFixture([
+      { ...SINK, ...working },
+      { ...SINK, ...failing, name: 'team', urlEnv: 'UNSET' },
+    ]);
+    const env = { ...world.env, MINUTEHAND_TICK_SECONDS: where === 'in the chart' ? '50' : '' };
+    await world.tick(0, [healthy('a')], [], { env });
+    expect((await world.tick(10, [healthy('a')], [], { env })).code).toBe(code);
+  },
+);

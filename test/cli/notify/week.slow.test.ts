@@ -25,6 +25,7 @@ const numbered = (count: number, job: (index: number) => object) =>
 /** `offset` is in minutes. */
 const JOBS = [
   { name: 'poll', period: 5 * MINUTE, offset: 0, fails: (slot) => DICE[(slot - START) / (5 * MINUTE)] === 0 },
+  { name: 'blip', period: 15 * MINUTE, offset: 1, fails: (slot) => slot === START + 5 * HOUR + 46 * MINUTE },
   { name: 'export', period: DAY, offset: 120, fails: (slot) => slot > START + DAY },
   {
     name: 'report',
@@ -38,7 +39,7 @@ const JOBS = [
     offset: 330,
     fails: (slot) => slot > START + 4 * DAY && slot < START + 6 * DAY,
   },
-  ...numbered(6, (index) => ({ name: `tidy-${index}`, period: DAY, offset: 60 * index, fails: () => false })),
+  ...numbered(5, (index) => ({ name: `tidy-${index}`, period: DAY, offset: 60 * index, fails: () => false })),
   ...numbered(10, (index) => ({
     name: `sync-${index}`,
     period: 5 * MINUTE,
@@ -117,7 +118,7 @@ function tickTimes(): number[] {
   return slots.filter((slot) => IS_LONG || isNeeded(slot)).map((slot) => slot + 40);
 }
 
-test('in a week of 40 CronJobs, Slack gets at most 25 messages, and each lasting failure within 20 minutes', {
+test('in a week of 40 CronJobs, Slack gets at most 25 messages, and each lasting failure within 35 minutes', {
   timeout: 3_600_000,
 }, async () => {
   const notifications = { sinks: [{ name: 'chat', type: 'slack', urlEnv: 'HOOK' }] };
@@ -137,15 +138,17 @@ test('in a week of 40 CronJobs, Slack gets at most 25 messages, and each lasting
     `${messages.length} messages, and ${changesOf(JOBS[0]).filter(JOBS[0].fails).length} brief failures`,
   );
   expect(messages.length).toBeLessThanOrEqual(25);
-  const lasting = JOBS.slice(1).flatMap((job) =>
+  expect(messages.filter(({ text }) => text.includes('shop/blip'))).toEqual([]);
+  const lasting = JOBS.slice(2).flatMap((job) =>
     changesOf(job)
       .filter(job.fails)
-      .map((slot) => ({ name: job.name, slot })),
+      .map((slot) => ({ ...job, slot })),
   );
   expect(lasting).toHaveLength(33);
-  const isReported = ({ name, slot }) =>
+  const isReported = ({ name, period, slot }) =>
     messages.some(
-      ({ now, text }) => now > slot && now <= slot + 20 * MINUTE && text.includes(`shop/${name}\``),
+      ({ now, text }) =>
+        now > slot && now <= slot + (period === DAY ? 1 : 35) * MINUTE && text.includes(`shop/${name}\``),
     );
   expect(lasting.filter((one) => !isReported(one))).toEqual([]);
 });

@@ -128,7 +128,7 @@ function define() {
     const tick = await containerOf(server, pod, proxy);
     const first = await tick();
     expect(await countsByNamespace(JOB), first.stderr).toEqual([0, ...Array(9).fill(10)]);
-    expect(first.exitCode, first.stderr).toBe(3);
+    expect(first.exitCode, first.stderr).toBe(0);
     await reportExit(server, pod, first.exitCode);
     expect((await mustRequest(server, 'GET', lostPod)).metadata.deletionTimestamp).toBeDefined();
     const messages = (await list(BACKUP_JOB, BLOCKED)).map(

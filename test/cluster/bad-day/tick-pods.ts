@@ -57,7 +57,8 @@ export async function containerOf(server: ApiServer, pod, address) {
   await writeFile(join(cwd, 'url'), atob(data.url));
   await writeFile(join(cwd, 'kubeconfig'), kubeconfigText(address, token));
   const args = pod.spec.containers[0].args.map((arg) => arg.replace('/config/', ''));
-  const env = { KUBECONFIG: join(cwd, 'kubeconfig') };
+  const variables = pod.spec.containers[0].env.map(({ name, value }) => [name, value]);
+  const env = { ...Object.fromEntries(variables), KUBECONFIG: join(cwd, 'kubeconfig') };
   const options = { cwd, env, reject: false, timeout: pod.spec.activeDeadlineSeconds * 1000 };
   return (...flags: string[]) => execa(process.execPath, [sharedBundle(), ...args, ...flags], options);
 }

@@ -41,7 +41,13 @@ const alerts = (notification: Notification) =>
   JSON.parse(String(alertmanagerRequest(notification, URL, NOW * 1000).body));
 
 test('the Slack message matches the example in the docs', () => {
-  const text = slackText(of([{ ...ended('recovered'), key: { ...FIRING.key, name: 'report' } }, FIRING]));
+  const cause = `BackoffLimitExceeded: ${FIRING.cause}: permission denied for table orders`;
+  const text = slackText(
+    of([
+      { ...ended('recovered'), key: { ...FIRING.key, name: 'report' } },
+      { ...FIRING, cause },
+    ]),
+  );
   expect(readFileSync('docs/guides/notifications.md', 'utf8')).toContain(`\`\`\`text\n${text}\n\`\`\``);
 });
 
@@ -60,8 +66,8 @@ test('schedules with one cause are one entry, whatever their containers, pods an
   ];
   expect(slackText(of(events)).match(/^\S.*/gm).slice(1)).toEqual([
     '2 schedules are failing: `CronJob shop/a`, `CronJob shop/b`',
-    '`CronJob shop/c` is failing: `the last run failed`',
-    '`CronJob shop/d` is failing: `the last run failed`',
+    '`CronJob shop/c` is failing: `container c exited with 137`',
+    '`CronJob shop/d` is failing: `container d exited with 1`',
     '2 schedules recovered: `CronJob shop/e`, `CronJob shop/f`',
   ]);
 });
@@ -109,7 +115,9 @@ test.each([slackRequest, ntfyRequest, webhookRequest, alertmanagerRequest])(
 );
 
 test('text cannot leave its code span in Slack', () => {
-  expect(slackText(of([{ ...FIRING, cause: '` *a* & <b>' }]))).toContain("Cause: `' *a* &amp; &lt;b&gt;`\n");
+  expect(slackText(of([{ ...FIRING, cause: '` *a* & <b>' }]))).toContain(
+    "failing: `' *a* &amp; &lt;b&gt;`\n",
+  );
 });
 
 test('the webhook body follows its schema', () => {
@@ -176,9 +184,9 @@ test.each([
   expect(body.text.length).toBeGreaterThan(limit * 0.75);
 });
 
-test('an event that is too long for a chat message does not hide the next one', () => {
+test('an event that is too long for a chat message is still named, and does not hide the next one', () => {
   const long = { ...FIRING, message: '&'.repeat(300), cause: '&'.repeat(300) };
-  expect(slackText(of([long, FIRING]))).toMatch(/container main exited.*1 more are not shown/s);
+  expect(slackText(of([long, FIRING]))).toMatch(/shop\/dump` is failing.*container main exited/s);
 });
 
 describe("the end of a container's log", () => {
@@ -195,9 +203,19 @@ describe("the end of a container's log", () => {
   );
 
   test('stays inside a code span in Slack', () => {
-    expect(slackText(of([withLog('` *bold* <b>')]))).toContain(
-      "exited with 1`\n    | `' *bold* &lt;b&gt;`\n",
+    expect(slackText(of([withLog('disk full', '` *bold* <b>')]))).toContain(
+      "disk full`\n    | `' *bold* &lt;b&gt;`\n",
     );
+  });
+
+  test('follows the reason OOMKilled, which the log cannot show', () => {
+    const event = { ...withLog('copying'), cause: 'container main exited with 137 (OOMKilled)' };
+    expect(slackText(of([event]))).toContain(`is failing: \`${event.cause}\`\n    | \`copying`);
+  });
+
+  test('of twelve failed jobs fits into one message, directly after each name', () => {
+    const events = [...'abcdefghijkl'].map((table) => withLog(`permission denied for table ${table}`));
+    expect(slackText(of(events)).match(/is failing: `permission denied/g)).toHaveLength(12);
   });
 
   test('displaces no alert from a chat message, and gives each one line first', () => {
@@ -205,4 +223,8 @@ describe("the end of a container's log", () => {
     expect(text.match(/disk full/g)).toHaveLength(8);
     expect(text.length).toBeLessThan(2000);
   });
+});
+
+test('the message that replaces a rejected one has the name, and no text from the run', () => {
+  expect(slackText(of([FIRING], { isBrief: true }))).toMatch(/\n`CronJob shop\/dump` is failing$/);
 });

@@ -6,6 +6,7 @@ import { HELM, helmChart, modeValues } from '#test/support/helm.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { objects, policyFiles, texts } from '#test/system/policies/read-policies.ts';
 
+const TICK_SECONDS = { name: 'MINUTEHAND_TICK_SECONDS', value: '50' };
 const documentsOf = (text: string) => parseAllDocuments(text).flatMap((document) => document.toJS() ?? []);
 const render = async (values: string, kind: string) =>
   documentsOf(await helmChart(['template', '--namespace=ops'], values)).filter((one) => one.kind === kind);
@@ -83,7 +84,9 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
       metadata: { labels: { a: 'b', 'app.kubernetes.io/name': 'minutehand' } },
       spec: {
         nodeSelector,
-        containers: [{ image: `registry.example/minutehand@${digest}`, env, resources, args }],
+        containers: [
+          { image: `registry.example/minutehand@${digest}`, env: [TICK_SECONDS, ...env], resources, args },
+        ],
       },
     });
   });
@@ -190,6 +193,7 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
       const { mountPath } = volumeMounts.find((one) => one.name === name);
       const { path } = configMap.items.find((one) => one.key === key);
       expect(env).toEqual([
+        TICK_SECONDS,
         { name: 'TZ', value: 'UTC' },
         { name: 'NODE_EXTRA_CA_CERTS', value: `${mountPath}/${path}` },
       ]);

@@ -60,7 +60,7 @@ export class WatchedCluster extends BackupCluster {
       observations,
       isRouted: () => true,
       covers: () => true,
-      alertAfter: 900,
+      alertAfter: 35 * 60,
       bytes: 9999,
     };
     const file = await openState(store, { namespace: 'minutehand', name: 'notifications' });
