@@ -140,7 +140,7 @@ describeOnServer(
         'for a viewer of the %s, %s shows the health of the Plan and names what it could not read',
         async (viewer, command, note) => {
           const { stdout, stderr } = await runAs(viewer, `${command} plan/db-0`);
-          expect(stdout).toMatch(/^ *healthy /m);
+          expect(stdout).toMatch(/^ *healthy |db-0 is healthy/m);
           expect(stderr).toMatch(note);
         },
       );

@@ -19,6 +19,7 @@ import {
   type TimingExplanation,
 } from './explanation.ts';
 import type { MissingRunReason } from './missing-run.ts';
+import { recordedState } from './recorded-state.ts';
 
 function toDueSlot({ slot, code, lateSeconds, by, runs, wantedUntil }: DueSlot) {
   return omitUndefined({
@@ -156,6 +157,8 @@ export function toOrderDocument({ driver, work }: PlannedOrder, now: Instant) {
     ...toObjectDocument(apiVersionOf(type), keyOf(source.object)),
     now: formatInstant(now),
     driver: driver.id,
+    /** Set if the fields below are a forecast. */
+    recorded: recordedState(work),
     state,
     /** Set if the order is finished. */
     outcome,

@@ -87,21 +87,28 @@ export function exclusionOf(scheduled: Scheduled, scheduler: Scheduler): StartPr
       fix: `add ${field} to the chart's value handover`,
     };
   if (!createsJobs(scheduled) || !forbidsJobsIn(namespace, scheduler)) return configured;
-  return {
-    effect,
-    what: 'ticks may not create its Jobs',
-    fix: `add ${namespace} to the chart's value workloadNamespaces`,
-  };
+  return { ...forbiddenJobsProblem(namespace), effect };
+}
+
+export function forbiddenJobsProblem(namespace: string | undefined): StartProblem {
+  const fix = `add ${namespace} to the chart's value workloadNamespaces`;
+  return { effect: 'fails', what: 'ticks may not create its Jobs', fix };
 }
 
 function createsJobs({ kind, driver }: Scheduled): boolean {
   return driver !== undefined || kind.run.kind === 'Job';
 }
 
+export function bindingNeeds(scheduled: Scheduled, scheduler: Scheduler): readonly Need[] {
+  return createsJobs(scheduled) ? bindingNeedsIn(scheduled.object.metadata.namespace ?? '', scheduler) : [];
+}
+
 /** The chart's binding is lost if its namespace is deleted and created again. */
-export function bindingNeeds(scheduled: Scheduled, { permissions, namespace }: Scheduler): readonly Need[] {
-  const isBound = permissions?.workloadNamespaces.includes(scheduled.object.metadata.namespace ?? '');
-  if (!isBound || !createsJobs(scheduled)) return [];
+export function bindingNeedsIn(
+  workloadNamespace: string,
+  { permissions, namespace }: Scheduler,
+): readonly Need[] {
+  if (!permissions?.workloadNamespaces.includes(workloadNamespace)) return [];
   const fix = 'upgrade the Helm release, so that ticks may create Jobs there again';
   const names = [`minutehand.${namespace}.workloads`];
   return [{ group: 'rbac.authorization.k8s.io', kind: 'RoleBinding', names, fix }];

@@ -1,4 +1,3 @@
-import { isUnhealthy } from '#analysis/health/health.ts';
 import { type ExplainResult, explainObject } from '#app/query/explain.ts';
 import { inspectionFlags, outputFlags } from '#cli/args/flags.ts';
 import { objectArgument } from '#cli/args/object-argument.ts';
@@ -66,10 +65,7 @@ function text(
   ];
   const withHealth = (sections: readonly string[], now: Instant): string => {
     if (health === undefined) return sections.join('\n');
-    // If another controller runs the schedule, there is no decision of a tick to open with.
-    const isFirst = isUnhealthy(health.state) || explanation?.verdict.code === 'observed';
-    const assessed = healthSectionText(health, now, style, isFirst);
-    return [...(isFirst ? [assessed, ...sections] : [...sections, assessed]), ...history].join('\n');
+    return [healthSectionText(health, now, style), ...sections, ...history].join('\n');
   };
   if (external !== undefined)
     return withHealth([externalText(external.schedule, external.now, style)], external.now);

@@ -16,18 +16,12 @@ function headline({ key, state, reason, message }: ScheduleHealth, { palette, wi
   return hanging('', `${subject} ${claim}${detail}`, width).replace(subject, () => palette.strong(subject));
 }
 
-/** @param isFirst the section opens the output, so it names the schedule */
-export function healthSectionText(
-  health: ScheduleHealth,
-  now: Instant,
-  options: TextOptions,
-  isFirst: boolean,
-): string {
-  const { state, message, cause, logs, verification } = health;
+export function healthSectionText(health: ScheduleHealth, now: Instant, options: TextOptions): string {
+  const { cause, logs, verification } = health;
   const line = (label: string, text: string | undefined, width = options.width): readonly string[] =>
     text ? [labelled(label, maskedText(text), { ...options, width })] : [];
   return [
-    ...(isFirst ? [headline(health, options)] : [options.palette.strong('Health'), ...line(state, message)]),
+    headline(health, options),
     ...line('cause', cause),
     ...quotedLogLines(health.logTail, LABELLED_INDENT, options.width),
     // A command must stay on one line.

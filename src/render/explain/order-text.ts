@@ -1,4 +1,7 @@
+import { recordedState } from '#analysis/explain/recorded-state.ts';
 import { splitLogs } from '#core/decide/pod-cause.ts';
+import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
+import { fact } from '#core/kind/order-parts.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
@@ -9,24 +12,42 @@ import { quotedLogLines } from '#render/text/log-lines.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 
-export function orderText({ work }: PlannedOrder, options: TextOptions, logTail?: LogTail): string {
-  const { source, outcome, steps, reason, detail, facts } = work;
-  const { palette } = options;
-  const state = outcome ?? work.state;
-  // The state is hypothetical, because explain writes nothing.
-  const condition = steps.length === 0 || outcome !== undefined ? '' : ', if a tick ran now';
-  const why = reason === undefined ? '' : ` (${escapeText(reason)})`;
-  const heading = `${palette.strong(objectText(keyOf(source.object)))}${condition}: ${orderStateWord(state, palette)}${why}`;
-  const { text, logs } = splitLogs(detail ?? '');
-  const lines = [
-    ...(detail === undefined ? [] : [{ label: steps.length === 0 ? 'because' : 'would report', text }]),
-    ...(logs === undefined ? [] : [{ label: 'logs', text: logs }]),
-    ...facts,
-  ].map(({ label, text }) =>
+function messageFacts(label: string, message: string | undefined): readonly OrderFact[] {
+  if (!message) return [];
+  const { text, logs } = splitLogs(message);
+  return [{ label, text }, ...fact('logs', logs)];
+}
+
+function factLines(facts: readonly OrderFact[], options: TextOptions): readonly string[] {
+  return facts.map(({ label, text }) =>
     // A wrapped command cannot be pasted.
     labelled(label, escapeText(text), label === 'logs' ? { ...options, width: Infinity } : options),
   );
+}
+
+/** The recorded status, if there is one, and then the decision of a tick. */
+function stateLines(work: OrderPlan, options: TextOptions): readonly string[] {
+  const { source, outcome, steps, reason, detail } = work;
+  const { palette } = options;
+  const name = palette.strong(objectText(keyOf(source.object)));
+  const why = reason === undefined ? '' : ` (${escapeText(reason)})`;
+  const decision = orderStateWord(outcome ?? work.state, palette) + why;
+  const details = factLines(messageFacts(steps.length === 0 ? 'because' : 'would report', detail), options);
+  if (steps.length === 0 || outcome !== undefined) return [`${name}: ${decision}`, ...details];
+  const recorded = recordedState(work);
+  if (recorded === undefined) return [`${name}, if a tick ran now: ${decision}`, ...details];
+  const stored = [
+    `${name}: ${escapeText(`${recorded.phase.toLowerCase()} (${recorded.reason})`)}`,
+    ...factLines(messageFacts('because', recorded.message), options),
+  ];
+  const isRetry = recorded.reason.endsWith('CreateRejected') && steps.some(({ verb }) => verb === 'create');
+  if (isRetry) return [...stored, labelled('next tick', 'tries again', options)];
+  return [...stored, `If a tick ran now: ${decision}`, ...details];
+}
+
+export function orderText({ work }: PlannedOrder, options: TextOptions, logTail?: LogTail): string {
+  const lines = [...stateLines(work, options), ...factLines(work.facts, options)];
   const quoted = quotedLogLines(logTail, LABELLED_INDENT, options.width);
   if (quoted.length > 0) lines.push(labelled('end of the log', '', options).trimEnd(), ...quoted);
-  return [heading, ...lines].join('\n');
+  return lines.join('\n');
 }

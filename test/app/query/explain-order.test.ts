@@ -25,7 +25,8 @@ describe('explain of an order', () => {
     [
       'plan/sessions-redis',
       [
-        'BackupJob tenant-shop/sessions-redis-29932580, if a tick ran now: succeeded (BackupCompleted)',
+        'BackupJob tenant-shop/sessions-redis-29932580: running (JobCreated)',
+        'If a tick ran now: succeeded (BackupCompleted)',
         'fired (BackupJobCreated)',
       ],
     ],

@@ -110,6 +110,33 @@ function define() {
     await kubectl('delete backupjobs --all -n wiki');
   });
 
+  test.each([
+    ['wiki', "add wiki to the chart's value workloadNamespaces"],
+    ['bare', 'upgrade the Helm release'],
+  ])(
+    'restore in %s, which has no binding for Jobs, creates nothing, and says: %s',
+    async (namespace, fix) => {
+      const { apiVersion, spec } = databaseWithPlan('db', { namespace }).at(-1);
+      const strategyRef = {
+        apiGroup: 'jobdriver.backups.cozystack.io',
+        kind: 'JobBackupStrategy',
+        name: 'dump',
+      };
+      await create({
+        apiVersion,
+        kind: 'Backup',
+        metadata: { namespace, name: 'copy' },
+        spec: { applicationRef: spec.applicationRef, strategyRef, takenAt: at(-5) },
+      });
+      await setStatus(`backups.backups.cozystack.io/copy -n ${namespace}`, { phase: 'Ready' });
+      await kubectl(`delete rolebindings --all -n ${namespace}`);
+      const result = await cli(`restore backup/copy -n ${namespace}`);
+      await kubectl(`delete backups.backups.cozystack.io copy -n ${namespace}`);
+      expect(result).toMatchObject({ code: 1, stderr: expect.stringContaining(fix) });
+      expect(await kubectl('get restorejobs -A -o name')).toBe('');
+    },
+  );
+
   test('a tick notifies of the mistakes that its account can see, and of a later one', async () => {
     await kubectl('label plans plain latest newer-server request-above-limit kept=true');
     await kubectl('delete plans -l !kept --wait=false');

@@ -1,10 +1,13 @@
 /** The commands on a state directory in which backups wait. */
+
 import { cpSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
+import { BackupCluster } from './support/site.ts';
 import { DUMP_CLASS, plannedDatabase } from './support/small-plans.ts';
+import { watchSite } from './support/watch-site.ts';
 
 function databases(count: number, cron: string, annotations = {}): object[] {
   const metadata = { creationTimestamp: '2027-03-01T00:30:00Z', annotations };
@@ -126,4 +129,16 @@ test('simulate supersedes the slots that pass while a BackupJob is queued', asyn
 test('a limit of 0 is an invalid configuration', async () => {
   const { run } = await directoryWith(DUMP_CLASS, { maxRunningBackups: 0 });
   expect((await run('plan', '03:00')).stderr).toContain('maxRunningBackups');
+});
+
+test('explain of a restore whose Job is forbidden opens with the rejection, and forecasts no start', async () => {
+  const site = await new BackupCluster().days(1);
+  const { run, tick } = watchSite(site);
+  site.intercept = ({ key }) => (key.kind === 'Job' ? { state: 'refuse', kind: 'forbidden' } : undefined);
+  site.restore('drill');
+  await tick();
+  const text = await run('explain restorejob/drill');
+  expect(text).toMatch(/^RestoreJob shop\/drill: running \(JobCreateRejected\)\n +because .*was rejected/);
+  expect(text).not.toContain('was created');
+  expect(JSON.parse(await run('explain restorejob/drill -o json')).recorded.reason).toBe('JobCreateRejected');
 });

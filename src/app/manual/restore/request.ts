@@ -37,6 +37,7 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { listed } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { assertJobIsPermitted } from './job-permission.ts';
 import { checkRestoreTarget } from './target.ts';
 
 export type RestoreOptions = RunOptions &
@@ -165,6 +166,7 @@ export async function prepareRestore(
   session.notices.push(...noticesAbout(backup, parameters['database']));
   const typed = parseApplicationRef('target', options.target);
   const plan = await planOf(session, backup);
+  await assertJobIsPermitted(session, backup, plan);
   // A Plan's parameters describe only its own application. An imported Backup has not recorded them.
   const isPlansTarget = plan && isOfSameApplication(plan, backup.object) && typed === undefined;
   const stated = { ...(isPlansTarget && annotatedParameters(plan)), ...parameters };
