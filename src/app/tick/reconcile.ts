@@ -64,6 +64,18 @@ function slowWriteDeadlineMs({ healthTimeMs, cleanupTimeMs = Infinity }: Config)
   return healthTimeMs === undefined ? cleanupTimeMs : 0.8 * healthTimeMs;
 }
 
+/** The failures that are only warnings. */
+function toleranceOf(
+  options: TickCall['options'],
+  config: Config,
+): Record<'toleratesRejections' | 'toleratesNamespaceOutage', boolean> {
+  const rejectedWrites = options.rejectedWrites ?? config.rejectedWrites;
+  return {
+    toleratesRejections: rejectedWrites === 'report',
+    toleratesNamespaceOutage: options.isChartTick === true && rejectedWrites !== 'fail',
+  };
+}
+
 async function reconcileSession(
   opened: Session,
   { ports, options }: TickCall,
@@ -79,9 +91,7 @@ async function reconcileSession(
   const notifies = Boolean(session.config.notifications?.sinks?.length) && dryRun === undefined;
   // The run history and the notification state are named after this Lease.
   const named = session.ref.kind === 'cluster' ? lease : DEFAULT_LEASE;
-  const rejectedWrites = options.rejectedWrites ?? session.config.rejectedWrites;
-  const toleratesRejections = rejectedWrites === 'report';
-  const toleratesNamespaceOutage = options.isChartTick === true && rejectedWrites !== 'fail';
+  const tolerance = toleranceOf(options, session.config);
   const coversAll = session.saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
   const wantsMetrics = observer !== undefined && (options.health || session.config.telemetry?.health);
   const readsHealth = (wantsMetrics || notifies) && !dryRun;
@@ -92,15 +102,15 @@ async function reconcileSession(
     observer?.onFacts({ lag: held?.lag });
     const { onProgress } = options;
     const request = { ...evaluateOptionsOf(session, options), onPhaseEnd: observer?.onPhaseEnd };
-    const run = { lease: held, startedMs, onProgress, toleratesRejections, keepsSchedules, isHealthOff };
-    const result = await runTick(session, request, { ...run, isolation, toleratesNamespaceOutage });
+    const run = { lease: held, startedMs, onProgress, keepsSchedules, isHealthOff };
+    const result = await runTick(session, request, { ...run, ...tolerance, isolation });
     observer?.onFacts({ outcome: result.outcome });
     return result;
   });
   if (!readsHealth || ports.isStopped()) return applied;
   const { afterTick } = await import('./after-tick.ts');
   const request = { session, ports, shard, lease: named, notifies, elapsedMs, isolation };
-  const { result, facts } = await afterTick({ ...request, toleratesNamespaceOutage }, applied);
+  const { result, facts } = await afterTick({ ...request, ...tolerance }, applied);
   const { health: _rows, ...summary } = facts;
   observer?.onFacts(wantsMetrics ? facts : summary);
   return result;
