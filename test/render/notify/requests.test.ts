@@ -169,7 +169,7 @@ describe('Alertmanager', () => {
 
 test('a long cause keeps its container and the last line of its log', () => {
   const cause = `container main exited with 1: ${'dumping a table '.repeat(40)}No space left on device`;
-  expect(slackText(of([{ ...FIRING, cause }]))).toMatch(/container main exited.*….*No space left on device/);
+  expect(slackText(of([{ ...FIRING, cause }]))).toMatch(/….*No space left on device`\n.*container main/);
 });
 
 test.each([
