@@ -2,21 +2,25 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { styleText } from 'node:util';
+import { CLUSTER, CLUSTER_TIME } from '#examples/status/cluster.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { endRun, startNewRuns } from './cluster.ts';
 import { playNight } from './play-night.ts';
 
 async function tour(cwd: string): Promise<void> {
   async function show(title: string, command: string, expectedCode = 0): Promise<void> {
-    const terminal = { stdout: process.stdout.isTTY === true && process.stdout.hasColors() };
-    const { code, stdout, stderr } = await runMinutehand(command.split(' '), { cwd, terminal });
+    const terminal = { stdout: true, columns: process.stdout.columns ?? 80 };
+    const env = process.stdout.isTTY && process.stdout.hasColors() ? {} : { NO_COLOR: '1' };
+    const { code, stdout, stderr } = await runMinutehand(command.split(' '), { cwd, terminal, env });
     if (code !== expectedCode) throw new Error(`minutehand ${command} exited with ${code}: ${stderr}`);
     console.log(`${styleText('bold', title)}\n\n$ minutehand ${command}\n${stdout}`);
   }
 
   // The first tick initializes every status, which would fill the screen.
   await runMinutehand('reconcile -f manifests --state state --now 2026-10-24T20:59:20Z'.split(' '), { cwd });
-  console.log('This demo has eight schedules. A temporary state directory takes the place of a cluster.\n');
+  console.log(
+    'The commands are real, but the cluster and the clock are simulated with files.\nNo pod runs, and the failures and Backups in steps 3 to 5 are invented.\n',
+  );
   await show(
     '1. A tick creates the runs that are due, then exits.',
     'reconcile -f manifests --state state --now 2026-10-24T21:00:20Z',
@@ -28,16 +32,23 @@ async function tour(cwd: string): Promise<void> {
   const file = join(cwd, 'branch', 'cron-jobs.yaml');
   await writeFile(file, (await readFile(file, 'utf8')).replace('30 2 * * *', '0 22 * * *'));
   await show(
-    '2. A pull request moves the invoices from 02:30 to 22:00. Merging it would add an extra run tonight.',
+    '2. A pull request moves the invoices to 22:00, which adds an extra run tonight.',
     'diff -f branch --base manifests --fail-on recommended --now 2026-10-24T21:05:00Z',
     3,
   );
 
+  await writeFile(join(cwd, 'cluster.json'), CLUSTER);
+  const input = `-f cluster.json --now ${CLUSTER_TIME}`;
+  await show('3. In another cluster, two jobs are broken. What is the cause?', `status ${input}`);
   await show(
-    '3. No tick has run for 40 minutes. Which schedules need attention?',
-    'status -f manifests --state state --now 2026-10-24T21:40:00Z',
+    "4. Each Backup is tested by restoring it. Sunday's has failed its test.",
+    `get backups ${input}`,
   );
-  console.log('For a whole night with backups, a clock change and an outage: npm run demo -- --night');
+  await show(
+    '5. A release on Sunday at noon damaged the data. Which Backup is fit to restore?',
+    `restore plan/orders --before 2026-11-29T12:00:00Z --dry-run=client ${input}`,
+  );
+  console.log('For a whole night with a clock change and an outage: npm run demo -- --night');
 }
 
 const args = process.argv.slice(2);

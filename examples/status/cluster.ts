@@ -1,4 +1,4 @@
-/** Prints the objects of a small cluster, as they are at 2026-11-30T09:20:00Z. */
+/** Prints the objects of a small, invented cluster, as they are at 2026-11-30T09:20:00Z. */
 const NOW = Date.parse('2026-11-30T09:20:00Z') / 60_000;
 const DAY = 1440;
 const BACKUPS = 'backups.cozystack.io/v1alpha1';
@@ -60,7 +60,7 @@ function cronJob(id: string, schedule: string, runs: [string, number][], state?:
   }
 }
 
-/** A daily backup whose last restore test has passed. */
+/** A daily backup whose last restore test has passed, after one that failed. */
 function plan(namespace: string, name: string) {
   const applicationRef = { apiGroup: 'apps', kind: 'StatefulSet', name };
   const strategyRef = { apiGroup: JOB_DRIVER, kind: 'JobBackupStrategy', name: 'postgres-s3' };
@@ -81,17 +81,19 @@ function plan(namespace: string, name: string) {
       spec: { ...spec, planRef },
       status: { phase: 'Succeeded', startedAt: at(slot + 1), completedAt: at(slot + 9) },
     });
-  const test = {
-    result: 'Passed',
-    requestedAt: at(last + 10),
-    completedAt: at(last + 15),
-    restoreSeconds: 190,
-  };
-  add(BACKUPS, 'Backup', `${namespace}/${name}-${last}`, last + 9, {
-    metadata: { annotations: { 'minutehand.dev/verification': JSON.stringify(test) } },
-    spec: { applicationRef, planRef, strategyRef, takenAt: at(last + 9) },
-    status: { phase: 'Ready' },
-  });
+  for (const [outcome, slot] of slots('SFS', DAY, 440)) {
+    const result =
+      outcome === 'S'
+        ? { result: 'Passed', restoreSeconds: 190 }
+        : { result: 'Failed', message: 'the table orders is empty' };
+    const test = { ...result, requestedAt: at(slot + 10), completedAt: at(slot + 15) };
+    const artifact = { uri: `s3://backups/${namespace}/${name}-${slot}.pgdump`, sizeBytes: 412_000_000 };
+    add(BACKUPS, 'Backup', `${namespace}/${name}-${slot}`, slot + 9, {
+      metadata: { annotations: { 'minutehand.dev/verification': JSON.stringify(test) } },
+      spec: { applicationRef, planRef, strategyRef, takenAt: at(slot + 9) },
+      status: { phase: 'Ready', artifact },
+    });
+  }
 }
 
 cronJob('billing/invoices', '0 * * * *', slots('SSSSSSSA', 60, 20), {
@@ -107,4 +109,7 @@ cronJob('shop/newsletter', '0 8 * * *', slots('SSS', DAY, 80 + 4 * DAY), undefin
 cronJob('search/reindex', '15 * * * *', slots('SSSFSSSSSS', 60, 5));
 plan('shop', 'orders');
 
-console.log(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+export const CLUSTER: string = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
+export const CLUSTER_TIME: string = at(NOW);
+
+if (import.meta.filename === process.argv[1]) console.log(CLUSTER);

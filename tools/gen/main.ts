@@ -8,6 +8,7 @@ import { KUBERNETES_TYPES } from './kubernetes-types.ts';
 import { DASHBOARD } from './monitoring/dashboard.ts';
 import { PROMETHEUS_RULE } from './monitoring/rules.ts';
 import { OWN_RULES } from './own-rules.ts';
+import { PICTURES } from './pictures.ts';
 import { REFERENCES } from './reference.ts';
 import { ROLE_GRANTS } from './role-grants.ts';
 import { SCHEMAS } from './schema.ts';
@@ -27,6 +28,7 @@ const OUTPUTS: readonly Generated[] = [
   DASHBOARD,
   ...STRATEGIES,
   ...EXAMPLES,
+  ...PICTURES,
   ...REFERENCES,
   // Last, because it reads other generated files.
   ...CHART,

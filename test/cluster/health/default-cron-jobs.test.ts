@@ -225,7 +225,7 @@ describeOnServer(
       expect(JSON.parse(stdout).schedules).toMatchObject([{ health: 'healthy', consecutiveFailures: 0 }]);
     });
 
-    // This test shows four of the CronJobs above. It makes the README's picture.
+    // This test shows four of the CronJobs above. It makes the picture in the status guide.
     describeInBrowser('on the status page', (browser) => {
       test('has a mark for each night, and the end of its log', async () => {
         const server = await sharedServer();

@@ -108,3 +108,7 @@ test.each(['flux', 'argo-cd'])('each manifest in the guide %s is a file of its e
   expect(quoted).not.toEqual([]);
   for (const { text } of quoted) expect(files).toContain(text);
 });
+
+test('no page has a retention rule in a flow mapping, where a second rule would become a key', () => {
+  expect(PAGES.filter((page) => /\{[^}\n]*minutehand.dev\/retention: [a-z]/.test(read(page)))).toEqual([]);
+});

@@ -11,10 +11,13 @@ async function demo(...args: string[]): Promise<string> {
 }
 
 describe('the demo', () => {
-  test('shows a tick, a diff and the status in two screens', async () => {
+  test('shows a tick, a diff, a failure with its cause and the choice of a restore', async () => {
     const output = await demo();
-    expect(output).toMatch(/^fired +CronJob shop.sync.*^guard +extra-run.*^overdue .*^healthy /ms);
-    expect(output.split('\n').length).toBeLessThan(80);
+    expect(output).toMatch(/^fired +CronJob shop.sync.*^guard +extra-run.*^failing .*cause: .*password/ms);
+    expect(output).toMatch(
+      /simulated.*Chosen: +backup.orders-29930520.*Passed over: backup.orders-29931960/s,
+    );
+    expect(output.split('\n').length).toBeLessThan(110);
   });
 
   test('--night is reproducible and matches its narration', async () => {
