@@ -40,12 +40,13 @@ export function isService({ kind }: Pick<TypedReference, 'kind'>): boolean {
 
 /** Adds the API group to the name of a kind or an object, unless it is the core group. */
 export function ofGroup(subject: string, apiGroup: string | undefined): string {
-  return apiGroup ? `${subject} of ${apiGroup}` : subject;
+  if (!apiGroup) return subject;
+  return `${subject} of ${apiGroup.includes('.') ? '' : 'the API group '}${apiGroup}`;
 }
 
-/** For example `Redis sessions of apps.cozystack.io`. */
+/** For example `StatefulSet db`. Only a custom kind gets its group: `Redis sessions of apps.cozystack.io`. */
 export function referenceText({ apiGroup, kind, name }: TypedReference): string {
-  return ofGroup(`${kind} ${name}`, apiGroup);
+  return ofGroup(`${kind} ${name}`, apiGroup === 'apps' ? undefined : apiGroup);
 }
 
 /** Reads a reference without validating the rest of the object. */

@@ -1,10 +1,11 @@
 /** The arguments and the flow that `suspend` and `resume` share. */
 
 import type { ExitCode } from '#app/exit-code.ts';
-import { type SuspendOptions, type SuspendResult, setSuspended } from '#app/manual/set-suspended.ts';
+import { type SuspendResult, setSuspended } from '#app/manual/set-suspended.ts';
 import { setSuspendedMany } from '#app/manual/set-suspended-many.ts';
 import { invalidOptions } from '#app/result.ts';
 import { dryRunText } from '#render/manual/suspension-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
 import { selectionFlags, writeFlags } from './args/flags.ts';
 import { objectArgument, referencesOf } from './args/object-argument.ts';
 import { callOf, withDefaultState } from './args/options.ts';
@@ -35,31 +36,33 @@ export const SUSPENSION_EXIT_CODES = {
   3: 'the API server rejected a change, a schedule changed after it was read, or one of several was not changed',
 };
 
-interface Operation extends Pick<SuspendOptions, 'onPreview'> {
+interface Operation {
   readonly suspended: boolean;
-  readonly text: (result: SuspendResult) => string;
+  readonly text: (result: SuspendResult, style: TextOptions) => string;
 }
 
-function resultsText(results: readonly SuspendResult[], text: Operation['text']): string {
+function resultsText(results: readonly SuspendResult[], text: Operation['text'], style: TextOptions): string {
   const outcomes = results.map(({ document }) => document().outcome);
-  return results.map(text).join('') + dryRunText(outcomes);
+  return results.map((result) => text(result, style)).join('') + dryRunText(outcomes);
 }
 
 export function changeSuspension(
   given: SuspensionFlags,
   io: Io,
   args: readonly string[],
-  { suspended, text, onPreview }: Operation,
+  { suspended, text }: Operation,
 ): Promise<ExitCode> {
   const flags = withDefaultState(given);
-  const call = callOf(io, flags, { onPreview });
+  const call = callOf(io, flags);
   const names = referencesOf(args);
   const [first] = names;
   const hasSelector = flags.selector !== undefined;
   if (first !== undefined && names.length === 1 && !hasSelector)
-    return presentResult(io, flags, setSuspended(call, first, suspended), (one) => resultsText([one], text));
+    return presentResult(io, flags, setSuspended(call, first, suspended), (one, style) =>
+      resultsText([one], text, style),
+    );
   if (first === undefined && !hasSelector) throw invalidOptions('specify KIND/NAME or -l');
   const isSelection = first === undefined || !first.includes('/');
   const changing = setSuspendedMany(call, isSelection ? { all: true, kind: first } : names, suspended);
-  return presentResult(io, flags, changing, ({ results }) => resultsText(results, text));
+  return presentResult(io, flags, changing, ({ results }, style) => resultsText(results, text, style));
 }

@@ -258,7 +258,7 @@ ${more}  template: { spec: { restartPolicy: Never, containers: [{ name: main, im
       '--statuses',
       'cluster',
     );
-    expect(stdout).not.toContain('No statuses were given');
+    expect(stdout).not.toContain('Without --statuses');
     expect(stdout).toContain('changed  CronJob diff/classic');
     expect(stdout).not.toContain('fires now');
     expect(code).toBe(0);

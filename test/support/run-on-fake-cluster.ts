@@ -9,7 +9,7 @@ import { temporaryFolder } from './temporary-folder.ts';
 export async function runOnFakeCluster(
   line: string,
   objects: object[],
-  { now = '2027-01-12T06:00:20Z', forbidden = '', files = {} } = {},
+  { now = '2027-01-12T06:00:20Z', forbidden = '', files = {}, terminal = {} } = {},
 ) {
   const server = await fakeApiServer({
     kinds: INSTALLED_TYPES,
@@ -21,6 +21,7 @@ export async function runOnFakeCluster(
   const pushes: unknown[] = [];
   const result = await runMinutehand(`${line} --kubeconfig ${cwd}/kubeconfig`.split(' '), {
     cwd,
+    terminal,
     clock: () => Date.parse(now),
     env: { HOOK: server.url },
     push: async (request) => Promise.reject(pushes.push(request)),

@@ -111,8 +111,8 @@ export const DECLARED_MISTAKES: Mistakes = [
 /** Only a cluster shows that an object does not exist. */
 export const MISSING_OBJECTS: Mistakes = [
   ['class-name', 'did you mean postgres-17?', { className: 'postgresql-17' }],
-  ['no-application', 'StatefulSet no-application of apps does not exist', { without: ['StatefulSet'] }],
-  ['wrong-kind', 'Deployment wrong-kind of apps does not exist', { application: { kind: 'Deployment' } }],
+  ['no-application', 'StatefulSet no-application does not exist', { without: ['StatefulSet'] }],
+  ['wrong-kind', 'Deployment wrong-kind does not exist', { application: { kind: 'Deployment' } }],
   ['no-operator', 'does not serve', { application: { apiGroup: 'postgresql.cnpg.io', kind: 'Cluster' } }],
   ['no-storage-secret', 'no Secret backup-s3', { namespace: 'bare' }],
   ['no-azure-secret', 'no Secret backup-azureblob', { className: 'azure' }],

@@ -108,10 +108,12 @@ function withDoubts(health: Health, facts: NextRunFacts): Health {
   const doubts = facts.problems.filter(({ effect }) => effect === 'doubt');
   // A doubt can explain a failed run. After a loss of data, the run has succeeded.
   if (health.reason === 'DataLoss') return health;
-  if (isUnhealthyReason(health)) return withRemark(health, doubts);
   const { lastSuccess } = health;
+  const open = doubts.filter(
+    (one) => lastSuccess === undefined || ageOf(one, lastSuccess, facts) !== 'settled',
+  );
+  if (isUnhealthyReason(health)) return withRemark(health, health.reason === 'Misconfigured' ? open : doubts);
   if (lastSuccess === undefined) return beforeFirstSuccess(health, doubts, facts);
-  const open = doubts.filter((one) => ageOf(one, lastSuccess, facts) !== 'settled');
   const likely = open.filter(({ isLikely }) => isLikely);
   const message = startProblemText(open);
   if (likely.some((one) => ageOf(one, lastSuccess, facts) === 'new'))

@@ -2,7 +2,7 @@
 
 import { inNamespacesOf, listTypes, objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
-import { matchesType } from '#app/query/object-ref.ts';
+import { kindAndName, matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, notice, rejected } from '#app/result.ts';
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
@@ -21,7 +21,7 @@ export function parseSelection(subjects: DeleteSubjects): DeleteSelection {
   const usage = 'use backup/NAME, or backups with `plan`';
   if (subjects.length === 0) throw invalidOptions(`no Backup is named: ${usage}`);
   const names = subjects.map((text) => {
-    const [, kind = '', name = ''] = /^([^/]+)\/([^/]+)$/.exec(text) ?? [];
+    const [kind, name] = kindAndName(text);
     if (!matchesType(kind, BACKUP)) throw invalidOptions(`"${text}" names no Backup: ${usage}`);
     return name;
   });

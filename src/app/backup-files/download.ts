@@ -9,7 +9,7 @@ import {
 import { announceNotices } from '#app/manual/wait.ts';
 import { type CommonOptions, type Optional, toInstant } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { matchesType } from '#app/query/object-ref.ts';
+import { kindAndName, matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import { type LoadAdvice, loadAdvice } from '#backups/load-command.ts';
@@ -120,7 +120,7 @@ export async function downloadBackup(
   subject: string,
 ): Promise<UseCaseResult<DownloadDocument>> {
   const { before, writer } = call.options;
-  const [, kind = '', name = ''] = /^([^/]+)\/([^/]+)$/.exec(subject) ?? [];
+  const [kind, name] = kindAndName(subject);
   const isPlan = matchesType(kind, PLAN);
   if (!isPlan && !matchesType(kind, BACKUP))
     throw invalidOptions(`"${subject}" cannot be downloaded: use plan/NAME or backup/NAME`);

@@ -17,7 +17,11 @@ import type { ConfiguredSide } from './side-settings.ts';
 /** Names the source of each head's configuration. */
 export function configurationNotices(heads: readonly ConfiguredSide[]): readonly Notice[] {
   const own = heads.filter(({ request }) => !isConfigGiven(request.options, request.read.config));
-  return distinctNotices(own.map(({ installation }) => ({ notices: sourceNotices(installation, 'all') })));
+  return distinctNotices(
+    own.map(({ installation, request }) => ({
+      notices: sourceNotices(installation, 'all', request.options.verbose),
+    })),
+  );
 }
 
 /** Reports an empty comparison, so that a mistyped path or selector does not look like "no change". */

@@ -139,7 +139,7 @@ export function installedSettings(
   return { ...settings, kinds: registry.kinds, selection: { ...selectionOf(options, {}), isIgnored } };
 }
 
-function noticesOfSeveral(several: SeveralInstallations, scope: Scope): readonly Notice[] {
+function noticesOfSeveral(several: SeveralInstallations, scope: Scope, verbose: boolean): readonly Notice[] {
   const { releases, doubt } = several;
   const source = `using the configurations of several installations, each for the schedules that it covers: ${namesOf(releases)}`;
   const overlap = 'they share a namespace, and the first one is used for a schedule that several cover';
@@ -148,28 +148,31 @@ function noticesOfSeveral(several: SeveralInstallations, scope: Scope): readonly
     ({ installation: one }) => one.state !== 'found' || one.hasUncheckedFlags || withholdsDeletes(one, scope),
   );
   return [
-    reservation
-      ? notice(`${source}, but ${reservation}; pass \`config\` to use another`, 'warning')
-      : notice(source),
+    ...(reservation
+      ? [notice(`${source}, but ${reservation}; pass \`config\` to use another`, 'warning')]
+      : []),
+    ...(verbose && !reservation ? [notice(source)] : []),
     ...remarkable.flatMap(({ installation }) => sourceNotices(installation, scope)),
   ];
 }
 
-/** Names the source of the configuration. Manifests without an installation need none. */
-export function sourceNotices(installation: Installation, scope: Scope): readonly Notice[] {
+/** Names the source of the configuration if it is in doubt, or if it limits a tick. */
+export function sourceNotices(installation: Installation, scope: Scope, verbose = false): readonly Notice[] {
   if (installation === NOT_DECLARED) return [];
-  if (installation.state === 'several') return noticesOfSeveral(installation, scope);
+  if (installation.state === 'several') return noticesOfSeveral(installation, scope, verbose);
   if (installation.state !== 'found') {
     const severity = installation.state === 'unusable' ? 'warning' : 'note';
     return [notice(`using the default configuration, because ${installation.problem}`, severity)];
   }
-  const { name, doubt, suspended } = installation;
+  const { name, doubt, suspended, config } = installation;
   const source = `using the configuration in the ConfigMap ${name}`;
   if (doubt) return [notice(`${source}, but ${doubt}; pass \`config\` to use another`, 'warning')];
   const unchecked = installation.hasUncheckedFlags
     ? [notice(`the flags of the ticks of ${name} were not checked; only the command line checks them`)]
     : [];
-  if (!withholdsDeletes(installation, scope)) return [notice(source), ...unchecked];
+  const isLimited = scope === 'tick' && (config.namespaces ?? config.selector) !== undefined;
+  const named = notice(isLimited ? `${source}, which covers only some namespaces or labels` : source);
+  if (!withholdsDeletes(installation, scope)) return verbose || isLimited ? [named, ...unchecked] : unchecked;
   const why = suspended ? 'is suspended' : 'was not found';
   return [notice(`${source}; nothing is deleted, because its CronJob ${why}`), ...unchecked];
 }

@@ -249,7 +249,7 @@ export async function withSession<R extends UseCaseResult>(
     const isOnlyScheduler = call.startsRuns && session.installation.state === 'none';
     const isReport = !call.startsRuns && !call.needsInstallation && call.scope !== 'tick';
     if (!session.hasConfig && !isOnlyScheduler && !(isReport && seemsUninstalled(session)))
-      source = sourceNotices(session.installation, call.scope ?? 'all');
+      source = sourceNotices(session.installation, call.scope ?? 'all', call.options.verbose);
     const result = await use(session);
     const diagnostics = [...warningsFor(result.diagnostics), ...result.diagnostics];
     return { ...result, diagnostics, notices: [...source, ...(result.notices ?? []), ...notices] };

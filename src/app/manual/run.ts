@@ -3,7 +3,7 @@ import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
-import { parseScheduleRef } from '#app/query/object-ref.ts';
+import { type ObjectRef, parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
 import { type Evaluation, evaluate, withEvaluation } from '#app/tick/tick.ts';
 import { toMaskedJson } from '#core/change/change-document.ts';
@@ -68,30 +68,38 @@ async function assertCanStart(evaluation: Evaluation, entry: Entry): Promise<voi
   for (const one of isDriven ? problems : fatal) notices.push(notice(startProblemText([one]), 'warning'));
 }
 
+export function findStartable(evaluation: Evaluation, ref: ObjectRef): Entry {
+  return startableEntry(evaluation, findStoredSchedule(evaluation, ref).changes);
+}
+
 /** Creates a schedule's runs once, outside any slot. */
 export async function runSchedule(call: Call<RunOptions & WaitOptions>, name: string): Promise<RunResult> {
-  const { ports, options } = call;
   assertCanWait(call);
-  const ref = parseScheduleRef(ports, name);
-  const { despiteRunning = false } = options;
-  const find = (evaluation: Evaluation): Entry =>
-    startableEntry(evaluation, findStoredSchedule(evaluation, ref).changes);
+  const ref = parseScheduleRef(call.ports, name);
   return withEvaluation({ ...call, startsRuns: true }, async (unlocked) => {
     // Fail before a state directory is created.
-    find(unlocked);
+    findStartable(unlocked, ref);
     const evaluation = await lockForWriting(unlocked);
-    const entry = find(evaluation);
-    const { tick, now, store, notices } = evaluation;
-    const decision = decideManualRun(entry, tick.observed, { now, despiteRunning });
-    if (decision.state === 'held') throw blockedByRunsError(entry, decision.by);
-    if (!despiteRunning) for (const run of decision.runs) await assertNoConflictingOrder(store, run.build());
-    if (decision.runs.length > 0) await assertCanStart(evaluation, entry);
-    if (!isCovered(evaluation, entry.schedule.object))
-      notices.push(notice(`${exclusionText([entry.schedule.object])}; running it once anyway`, 'warning'));
-    if (entry.schedule.suspended)
-      notices.push(notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`));
-    return createRuns(evaluation, entry, decision, options);
+    return runEntry(evaluation, findStartable(evaluation, ref), call.options);
   });
+}
+
+export async function runEntry(
+  evaluation: Evaluation,
+  entry: Entry,
+  options: RunOptions & WaitOptions,
+): Promise<RunResult> {
+  const { despiteRunning = false } = options;
+  const { tick, now, store, notices } = evaluation;
+  const decision = decideManualRun(entry, tick.observed, { now, despiteRunning });
+  if (decision.state === 'held') throw blockedByRunsError(entry, decision.by);
+  if (!despiteRunning) for (const run of decision.runs) await assertNoConflictingOrder(store, run.build());
+  if (decision.runs.length > 0) await assertCanStart(evaluation, entry);
+  if (!isCovered(evaluation, entry.schedule.object))
+    notices.push(notice(`${exclusionText([entry.schedule.object])}; running it once anyway`, 'warning'));
+  if (entry.schedule.suspended)
+    notices.push(notice(`${keyText(keyOf(entry.schedule.object))} is suspended; running it once anyway`));
+  return createRuns(evaluation, entry, decision, options);
 }
 
 /** Returns the created objects. One failed create does not stop the others. */

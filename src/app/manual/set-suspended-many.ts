@@ -1,4 +1,5 @@
 import type { Call } from '#app/load/session.ts';
+import type { WriteOptions } from '#app/options.ts';
 import { findSchedule, storedSchedule } from '#app/query/find-schedule.ts';
 import { matchesRef, parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
@@ -11,12 +12,7 @@ import { isError } from '#core/model/diagnostic.ts';
 import { listingOf } from '#core/model/observed.ts';
 import { keyText } from '#core/object/key.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import {
-  type SuspendDocument,
-  type SuspendOptions,
-  type SuspendResult,
-  suspensionChanger,
-} from './set-suspended.ts';
+import { type SuspendDocument, type SuspendResult, suspensionChanger } from './set-suspended.ts';
 
 /** A list of `KIND/NAME`s, or all schedules that the option `selector` selects. */
 export type SuspendSubjects = readonly string[] | { readonly all: true; readonly kind?: string | undefined };
@@ -39,14 +35,14 @@ interface Failure {
 
 type ScheduleFinder = (evaluation: Evaluation) => readonly ScheduleChanges[];
 
-function checkSelection({ ref, options }: Call<SuspendOptions>): void {
+function checkSelection({ ref, options }: Call<WriteOptions>): void {
   if (!options.selector) throw invalidOptions('specify KIND/NAME, or select schedules with `selector`');
   // kubectl would keep to the context's namespace, and Minutehand's other commands would not.
   if (ref.kind === 'cluster' && options.namespace === undefined && !options.allNamespaces)
     throw invalidOptions('`selector` needs `namespace` or `allNamespaces`');
 }
 
-function scheduleFinder(call: Call<SuspendOptions>, which: SuspendSubjects): ScheduleFinder {
+function scheduleFinder(call: Call<WriteOptions>, which: SuspendSubjects): ScheduleFinder {
   const { ports } = call;
   if (!('all' in which)) {
     const refs = which.map((name) => parseScheduleRef(ports, name));
@@ -103,13 +99,13 @@ function mayHaveMissedSchedules({ tick, input }: Evaluation): boolean {
 
 /** Suspends or resumes several schedules. If a name is unknown, nothing is written. A failure stops no other write. */
 export async function setSuspendedMany(
-  call: Call<SuspendOptions>,
+  call: Call<WriteOptions>,
   which: SuspendSubjects,
   suspended: boolean,
 ): Promise<SuspendManyResult> {
   const findSchedules = scheduleFinder(call, which);
   return withEvaluation(call, async (evaluation): Promise<SuspendManyResult> => {
-    const change = suspensionChanger(evaluation, suspended, call.options);
+    const change = suspensionChanger(evaluation, suspended);
     const { results, failures } = await changeEach(evaluation, findSchedules(evaluation), change);
     const hasFailure = failures.length > 0 || results.some(({ status }) => status !== 'complete');
     const isIncomplete = 'all' in which && mayHaveMissedSchedules(evaluation);

@@ -1,5 +1,5 @@
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
-import type { Optional, WriteOptions } from '#app/options.ts';
+import type { WriteOptions } from '#app/options.ts';
 import { type FoundSchedule, findStoredSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
@@ -40,23 +40,19 @@ export interface SuspendResult extends UseCaseResult<SuspendDocument> {
   readonly schedule: FoundSchedule;
   /** The rule for slots that pass while the schedule is suspended. */
   readonly suspendedSlots: SlotRules['suspendedSlots'];
+  /** The next tick's decision for a schedule that is resumed. */
+  readonly effect: Reconciliation | undefined;
 }
-
-export type SuspendOptions = WriteOptions &
-  Optional<{
-    /** Receives the next tick's decision before the schedule is resumed. */
-    onPreview: (effect: Reconciliation) => void;
-  }>;
 
 /** Suspends or resumes one schedule. */
 export async function setSuspended(
-  call: Call<SuspendOptions>,
+  call: Call<WriteOptions>,
   name: string,
   suspended: boolean,
 ): Promise<SuspendResult> {
   const ref = parseScheduleRef(call.ports, name);
   return withEvaluation(call, (evaluation) => {
-    const change = suspensionChanger(evaluation, suspended, call.options);
+    const change = suspensionChanger(evaluation, suspended);
     return change(findStoredSchedule(evaluation, ref));
   });
 }
@@ -65,7 +61,6 @@ export async function setSuspended(
 export function suspensionChanger(
   evaluation: Evaluation,
   suspended: boolean,
-  { onPreview }: SuspendOptions,
 ): (schedule: FoundSchedule) => Promise<SuspendResult> {
   const prepare = lazy(() => prepareStore(evaluation));
   return async (schedule) => {
@@ -82,7 +77,6 @@ export function suspensionChanger(
       suspended || outcome === 'unchanged'
         ? undefined
         : decideAsResumed({ observed: tick.observed, settings, now }, kind, schedule.source);
-    if (effect !== undefined) onPreview?.(effect);
     const ignoredBy = suspended ? await warnIfIgnored(evaluation, schedule) : undefined;
     const undoneBy = await warnIfUndone(evaluation, change, outcome);
     if (outcome === 'done' || outcome === 'server') {
@@ -93,6 +87,7 @@ export function suspensionChanger(
       status: outcome === 'refused' ? 'failed' : 'complete',
       diagnostics: [],
       schedule,
+      effect,
       suspendedSlots: suspendedSlotsOf(evaluation, schedule),
       document: () => ({
         formatVersion: 1,

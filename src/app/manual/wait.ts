@@ -1,5 +1,7 @@
 import { latestWarning, statusMessage } from '#analysis/health/causes.ts';
+import { jobPhase } from '#api/job-phase.ts';
 import { hasRunningContainer } from '#api/job-trouble.ts';
+import { JOB } from '#api/resources.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { Call, Session } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
@@ -86,6 +88,18 @@ function whyUntouched(
   return waitedMs > PICKUP_MS ? 'nothing has started it; check the ticks with minutehand status' : undefined;
 }
 
+async function hasEnded(session: Session, name: string, pods: readonly KubeObject[]): Promise<boolean> {
+  const phases = pods.map(({ status }) => textMember(status, 'phase'));
+  if (!phases.includes('Failed')) return pods.length > 0 && phases.every((phase) => phase === 'Succeeded');
+  const read = await session.store.get(JOB, {
+    group: JOB.group,
+    kind: JOB.kind,
+    namespace: pods[0]?.metadata.namespace ?? '',
+    name,
+  });
+  return read.state === 'found' && ['succeeded', 'failed'].includes(jobPhase(read.object));
+}
+
 /** Reads the pods and events of a run, a restore or a Backup's test, and finds the cause as `status` does. */
 async function inspect(
   session: Session,
@@ -103,9 +117,8 @@ async function inspect(
     [own ?? [], ofPods].flat().join(', ') ||
     (listing.state === 'read' ? UNTOUCHED : 'unfinished; its pods cannot be read');
   const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
-  const hasSucceeded =
-    pods.length > 0 && pods.every(({ status }) => textMember(status, 'phase') === 'Succeeded');
-  if (hasSucceeded && object.apiVersion.startsWith(BACKUP.group))
+  // The result states the cause of a failure.
+  if (object.apiVersion.startsWith(BACKUP.group) && (await hasEnded(session, job, pods)))
     return { phase: `${phase}, which the next tick records`, cause: undefined };
   if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
   const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
@@ -130,7 +143,8 @@ function progressReporter(session: Session): (object: KubeObject) => Promise<voi
     if (!announce || !isNew(name, object.metadata.resourceVersion, Math.floor(waited / INSPECTION_MS)))
       return;
     const { phase, cause } = await inspect(session, object, waited);
-    if (isNew(name, phase)) announce(notice(`${name}: ${phase}`));
+    const shown = phase === UNTOUCHED && session.installation.state === 'none' ? 'not started yet' : phase;
+    if (isNew(name, phase)) announce(notice(`${name}: ${shown}`));
     if (cause && isNew(name, normalizedCause(cause))) announce(notice(`${name}: ${cause}`, 'warning'));
   };
 }

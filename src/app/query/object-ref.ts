@@ -83,9 +83,15 @@ export function parseScheduleKind(
   throw invalidOptions(notAScheduleMessage(registry, word) ?? unknown);
 }
 
+/** Both parts are empty unless the text has the form `KIND/NAME`. */
+export function kindAndName(text: string): readonly [kind: string, name: string] {
+  const [, kind = '', name = ''] = /^([^/]+)\/([^/]+)$/.exec(text) ?? [];
+  return [kind, name];
+}
+
 function splitRef(text: string): readonly [kind: string, name: string] {
-  const [kind, name, ...rest] = text.split('/');
-  if (kind && name && rest.length === 0) return [kind, name];
+  const [kind, name] = kindAndName(text);
+  if (kind !== '') return [kind, name];
   throw invalidOptions(`"${text}" is not an object reference: use KIND/NAME, such as cronjob/nightly`);
 }
 

@@ -249,6 +249,6 @@ async function validateManifests(
   const notices =
     loaded.hasConfig || foundIn(loaded.installation).length === 0
       ? []
-      : sourceNotices(loaded.installation, 'all');
+      : sourceNotices(loaded.installation, 'all', loaded.options.verbose);
   return { ...result, notices, objects, configWarnings };
 }

@@ -39,7 +39,7 @@ export const inputFlags = {
   recursive: switchFlag('Read directories recursively'),
   kustomize: optionalFlag(readText, 'DIR', 'Build this kustomization instead of reading -f'),
   exclude: repeatedFlag('GLOB', 'Leave out matching files and directories; may be repeated'),
-  verbose: switchFlag('List everything that was skipped'),
+  verbose: switchFlag('List everything that was skipped, and name the configuration'),
 } as const;
 
 export const repositoryFlags = {

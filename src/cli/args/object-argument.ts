@@ -1,5 +1,6 @@
 import { readText } from '#app/config/parsers.ts';
 import type { Registry } from '#app/ports.ts';
+import { invalidOptions } from '#app/result.ts';
 import type { Context } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import type { Driver } from '#core/kind/driver.ts';
@@ -40,4 +41,11 @@ export function wordArgument(
 export function referencesOf(args: readonly string[]): readonly string[] {
   const [kind, ...rest] = args;
   return kind?.includes('/') || rest.length === 0 ? args : rest.map((name) => `${kind}/${name}`);
+}
+
+/** The `KIND/NAME` or `KIND` of a command that takes one object. It is empty without arguments. */
+export function referenceOf(args: readonly string[]): string {
+  const [first = '', second] = referencesOf(args);
+  if (second === undefined) return first;
+  throw invalidOptions(`this command takes one object: run it once for "${first}" and once for "${second}"`);
 }

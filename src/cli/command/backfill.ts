@@ -1,7 +1,7 @@
 import { readInstant } from '#app/config/parsers.ts';
 import { backfill } from '#app/manual/backfill.ts';
 import { budgetFlags, optionalFlag, switchFlag, writeFlags } from '#cli/args/flags.ts';
-import { objectArgument } from '#cli/args/object-argument.ts';
+import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
@@ -56,7 +56,7 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
       despiteRunning: flags['despite-running'],
     };
     const dryRun = flags['dry-run'] === 'server';
-    const filling = backfill(callOf(io, flags, options), args.join('/'));
+    const filling = backfill(callOf(io, flags, options), referenceOf(args));
     return presentResult(io, flags, filling, ({ planned, range, report }, { palette, width }) => {
       const applied = report
         ? applyReportText(report, { palette, width, dryRun })

@@ -1,7 +1,7 @@
 import { downloadBackup } from '#app/backup-files/download.ts';
 import { readInstant, readText } from '#app/config/parsers.ts';
 import { clusterFlags, decisionFlags, optionalFlag, outputFlags, selectionFlags } from '#cli/args/flags.ts';
-import { wordArgument } from '#cli/args/object-argument.ts';
+import { referenceOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { downloadProgress, downloadText } from '#cli/output/download-text.ts';
@@ -52,7 +52,7 @@ credentials, as import backups does.`,
       before: toDate(flags.before),
       onProgress: progress.update,
     });
-    const downloading = downloadBackup(call, args.join('/')).finally(progress.clear);
-    return presentResult(io, flags, downloading, ({ document }) => downloadText(document()));
+    const downloading = downloadBackup(call, referenceOf(args)).finally(progress.clear);
+    return presentResult(io, flags, downloading, ({ document }, style) => downloadText(document(), style));
   },
 });

@@ -1,6 +1,6 @@
 import { type ExplainResult, explainObject } from '#app/query/explain.ts';
 import { inspectionFlags, outputFlags } from '#cli/args/flags.ts';
-import { objectArgument } from '#cli/args/object-argument.ts';
+import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
@@ -47,7 +47,7 @@ already run can appear to be due.`,
   },
   positional: objectArgument(1, () => true),
   run(flags, io, args) {
-    const explaining = explainObject(callOf(io, flags), args.join('/'));
+    const explaining = explainObject(callOf(io, flags), referenceOf(args));
     return presentResult(io, flags, explaining, (result, style) =>
       text(result, flags.history === true, style),
     );

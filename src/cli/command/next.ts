@@ -4,7 +4,7 @@ import { MAX_SLOTS_IN_WINDOW, next } from '#app/query/next.ts';
 import { cannotBeName, nextOfExpression } from '#app/query/next-expression.ts';
 import { invalidOptions } from '#app/result.ts';
 import { inspectionFlags, listFlags, optionalFlag } from '#cli/args/flags.ts';
-import { objectArgument } from '#cli/args/object-argument.ts';
+import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, manifestsOf, optionsOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
@@ -42,7 +42,11 @@ CronJob's daylight saving annotation is ignored.`,
   run(flags, io, args) {
     if (args.some(cannotBeName)) return runExpression(flags, io, args.join(' '));
     if (flags.timezone !== undefined) throw invalidOptions('--timezone applies only to a cron expression');
-    const options = { schedule: args.join('/') || undefined, count: flags.count, windowSeconds: flags.for };
+    const options = {
+      schedule: referenceOf(args) || undefined,
+      count: flags.count,
+      windowSeconds: flags.for,
+    };
     return present(io, flags, next(callOf(io, flags, options)), async (result) => {
       const { forecasts, now } = result;
       const code = await printList(io, flags, result, forecasts, (style) =>

@@ -18,7 +18,7 @@ import { referencesOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { presentResult } from '#cli/output/present.ts';
+import { presentResult, printPreview } from '#cli/output/present.ts';
 import { restorePreviewText, restoreResultText } from '#cli/output/restore-text.ts';
 import { printNotice } from '#cli/output/stderr.ts';
 import { plural } from '#core/text/plural.ts';
@@ -109,14 +109,14 @@ function subjectsOf({ all, lost }: Flags, args: readonly string[]): RestoreSubje
   return all ? { all, backups } : { lost: true, backups };
 }
 
-function reviewerOf(io: Io, { output, yes, 'backup-first': backupFirst }: Flags): Reviewer {
+function reviewerOf(io: Io, flags: Flags): Reviewer {
+  const { yes, 'backup-first': backupFirst } = flags;
   const ask = yes || backupFirst ? undefined : io.confirm;
   return {
     offerBackup:
       ask && (() => ask('Back up the current data first, so that you can undo the restore?', true)),
     show(rows) {
-      if (output === 'text') io.stdout.write(restorePreviewText(rows));
-      else if (!yes && io.confirm) io.stderr.write(restorePreviewText(rows));
+      printPreview(io, flags, (style) => restorePreviewText(rows, style));
     },
     async approve(count) {
       if (yes || (await io.confirm?.(`Overwrite the data of ${plural(count, 'application')}?`))) return true;

@@ -1,5 +1,5 @@
+import type { SuspendResult } from '#app/manual/set-suspended.ts';
 import { defineCommand } from '#cli/define-command.ts';
-import { textOptions } from '#cli/output/style.ts';
 import {
   changeSuspension,
   SCHEDULE_ARGUMENTS,
@@ -7,14 +7,14 @@ import {
   SUSPENSION_EXIT_CODES,
   SUSPENSION_FLAGS,
 } from '#cli/suspension.ts';
-import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { resumedText, resumePreviewText } from '#render/manual/suspension-text.ts';
 import { zoneOf } from '#render/plan/plan-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
 
 export const command = defineCommand({
   brief: 'Resume suspended schedules',
-  description: `Previews the next tick, which may start a run at once, and then sets the schedule's suspend
-field to false. The update fails if the schedule changed after it was read. --dry-run shows only the
+  description: `Sets the schedule's suspend field to false, and previews the next tick, which may start a run at
+once. The update fails if the schedule changed after it was read. --dry-run shows only the
 preview. For a Plan or a handed-over schedule, it removes the annotation minutehand.dev/suspend.
 
 ${SELECTION_HELP}
@@ -33,17 +33,13 @@ exists only in the state directory is updated there.`,
   exitCodes: SUSPENSION_EXIT_CODES,
   flags: SUSPENSION_FLAGS,
   positional: SCHEDULE_ARGUMENTS,
-  run(flags, io, args) {
-    const onPreview = (effect: Reconciliation): void => {
-      const [schedule] = effect.changeSet.schedules;
-      if (schedule === undefined || flags.output !== 'text') return;
-      const view = { now: effect.changeSet.now, zone: zoneOf(effect, schedule) };
-      io.stdout.write(resumePreviewText(schedule, view, textOptions(io.stdout, io, flags)));
-    };
-    return changeSuspension(flags, io, args, {
-      suspended: false,
-      onPreview,
-      text: ({ schedule, document }) => resumedText(schedule.changes.key, document().outcome, document()),
-    });
-  },
+  run: (flags, io, args) => changeSuspension(flags, io, args, { suspended: false, text: resultText }),
 });
+
+function resultText({ schedule, document, effect }: SuspendResult, style: TextOptions): string {
+  const result = resumedText(schedule.changes.key, document().outcome, document());
+  const [changes] = effect?.changeSet.schedules ?? [];
+  if (effect === undefined || changes === undefined) return result;
+  const view = { now: effect.changeSet.now, zone: zoneOf(effect, changes) };
+  return result + resumePreviewText(changes, view, style);
+}

@@ -2,9 +2,11 @@ import { readText } from '#app/config/parsers.ts';
 import type { ExitCode } from '#app/exit-code.ts';
 import type { RestoreOptions } from '#app/manual/restore/request.ts';
 import { restore } from '#app/manual/restore.ts';
-import { runSchedule } from '#app/manual/run.ts';
+import { type RunResult, runSchedule } from '#app/manual/run.ts';
+import { runSchedules } from '#app/manual/run-many.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import { isOpenOrder } from '#backups/open-restores.ts';
 import { orderPhase } from '#backups/order-phase.ts';
 import { RESTORE_JOB } from '#backups/resources.ts';
 import {
@@ -19,11 +21,11 @@ import {
   switchFlag,
   waitFlag,
 } from '#cli/args/flags.ts';
-import { kindCompletions, wordArgument } from '#cli/args/object-argument.ts';
+import { kindCompletions, referencesOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, firstGiven, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
-import { followUp } from '#cli/output/follow-up.ts';
+import { cancelRestoreText, followUp } from '#cli/output/follow-up.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -93,9 +95,9 @@ namespace asks first.`,
   flags: FLAGS,
   positional: wordArgument(
     'KIND/NAME',
-    'Schedule to run, or restorejob',
+    'One or more schedules to run, or restorejob',
     (io) => [...kindCompletions(io), 'restorejob'],
-    2,
+    Infinity,
   ),
   run,
 });
@@ -136,9 +138,10 @@ function runRestore(flags: Flags, io: Io, options: RestoreOptions): Promise<Exit
     const job = result.document();
     const ref = `restorejob/${job.metadata.name}`;
     const remark = ` It overwrites ${escapeText(result.overwrites)}.`;
-    return flags.wait === undefined
-      ? createdText(flags, [job], result, ref, remark)
-      : awaitedText(flags, job, orderPhase(job), ref);
+    if (flags.wait === undefined) return createdText(flags, [job], result, ref, remark);
+    const key = keyOf(job);
+    const cancel = isOpenOrder(job) ? `${cancelRestoreText(key.namespace, key.name, flags)}\n` : '';
+    return awaitedText(flags, job, orderPhase(job), ref) + cancel;
   });
 }
 
@@ -152,7 +155,8 @@ function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Prom
       throw invalidOptions(`unexpected argument "${extra}": specify the Backup with --backup`);
     return runRestore(flags, io, { ...options, target });
   }
-  const name = args.join('/');
+  const names = referencesOf(args);
+  const [name = ''] = names;
   if (!name.includes('/'))
     throw invalidOptions(
       `"${name}" cannot be run: use KIND/NAME, such as cronjob/nightly, or restorejob --backup NAME`,
@@ -160,11 +164,18 @@ function run({ target, ...given }: Flags, io: Io, args: readonly string[]): Prom
   const { backup, parameter } = flags;
   const restoreFlag = firstGiven({ backup, target, name: flags.name, parameter: parameter?.length });
   if (restoreFlag) throw invalidOptions(`--${restoreFlag} can only be used with restorejob`);
-  return presentResult(io, flags, runSchedule(callOf(io, flags, options), name), (result) => {
-    const { resource, phaseOf } = result.entry.kind;
-    const ref = `${resource.singular}.${resource.group}/${result.entry.schedule.object.metadata.name}`;
-    return flags.wait === undefined
-      ? createdText(flags, result.created, result, ref)
-      : result.created.map((one) => awaitedText(flags, one, phaseOf(one), ref)).join('');
-  });
+  const call = callOf(io, flags, options);
+  if (names.length === 1)
+    return presentResult(io, flags, runSchedule(call, name), (one) => runText(flags, one));
+  return presentResult(io, flags, runSchedules(call, names), ({ results }) =>
+    results.map((one) => runText(flags, one)).join(''),
+  );
+}
+
+function runText(flags: Flags, result: RunResult): string {
+  const { resource, phaseOf } = result.entry.kind;
+  const ref = `${resource.singular}/${result.entry.schedule.object.metadata.name}`;
+  return flags.wait === undefined
+    ? createdText(flags, result.created, result, ref)
+    : result.created.map((one) => awaitedText(flags, one, phaseOf(one), ref)).join('');
 }

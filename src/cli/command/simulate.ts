@@ -12,7 +12,7 @@ import {
   tableFlags,
   tickFlags,
 } from '#cli/args/flags.ts';
-import { objectArgument } from '#cli/args/object-argument.ts';
+import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
 import { parsePodRules } from '#cli/args/pod-rules.ts';
 import { type Context, defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
@@ -122,7 +122,7 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
     const options = {
       ...call.options,
       now: toDate(at ?? flags.now),
-      object: args.join('/') || undefined,
+      object: referenceOf(args) || undefined,
       windowSeconds: flags.for,
       durations: flags.duration?.map(readRunDuration),
       pods: parsePodRules(flags.pod ?? []),

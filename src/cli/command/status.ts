@@ -10,7 +10,7 @@ import {
   listFlags,
   tickFlags,
 } from '#cli/args/flags.ts';
-import { objectArgument } from '#cli/args/object-argument.ts';
+import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
@@ -63,7 +63,7 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
   positional: objectArgument(0),
   run(flags, io, args) {
     const options = {
-      schedule: args.join('/') || undefined,
+      schedule: referenceOf(args) || undefined,
       history: flags.history === true || flags.output === 'html',
     };
     return present(io, flags, status(callOf(io, flags, options)), async (result) => {

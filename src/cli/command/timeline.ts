@@ -9,7 +9,7 @@ import {
   optionalFlag,
   outputFlags,
 } from '#cli/args/flags.ts';
-import { objectArgument } from '#cli/args/object-argument.ts';
+import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
@@ -69,7 +69,7 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
   positional: objectArgument(0),
   run(flags, io, args) {
     const options = {
-      schedule: args.join('/') || undefined,
+      schedule: referenceOf(args) || undefined,
       start: toDate(flags.start),
       windowSeconds: flags.window,
       timeZone: flags.timezone,

@@ -22,7 +22,7 @@ import { sourceLines } from '#cli/output/source-lines.ts';
 import { printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { plural } from '#core/text/plural.ts';
-import { rulesEvaluatedText } from '#render/diagnostics/admission-text.ts';
+import { openRulesText } from '#render/diagnostics/admission-text.ts';
 import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { repositoryPaths, withRelativePaths } from '#render/diagnostics/repository-path.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -121,7 +121,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
   const open = rules.notEvaluated.filter(
     ({ owner }) => flags.verbose || !/^policy minutehand-.*-account$/.test(owner),
   );
-  io.stderr.write(rulesEvaluatedText(rules.evaluated, open));
+  io.stderr.write(openRulesText(open));
   if (!(await writeReports(reports, renderers, io))) return EXIT.failed;
   return flags.strict && counts.warnings > 0 ? EXIT.partly : EXIT_BY_STATUS[result.status];
 }

@@ -14,7 +14,7 @@ import {
   sessionFlags,
   waitFlag,
 } from '#cli/args/flags.ts';
-import { wordArgument } from '#cli/args/object-argument.ts';
+import { referenceOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, withDefaultState } from '#cli/args/options.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { followUp } from '#cli/output/follow-up.ts';
@@ -49,7 +49,7 @@ The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
   },
   positional: wordArgument('backup/NAME', 'Backup to test', () => ['backup/'], 2),
   run(given, io, args) {
-    const [name, kind = 'backup', ...rest] = args.join('/').split('/').reverse();
+    const [name, kind = 'backup', ...rest] = referenceOf(args).split('/').reverse();
     if (!name || rest.length > 0 || !matchesType(kind, BACKUP))
       throw invalidOptions(
         `"${args.join(' ')}" cannot be tested: use backup/NAME, with a name from get backups`,

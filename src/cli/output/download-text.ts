@@ -1,6 +1,7 @@
 import type { DownloadDocument } from '#app/backup-files/download.ts';
 import type { Io } from '#cli/io.ts';
 import { sizeText } from '#core/text/size-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
 import { type ProgressLine, startProgress } from './progress.ts';
 import { choiceLines, linesText } from './restore-text.ts';
 
@@ -38,8 +39,8 @@ function fileLines({
   ];
 }
 
-export function downloadText(document: DownloadDocument): string {
+export function downloadText(document: DownloadDocument, style: TextOptions): string {
   const { namespace, plan, file } = document;
   const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
-  return linesText([title, ...choiceLines(document), '', ...(file ? fileLines(file) : [])]);
+  return linesText([title, ...choiceLines(document, style), '', ...(file ? fileLines(file) : [])]);
 }

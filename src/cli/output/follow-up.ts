@@ -11,13 +11,30 @@ function shellWord(text: string): string {
   return shellQuote(escapeText(text));
 }
 
-/** Builds a suggested command that reads the same store. */
-export function followUp(words: readonly string[], flags: CommonFlags): string {
-  const { filename = [], recursive = false, namespace } = flags;
-  const given = NAMED.flatMap((name) => {
+function givenFlags(names: readonly (typeof NAMED)[number][], flags: CommonFlags): readonly string[] {
+  return names.flatMap((name) => {
     const value = flags[name];
     return value === undefined ? [] : [`--${name}`, value];
   });
+}
+
+/** Ctrl-C ends only the wait. */
+export function cancelRestoreText(namespace: string, name: string, flags: CommonFlags): string {
+  const words = [
+    'kubectl',
+    'delete',
+    'restorejob',
+    name,
+    '-n',
+    namespace,
+    ...givenFlags(CLUSTER_FLAGS, flags),
+  ];
+  return `To cancel it: ${words.map(shellWord).join(' ')}`;
+}
+
+/** Builds a suggested command that reads the same store. */
+export function followUp(words: readonly string[], flags: CommonFlags): string {
+  const { filename = [], recursive = false, namespace } = flags;
   const parts = [
     ...words,
     ...filename.flatMap((path) => ['-f', path]),
@@ -26,7 +43,7 @@ export function followUp(words: readonly string[], flags: CommonFlags): string {
     ...(flags.renderer ?? []).flatMap((command) => ['--renderer', command]),
     ...(flags.exclude ?? []).flatMap((glob) => ['--exclude', glob]),
     ...(namespace === undefined ? [] : ['-n', namespace]),
-    ...given,
+    ...givenFlags(NAMED, flags),
   ];
   return ['minutehand', ...parts.map(shellWord)].join(' ');
 }

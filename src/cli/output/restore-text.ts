@@ -6,26 +6,30 @@ import { listed } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { distanceText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
-import { followUp } from './follow-up.ts';
+import type { TextOptions } from '#render/text/palette.ts';
+import { hanging } from '#render/text/wrap.ts';
+import { cancelRestoreText, followUp } from './follow-up.ts';
 
 /** The number of Backups that are listed for each reason. The JSON output has all. */
 const SHOWN_PER_REASON = 3;
 
-function backupText({ name, takenAt, ageSeconds, sizeBytes, writer, writerName }: BackupSummary): string {
+function backupText(
+  { name, takenAt, ageSeconds, sizeBytes, writer, writerName }: BackupSummary,
+  hasSeveralWriters: boolean,
+): string {
   const facts = [
     takenAt,
     ageSeconds !== null && distanceText(-ageSeconds),
     sizeBytes !== null && sizeText(sizeBytes),
-    writer && `writer ${writerText(writer, writerName)}`,
+    writer && (hasSeveralWriters || writerName) && `writer ${writerText(writer, writerName)}`,
   ];
   return `backup/${name} (${facts.filter(Boolean).join(', ')})`;
 }
 
-function judgedText(backup: JudgedSummary): string {
-  return `${backupText(backup)} ${backup.reason}`;
-}
-
-function passedOverLines(backups: readonly JudgedSummary[]): readonly string[] {
+function passedOverLines(
+  backups: readonly JudgedSummary[],
+  judgedText: (backup: JudgedSummary) => string,
+): readonly string[] {
   return [...Map.groupBy(backups, ({ reason }) => reason).values()].flatMap((group) => {
     const lines = group.slice(0, SHOWN_PER_REASON).map(judgedText);
     const more = group.length - lines.length;
@@ -33,8 +37,17 @@ function passedOverLines(backups: readonly JudgedSummary[]): readonly string[] {
   });
 }
 
-function field(label: string, values: readonly string[]): readonly string[] {
-  return values.map((value, index) => `  ${(index === 0 ? `${label}:` : '').padEnd(13)}${value}`);
+function field(
+  label: string,
+  values: readonly string[],
+  { width, isFitted }: TextOptions,
+): readonly string[] {
+  return values
+    .map((value, index) => {
+      const start = `  ${(index === 0 ? `${label}:` : '').padEnd(13)}`;
+      return hanging(start, escapeText(value), isFitted ? width : Infinity);
+    })
+    .flatMap((text) => text.split('\n'));
 }
 
 /** Marks an application that the user has not named, and that may not need a restore. */
@@ -47,29 +60,33 @@ function cautions({ showsLoss, target }: RestoreRow): readonly string[] {
 /** @param effects the lines that follow the chosen Backup */
 export function choiceLines(
   { backup, candidates, passedOver }: Pick<RestoreRow, 'backup' | 'candidates' | 'passedOver'>,
+  style: TextOptions,
   effects: readonly string[] = [],
 ): readonly string[] {
+  const shown = [backup ?? [], candidates, passedOver].flat();
+  const hasSeveralWriters = new Set(shown.map(({ writer }) => writer)).size > 1;
+  const judgedText = (one: JudgedSummary): string => `${backupText(one, hasSeveralWriters)} ${one.reason}`;
   return [
-    ...field('Chosen', backup ? [backupText(backup)] : []),
+    ...field('Chosen', backup ? [backupText(backup, hasSeveralWriters)] : [], style),
     ...effects,
-    ...field('Choose from', candidates.map(judgedText)),
-    ...field('Passed over', passedOverLines(passedOver)),
+    ...field('Choose from', candidates.map(judgedText), style),
+    ...field('Passed over', passedOverLines(passedOver, judgedText), style),
   ];
 }
 
-function previewLines(row: RestoreRow): readonly string[] {
+function previewLines(row: RestoreRow, style: TextOptions): readonly string[] {
   const { namespace, plan, overwrites, state, undo, message } = row;
   const title = plan === null ? `Namespace ${namespace}` : `Plan ${namespace}/${plan}`;
   if (state === 'skipped') return [`${title} is skipped: ${message}`, ''];
-  return [
-    state === 'refused' ? `${title} cannot be restored` : title,
-    ...choiceLines(row, [
-      ...field('Overwrites', overwrites ? [overwrites] : []),
-      ...field('Warning', cautions(row)),
-      ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : []),
-    ]),
-    '',
-  ];
+  const lines = choiceLines(row, style, [
+    ...field('Overwrites', overwrites ? [overwrites] : [], style),
+    ...field('Warning', cautions(row), style),
+    ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : [], style),
+  ]);
+  // A refused restore has its own error.
+  return lines.length === 0
+    ? []
+    : [state === 'refused' ? `${title} cannot be restored` : title, ...lines, ''];
 }
 
 export function linesText(lines: readonly string[]): string {
@@ -77,8 +94,8 @@ export function linesText(lines: readonly string[]): string {
 }
 
 /** What each restore would use and overwrite. */
-export function restorePreviewText(rows: readonly RestoreRow[]): string {
-  return linesText(rows.flatMap(previewLines));
+export function restorePreviewText(rows: readonly RestoreRow[], style: TextOptions): string {
+  return linesText(rows.flatMap((row) => previewLines(row, style)));
 }
 
 type ParameterList = readonly (readonly [name: string, value: string])[];
@@ -100,8 +117,11 @@ function resultLines(
   if (state === 'succeeded') return [`${name} succeeded${details}`];
   if (state === 'failed')
     return [`${name} failed (outcome: ${outcome ?? 'unknown'})${details}`, `For details: ${explain}`];
-  const progress = flags.wait === undefined ? 'was created' : 'is not finished, and continues';
-  return [`${name} ${progress}. To follow it: ${explain}`];
+  if (flags.wait === undefined) return [`${name} was created. To follow it: ${explain}`];
+  return [
+    `${name} is not finished, and continues. To follow it: ${explain}`,
+    cancelRestoreText(namespace, restoreJob, flags),
+  ];
 }
 
 function restoreWords(backup: string | undefined, parameters: ParameterList): readonly string[] {

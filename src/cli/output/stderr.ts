@@ -1,6 +1,6 @@
 import { EXIT, EXIT_BY_ERROR, type ExitCode } from '#app/exit-code.ts';
 import type { ClusterRequest } from '#app/ports.ts';
-import { MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
+import { distinctNotices, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
 import type { Io } from '#cli/io.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { plural } from '#core/text/plural.ts';
@@ -8,6 +8,7 @@ import { diagnosticsText } from '#render/diagnostics/diagnostic-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { sourceLines } from './source-lines.ts';
 import { textOptions } from './style.ts';
+import { tenantHints } from './tenant-hint.ts';
 
 export interface ReportOptions {
   readonly 'no-color': boolean;
@@ -57,6 +58,7 @@ export async function printProblems(
   io: Io,
   options: ReportOptions,
   { diagnostics: all, notices = [] }: Pick<UseCaseResult, 'diagnostics' | 'notices'>,
+  errorSummary = '',
 ): Promise<void> {
   const diagnostics = summarizeObserved(all).filter(
     ({ code }) => code !== 'KindAbsent' || options.verbose || io.onDiagnostics,
@@ -66,7 +68,9 @@ export async function printProblems(
     const lineOf = await sourceLines(options.from === undefined ? diagnostics : [], io, options.rewritten);
     io.stderr.write(diagnosticsText(diagnostics, { ...textOptions(io.stderr, io, options), lineOf }));
   }
-  for (const item of notices) printNotice(io, item);
+  const messages = [errorSummary, ...all.map(({ what }) => what), ...notices.map(({ message }) => message)];
+  for (const item of distinctNotices([{ notices }, { notices: tenantHints(messages) }]))
+    printNotice(io, item);
 }
 
 /** Prints a MinutehandError from `run`, and turns it into an exit code. */
@@ -83,7 +87,9 @@ export async function withErrorReporting(
     if (code === 'Stopped') io.stderr.write('Stopped before anything was written.\n');
     if (summary !== undefined) printNotice(io, notice(summary, 'error'), details);
     const isLocalFile = code === 'InvalidInput' || code === 'InvalidConfig';
-    await printProblems(io, { ...options, verbose: true, ...(isLocalFile && { from: undefined }) }, error);
+    // A missing CRD can explain an error that has no other cause.
+    const verbose = options.verbose || !error.diagnostics.some((one) => one.code === 'ListUnreadable');
+    await printProblems(io, { ...options, verbose, ...(isLocalFile && { from: undefined }) }, error, summary);
     return EXIT_BY_ERROR[code] ?? EXIT.failed;
   }
 }

@@ -17,10 +17,8 @@ function lines(open: readonly OpenRule[]): readonly string[] {
   });
 }
 
-/** Summarizes the evaluated and skipped admission rules. Empty if there are none. */
-export function rulesEvaluatedText(evaluated: number, open: readonly OpenRule[]): string {
-  if (evaluated === 0 && open.length === 0) return '';
-  const head = `${plural(evaluated, 'rule')} evaluated`;
-  if (open.length === 0) return `${head}.\n`;
-  return `${head}, ${open.length} not evaluated here:\n${lines(open).join('')}`;
+/** Lists the admission rules that could not be evaluated. Empty if there are none. */
+export function openRulesText(open: readonly OpenRule[]): string {
+  if (open.length === 0) return '';
+  return `${plural(open.length, 'admission rule')} could not be evaluated offline:\n${lines(open).join('')}`;
 }

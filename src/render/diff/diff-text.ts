@@ -104,7 +104,6 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
   const head = [
     palette.strong(sidesText(comparison)),
     ...(target === undefined ? [] : [`Target: ${maskedText(target)}`]),
-    ...(basis === undefined ? [] : [hanging('', basis, options.width)]),
     '',
     ...[...totalsLines(comparison), ...images].map((text) => hanging('', text, options.width)),
   ];
@@ -129,6 +128,7 @@ export function diffText(diff: Diff, tripped: readonly Tripped[], options: TextO
       return `${title.trimEnd()}\n${hanging('    ', text, options.width)}`;
     },
   );
+  const assumptions = basis === undefined ? [] : [hanging('', basis, options.width)];
   const guards = guardLines(comparison, tripped, options);
-  return `${[head.join('\n'), ...unresolved, ...data, ...loose, ...blocks, ...(guards.length === 0 ? [] : [guards.join('\n')])].join('\n\n')}\n`;
+  return `${[head.join('\n'), ...unresolved, ...data, ...loose, ...blocks, ...assumptions, ...(guards.length === 0 ? [] : [guards.join('\n')])].join('\n\n')}\n`;
 }

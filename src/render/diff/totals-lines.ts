@@ -40,12 +40,14 @@ export function sidesText({ base, head, now, until }: Diff): string {
 const TAKEN = 'is assumed to have run all its slots, or to have missed the last one if suspended';
 const BASES: Readonly<Record<StatusBasis, string | undefined>> = {
   recorded: undefined,
-  declared: `Run history comes only from the manifests: a base schedule without a status ${TAKEN}. Cancellations and pruning cover only the runs in the manifests.`,
-  assumed: `No statuses were given: every base schedule ${TAKEN}. Cancellations and pruning are unknown.`,
+  declared: `A schedule whose manifest has no status ${TAKEN}.`,
+  assumed: `Without --statuses, each schedule ${TAKEN}.`,
 };
 
-export function basisText({ basis }: Diff): string | undefined {
-  return BASES[basis];
+/** The assumption matters only for the runs that the merge starts. */
+export function basisText(comparison: Diff): string | undefined {
+  const { atOnce, later } = dueRunCounts(comparison);
+  return atOnce + later > 0 ? BASES[comparison.basis] : undefined;
 }
 
 export function unchangedHeadline({ totals: { unchanged } }: Diff): string {

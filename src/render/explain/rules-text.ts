@@ -20,8 +20,8 @@ function zoneText({ zoneName, zoneProblem, zoneOrigin }: TimingExplanation): str
 }
 
 const CLOCK_CHANGES = {
-  clean: 'a time skipped by a clock change does not run, and a repeated time runs twice (clean)',
-  safe: 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once (safe)',
+  clean: 'a time skipped by a clock change does not run, and a repeated time runs twice',
+  safe: 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once',
 };
 
 export function timingFacts(timing: TimingExplanation): readonly Fact[] {

@@ -42,7 +42,7 @@ export function slotHistoryText(
   options: TextOptions,
 ): readonly string[] {
   const summary = summarize(history);
-  const problem = historyStateText(state);
+  const problem = historyStateText(state, isWhole);
   const records = history ? allRecords(history) : [];
   if (records.length === 0 && problem === undefined) return [];
   const [rate, usual] = [summary && successRateText(summary), summary?.usualSeconds];

@@ -2,8 +2,9 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { KindRules } from '#core/kind/kind-rules.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { isIdle } from '#render/plan/idle-text.ts';
 import { scheduleText } from '#render/plan/schedule-text.ts';
-import type { VerdictView } from '#render/plan/verdict-text.ts';
+import { nextSlotOf, nextText, type VerdictView } from '#render/plan/verdict-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -50,21 +51,21 @@ export function suspendedText(
   return `${what} was suspended: no new runs start until it is resumed, and active runs continue. ${PASSING[slots]}\n`;
 }
 
-/** Previews the next tick for a schedule that is about to be resumed. */
+/** Previews the next tick for a schedule that is resumed. */
 export function resumePreviewText(
   schedule: ScheduleChanges,
   view: VerdictView & { readonly now: Instant },
   options: TextOptions,
 ): string {
-  const head = `Once ${objectText(schedule.key)} is resumed, a tick at ${utcText(view.now)} does this:`;
-  return `${head}\n\n${scheduleText(schedule, view, options)}\n\n`;
+  if (isIdle(schedule) && nextSlotOf(schedule.verdict) !== undefined)
+    return `Next run: ${nextText(schedule.verdict, view)}.\n`;
+  return `A tick at ${utcText(view.now)} does this:\n\n${scheduleText(schedule, view, options)}\n\n`;
 }
 
-/** A dry run has no text of its own, because its preview has named the schedule. */
 export function resumedText(key: ObjectKey, outcome: SuspensionOutcome, { undoneBy }: Limits = {}): string {
   const what = objectText(key);
   if (outcome === 'unchanged') return `${what} is not suspended: nothing was written.\n`;
-  if (outcome !== 'done') return '';
+  if (outcome !== 'done') return `${what} would be resumed.\n`;
   return `${what} was resumed${undoneBy === undefined ? '' : `, but only until ${undoneBy} applies it again`}.\n`;
 }
 

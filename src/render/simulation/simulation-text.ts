@@ -209,7 +209,7 @@ function remarkLines(
   { remarksOf }: SimulationTextOptions,
 ): readonly string[] {
   return schedules.flatMap((schedule) => {
-    const { actor, example } = remarksOf(schedule);
+    const { example } = remarksOf(schedule);
     const name = objectText(schedule.key);
     const { idle } = schedule;
     return [
@@ -219,11 +219,20 @@ function remarkLines(
           `${name}: ${plural(runs, 'run')} waited up to ${spanText(longestSeconds)} for ${objectText(pool.key)} (${pool.setting}: ${pool.limit}).`,
       ),
       ...(idle === undefined ? [] : [`${name} starts nothing: ${escapeText(idle.detail ?? idle.code)}.`]),
-      ...(actor === undefined
-        ? []
-        : [`${name} is managed by ${escapeText(actor)}; simulated as if Minutehand managed it.`]),
       ...(example === undefined ? [] : [`${name} has no uid yet, so its H and jitter values are examples.`]),
     ];
+  });
+}
+
+function actorLines(
+  schedules: readonly ScheduleSimulation[],
+  { remarksOf }: SimulationTextOptions,
+): readonly string[] {
+  return [...Map.groupBy(schedules, (one) => remarksOf(one).actor)].flatMap(([actor, group]) => {
+    if (actor === undefined) return [];
+    const names = listed(group.map(({ key }) => objectText(key)));
+    const [is, them] = group.length === 1 ? ['is', 'it'] : ['are', 'them'];
+    return `${names} ${is} managed by ${escapeText(actor)}; simulated as if Minutehand managed ${them}.`;
   });
 }
 
@@ -240,7 +249,7 @@ export function simulationText(simulation: Simulation, options: SimulationTextOp
   const rows = schedules.map((schedule) => COLUMNS.map(({ cell }) => cell(schedule)));
   const fitted = (line: string): string => fitLine(line, options);
   const missed = schedules.flatMap(missedLines);
-  const remarks = remarkLines(schedules, options);
+  const remarks = [...remarkLines(schedules, options), ...actorLines(schedules, options)];
   return `${[
     palette.strong(
       fitted(`${plural(schedules.length, 'schedule')}, ${period}; ${endsText(schedules, options.outcome)}`),

@@ -39,7 +39,11 @@ export function outcomeText(record: SlotRecord): string {
   return `${subject}${outcomeName(outcome)}${delay}${took}`;
 }
 
-/** Says that the run history could not be used in full. The text is not escaped. */
-export function historyStateText(history: HistoryState | undefined): string | undefined {
-  return history?.message && `Health is judged by the objects that exist, because ${history.message}.`;
+/**
+ * Says that the run history could not be used in full. The text is not escaped.
+ * @param isNeeded the answer depends on the history, so that it matters if there is none
+ */
+export function historyStateText(history: HistoryState | undefined, isNeeded = true): string | undefined {
+  if (history?.state === 'missing' && !isNeeded) return undefined;
+  return history?.message && `Runs that were deleted may be missing here, because ${history.message}.`;
 }

@@ -52,7 +52,7 @@ export function healthCells(row: ScheduleHealth, now: Instant, isBrief = false):
   const remarks = [
     ...(row.state === 'healthy' ? [] : [row.message]),
     ...furtherWarnings(row).map((one) => `warning: ${one}`),
-    ...(verification?.result === 'Passed'
+    ...(verification?.result === 'Passed' && !(isBrief && isUnhealthy(row.state))
       ? [
           `restore test ${verificationText(isBrief ? { ...verification, restoreSeconds: undefined } : verification, now)}`,
         ]
@@ -108,7 +108,8 @@ function historyNotes({ rows, history }: HealthReport, hasSymbols = true): reado
   const legend = SLOT_OUTCOMES.filter((one) => shown.has(one)).map(
     (one) => `${OUTCOME_SYMBOLS[one]} ${outcomeName(one)}`,
   );
-  const state = historyStateText(history);
+  const lacksRuns = rows.some(({ isFailureCountLowerBound }) => isFailureCountLowerBound);
+  const state = historyStateText(history, lacksRuns);
   return [
     ...(legend.length === 0 || !hasSymbols ? [] : [`Recent slots, oldest first: ${legend.join(', ')}.`]),
     ...(state ? [maskedText(state)] : []),

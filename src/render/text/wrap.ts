@@ -1,8 +1,8 @@
 import type { TextOptions } from './palette.ts';
 
-/** Matches spaces that allow a line break, excluding those inside durations and timestamps. */
+/** Matches spaces that allow a line break, excluding those inside durations, sizes and timestamps. */
 const BREAK =
-  / (?!(?:d|h|min|s|late|ago)\b|(?<=\b(?:in|d|h|min) )\d+ (?:d|h|min|s)\b|\d{4}-\d\d-\d\d\b|[+-]?\d\d:\d\d|UTC\))/;
+  / (?!(?:d|h|min|s|late|ago|[KMGT]iB)\b|(?<=\b(?:in|d|h|min) )\d+ (?:d|h|min|s)\b|\d{4}-\d\d-\d\d\b|[+-]?\d\d:\d\d|UTC\))/;
 
 /** Half of this command would succeed and repair nothing, so it stays on one line. */
 const COMMAND = /(?:^| )(minutehand adopt \S+ (?:-n \S+ )?--reset-anchor\S*) ?/;

@@ -177,14 +177,13 @@ describe('run history in a diff', () => {
     const argv = ['-f', 'head', '--base', 'base', '--fail-on', 'cancels,prunes'];
     const { code, stdout, stderr } = await diff(sides, argv);
     expect(stdout).toContain('1 run is cancelled and 1 run is pruned.');
-    expect(stdout.replaceAll('\n', ' ')).toContain('pruning cover only the runs in the manifests.');
     expect(stdout).not.toContain('not known');
     expect(stderr).toContain(
       'note: cancels and prunes can only trip with run history from --statuses or --state, or from runs in the manifests\n',
     );
     expect(code).toBe(3);
-    const { stdout: without } = await diff({ ...sides, 'base/a.json': list(schedule) }, argv);
-    expect(without.replaceAll('\n', ' ')).toContain('Cancellations and pruning are unknown.');
+    const { stdout: without, stderr: note } = await diff({ ...sides, 'base/a.json': list(schedule) }, argv);
+    expect(note).toContain('can only trip with run history from --statuses or --state\n');
     expect(without).not.toContain('pruned');
   });
 
@@ -204,7 +203,7 @@ describe('run history in a diff', () => {
     expect(none.stdout).toContain('fires now');
     const { stdout, code } = await runMinutehand([...argv, 'capture.yaml'], { cwd });
     expect(stdout).toContain('as of Wed 2026-06-10 12:00 UTC');
-    expect(stdout).not.toContain('No statuses were given');
+    expect(stdout).not.toContain('Without --statuses');
     expect(stdout).not.toContain('fires now');
     expect(code).toBe(0);
   });

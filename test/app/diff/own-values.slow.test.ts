@@ -78,9 +78,9 @@ describe.skipIf(!HELM).each(Object.keys(EXAMPLES))(
     });
 
     test.each(casesFor(kind, ['validate', 'coverage', 'next']))(
-      '%s names the configuration, and misses no object',
+      '%s --verbose names the configuration, and misses no object',
       async (command) => {
-        const [code, text] = await run(command, '', '');
+        const [code, text] = await run(`${command} --verbose`, '', '');
         expect([code, text]).toEqual([
           0,
           expect.stringContaining('using the configuration in the ConfigMap'),

@@ -381,9 +381,9 @@ describe('a history that cannot be used', () => {
         history: { state },
         schedules: [{ reason: 'RunFailed' }],
       });
-      expect((await cluster.command('status')).stdout).toContain(
-        'Health is judged by the objects that exist, because',
-      );
+      // The Jobs give the whole answer here, so only a damaged history is worth a note.
+      const { stdout } = await cluster.command('status');
+      expect(stdout.includes('Runs that were deleted may be missing')).toBe(state !== 'missing');
       expect((await cluster.command('reconcile')).code).toBe(0);
       expect((await cluster.status()).history.state).toBe(afterTick);
       expect(cluster.notifications()).toEqual(['firing failing RunFailed']);

@@ -60,9 +60,9 @@ describe('the configuration installed in the cluster', () => {
     ['does not exist', [], '', 'observed'],
     ['cannot be read', [configMap(MANAGE)], 'configmaps', 'observed'],
     ['is invalid', [configMap('jobDriver: 7')], '', 'observed'],
-  ])('explain reports "%s"', async (source, installed, forbidden, state) => {
+  ])('explain --verbose reports "%s"', async (source, installed, forbidden, state) => {
     const { code, stdout, stderr } = await run(
-      'explain backupjob/b -o json',
+      'explain backupjob/b -o json --verbose',
       [BACKUP_JOB, ...installed],
       forbidden,
     );

@@ -37,12 +37,16 @@ describe('a one-shot reconcile', () => {
       [...authorized('a', { namespaces: ['wiki'] }), ...authorized('b', TOKYO)],
       'b',
     ],
-  ])("with %s uses the ticks' time zone, and names its source", async (_, objects, namespace) => {
-    const stderr = expect.stringContaining(
-      `note: using the configuration in the ConfigMap ${namespace}/minutehand\n`,
-    );
-    expect(await run('reconcile -n shop', objects)).toMatchObject({ code: 0, jobs: [], stderr });
-  });
+  ])(
+    "with %s uses the ticks' time zone, and names its source only with --verbose",
+    async (_, objects, namespace) => {
+      const stderr = expect.stringContaining(
+        `note: using the configuration in the ConfigMap ${namespace}/minutehand\n`,
+      );
+      expect(await run('reconcile -n shop --verbose', objects)).toMatchObject({ code: 0, jobs: [], stderr });
+      expect((await run('status -n shop', objects)).stderr).not.toContain('using the');
+    },
+  );
 
   test.each([
     ['no installation', '', [], ''],

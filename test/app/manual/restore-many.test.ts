@@ -31,7 +31,7 @@ test('after a rebuild, restore shows its choice, the Backups that it passed over
   expect(stdout).toMatchInlineSnapshot(`
     "Plan shop/db
       Chosen:      backup/db-30065940 (2027-03-02T03:00:00Z, 8 d 9 h ago, 390.6 KiB)
-      Overwrites:  the database orders in StatefulSet db of apps
+      Overwrites:  the database orders in StatefulSet db
       Passed over: backup/db-30071700 (2027-03-06T03:00:00Z, 4 d 9 h ago, 9.8 KiB) was taken after a rebuild and before any restore
                    backup/db-30070260 (2027-03-05T03:00:00Z, 5 d 9 h ago, 9.8 KiB) was taken after a rebuild and before any restore
                    backup/db-30068820 (2027-03-04T03:00:00Z, 6 d 9 h ago, 9.8 KiB) was taken after a rebuild and before any restore
@@ -212,4 +212,18 @@ test("the library's restoreMany takes { lost: true } and backupFirst", async () 
     { showsLoss: true, undo: { state: 'planned', plan: 'db' } },
     { state: 'skipped' },
   ]);
+});
+
+test('restore names the only database once, and does not name the only writer', async () => {
+  const notes =
+    'The Backup has the databases orders. To restore one alone, pass --parameter database=NAME. orders: A restore needs 31 MB.';
+  const { restore } = await site(plan('db').nights(1, { notes, writer: '0123abcd' }));
+  const { stdout, stderr } = await restore('plan/db --dry-run=client');
+  expect((stdout + stderr).match(/orders|0123abcd|needs 31 MB/g)).toEqual(['orders', 'needs 31 MB']);
+});
+
+test('a Plan without a Backup gets one error, and no other output', async () => {
+  const { restore } = await site(plan('db'));
+  const stderr = expect.stringMatching(/^error: Plan shop.db: it has no Backup.*\n/);
+  expect(await restore('plan/db --yes')).toEqual({ code: 1, stdout: '', stderr });
 });

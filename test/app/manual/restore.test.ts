@@ -243,7 +243,12 @@ describe('run restorejob on a cluster', () => {
 
   test('restore --wait exits with 3 if no tick runs the RestoreJob in time', async () => {
     const { code, stdout } = await restoreCommand('backup/sessions-1 --yes --wait 1s');
-    expect([code, stdout]).toEqual([3, expect.stringContaining('is not finished, and continues')]);
+    expect([code, stdout]).toEqual([
+      3,
+      expect.stringMatching(
+        /is not finished, and continues.*\nTo cancel it: kubectl delete restorejob \S+ -n shop/s,
+      ),
+    ]);
   });
 
   test('prints an explain command with the same kubeconfig and context', async () => {

@@ -61,11 +61,21 @@ describe('run KIND/NAME on files', () => {
     return minutehand('run', ...argv, '--now', AT);
   }
 
+  test.each([
+    ['cj/nightly plan/db etcddefragpolicy/main', 0, ['Job', 'BackupJob', 'EtcdDefrag']],
+    ['cj/nightly cronjob/nightly', 0, ['Job']],
+    ['cj broken nightly', 3, ['Job']],
+    ['cj/nightly plan/typo', 1, undefined],
+  ])('run %s exits with %i and creates %j', async (line, code, kinds) => {
+    const result = await run(...line.split(' '), '-o', 'yaml');
+    expect([result.code, parse(result.stdout)?.items.map(({ kind }) => kind)]).toEqual([code, kinds]);
+  });
+
   test('creates a manual Job, and the current slot still fires', async () => {
     expect(await run('cj/nightly')).toEqual({
       code: 0,
       stderr: '',
-      stdout: `Job shop/nightly-${SUFFIX} was created. To follow it: minutehand explain cronjob.batch/nightly -f m --state state\n`,
+      stdout: `Job shop/nightly-${SUFFIX} was created. To follow it: minutehand explain cronjob/nightly -f m --state state\n`,
     });
     const tick = JSON.parse((await minutehand('reconcile', '--now', AT, '-o', 'json')).stdout);
     const nightly = tick.changeSet.schedules.find(({ name }: { name: string }) => name === 'nightly');

@@ -107,7 +107,7 @@ describe('suspend and resume in a state directory', () => {
     const dry = await minutehand(cwd, 'resume', 'cronjob/nightly', '--dry-run=client');
     expect(dry.code).toBe(0);
     expect(dry.stdout).toContain(
-      'Once CronJob shop/nightly is resumed, a tick at Wed 2026-06-10 03:00:20 UTC does this:\n\nfired  CronJob shop/nightly (SuccessfulCreate)\n',
+      'CronJob shop/nightly would be resumed.\nA tick at Wed 2026-06-10 03:00:20 UTC does this:\n\nfired  CronJob shop/nightly (SuccessfulCreate)\n',
     );
     expect(dry.stdout).toMatch(/create +Job shop\/nightly-29684340/);
     expect(dry.stdout.endsWith('\nThis was a dry run: nothing was written.\n')).toBe(true);
@@ -115,7 +115,9 @@ describe('suspend and resume in a state directory', () => {
 
     const done = await minutehand(cwd, 'resume', 'cronjob/nightly');
     expect(done.stdout).toBe(
-      dry.stdout.replace('This was a dry run: nothing was written.', 'CronJob shop/nightly was resumed.'),
+      dry.stdout
+        .replace('This was a dry run: nothing was written.\n', '')
+        .replace('would be resumed', 'was resumed'),
     );
     expect((await stored(cwd)).spec).toMatchObject({ suspend: false });
     const tick = await minutehand(cwd, 'reconcile', '-o', 'json');
@@ -134,7 +136,7 @@ describe('suspend and resume in a state directory', () => {
   test('resume previews no run if no slot is due', async () => {
     const cwd = await directoryWith(inState({ suspend: true, schedule: '0 9 11 6 *' }));
     const { stdout } = await minutehand(cwd, 'resume', 'cronjob/nightly');
-    expect(stdout).toContain('waiting  CronJob shop/nightly\n');
+    expect(stdout).toContain('was resumed.\nNext run: Thu 2026-06-11 09:00 UTC');
     expect(stdout).not.toContain('create');
   });
 

@@ -51,8 +51,6 @@ spec:
   validationActions: [Deny]
 `;
 
-const ACCOUNTS = '  policy minutehand-plan-account, validation 1: the requesting user is unknown offline\n';
-
 describe('validate: CRD and admission rules', () => {
   test('report a broken CRD rule with its field position and a fix', async () => {
     const { code, stdout, stderr } = await validate({ 'in/a.yaml': DEFRAG });
@@ -65,11 +63,7 @@ describe('validate: CRD and admission rules', () => {
 1 error.
 Checked 0 schedules in 1 object.
 `);
-    expect({ code, first: stderr.split('\n')[0] }).toEqual({
-      code: 3,
-      first: '14 rules evaluated.',
-    });
-    expect(stderr).not.toContain(ACCOUNTS);
+    expect({ code, stderr }).toEqual({ code: 3, stderr: '' });
   });
 
   test("do not repeat errors that the kind's own checks report", async () => {
@@ -84,7 +78,7 @@ spec:
     const { stdout, stderr } = await validate({ 'in/a.yaml': schedule });
     expect(stdout).not.toContain('RuleBroken');
     expect(stdout).toContain('3 errors');
-    expect(stderr).toMatch(/^\d+ rules evaluated\.\n$/);
+    expect(stderr).toBe('');
   });
 
   test('print nothing for an object that no rule matches', async () => {
@@ -201,7 +195,7 @@ spec:
       'rules',
     ]);
     expect(stdout).toContain('in/a.yaml:5:9: error RuleBroken: too small; buy more\n');
-    expect(stderr).toBe('1 rule evaluated.\n');
+    expect(stderr).toBe('');
   });
 
   test('reports a policy file that cannot be parsed', async () => {

@@ -31,7 +31,7 @@ spec:
   historyLimit: -1
 `,
     });
-    expect({ code, stderr }).toEqual({ code: 3, stderr: '2 rules evaluated.\n' });
+    expect({ code, stderr }).toEqual({ code: 3, stderr: '' });
     expect(stdout).toBe(`nightly.yaml:10:13: error InvalidSchedule: hour \`25\` is invalid
   10 |   schedule: "0 25 * * *"
      |             ^

@@ -47,6 +47,7 @@ test.each([
   ['run cj/digest --wait', 'needs a cluster'],
   ['run --wait cj/digest', 'needs a cluster'],
   ['run cj/digest --wait --timeout 5m', '--wait DURATION'],
+  ['explain cj/a cj/b', 'takes one object'],
   ['suspend cj', 'use KIND/NAME'],
 ])('%s is rejected with "%s"', async (line, text) => {
   expect(await run(line)).toMatchObject({ code: 64, stderr: expect.stringContaining(text) });

@@ -150,7 +150,7 @@ function define() {
 
     await kubectl('delete statefulset latest');
     await tick(3);
-    expect(sent()).toContain('StatefulSet latest of apps does not exist');
+    expect(sent()).toContain('StatefulSet latest does not exist');
   });
 
   test('after six minutes without ticks, a schedule is not failing, and the message says that ticks had stopped', async () => {

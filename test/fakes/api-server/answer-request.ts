@@ -19,6 +19,8 @@ import { replaceObject } from '#test/fakes/api-server/update.ts';
 import type { StoredObjects } from '#test/fakes/memory-world.ts';
 
 export interface Incoming {
+  /** The impersonated user. */
+  readonly user?: string | undefined;
   readonly method: string;
   readonly path: string;
   readonly query: URLSearchParams;
@@ -129,7 +131,7 @@ export function handleRequest(scene: ServerState, request: Incoming): Answer {
   // Authorization is checked before existence.
   if (options.isForbidden?.(access) === true) {
     const type = { ...route, kind: '', singular: '', shortNames: [], namespaced: true };
-    return forbidden(type, route.name, forbiddenText(access, USER));
+    return forbidden(type, route.name, forbiddenText(access, request.user ?? USER));
   }
   const kind = servedAt(options, route);
   if (kind === undefined) return notServed(route);

@@ -57,6 +57,7 @@ async function incoming(request: IncomingMessage): Promise<Incoming> {
     query: searchParams,
     contentType: (request.headers['content-type'] ?? '').split(';')[0] ?? '',
     authorization: request.headers.authorization,
+    user: request.headersDistinct['impersonate-user']?.[0],
     userAgent: request.headers['user-agent'] ?? '',
     body: await bodyOf(request),
   };

@@ -40,7 +40,6 @@ When
     schedule        CRON_TZ=Europe/Berlin 0 4 * * *
     zone            Europe/Berlin, from the prefix of the schedule
     clocks          a time skipped by a clock change does not run, and a repeated time runs twice
-                    (clean)
 
 Rules
     deadline        none, the latest slot starts however late it is

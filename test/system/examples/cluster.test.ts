@@ -94,7 +94,7 @@ describe('the example CronJob that runs ticks', () => {
   test('passes validate without findings, as does the run-once Job', async () => {
     const { code, stdout, stderr } = await runMinutehand(['validate', '-f', CRON_JOB, '-f', RUN_ONCE]);
     expect({ code, stdout }).toEqual({ code: 0, stdout: 'Checked 1 schedule in 2 objects.\n' });
-    expect(stderr).toBe('7 rules evaluated.\n');
+    expect(stderr).toBe('');
   });
 
   test('has the same Job spec as the run-once Job, which adds a time to live', () => {

@@ -99,10 +99,19 @@ function restoreJob(
   };
 }
 
+/** The strategy's notes, without the names of the databases, which the command states as what it overwrites. */
+function restoreNotes({ notes = '', contents, object }: RestorePoint): string {
+  if (hasReplacedRestore(recordedParameters(object))) return '';
+  const [only, ...others] = contents?.databases ?? [];
+  const advice = others.length > 0 ? 'To restore one database alone, pass --parameter database=NAME.' : '';
+  const rest = notes.replace(/The Backup has the databases .+? --parameter database=NAME\./, advice).trim();
+  return others.length > 0 ? rest : rest.replace(`${only}: A restore`, 'A restore');
+}
+
 /** Warnings about a Backup that the user should see before it overwrites the target. */
 function noticesAbout(backup: RestorePoint, database: string | undefined): readonly Notice[] {
   const { key, verification, warnings, contents } = backup;
-  const notes = hasReplacedRestore(recordedParameters(backup.object)) ? undefined : backup.notes;
+  const notes = restoreNotes(backup);
   const loss = lossText(backup);
   const restoredAt = recordedRestores(backup.object).at(-1)?.startedAt;
   return [
@@ -114,9 +123,11 @@ function noticesAbout(backup: RestorePoint, database: string | undefined): reado
     database &&
       database !== '*' &&
       lacksDatabase(database, contents) &&
-      notice(`${key.name} does not list the database ${database}; check its spelling`, 'warning'),
-    contents?.databases && notice(`${key.name} holds ${listed(contents.databases, 20)}`),
-    notes && notice(notes),
+      notice(
+        `${key.name} does not list the database ${database}; it has ${listed(contents?.databases ?? [], 20)}`,
+        'warning',
+      ),
+    notes && notice(`${key.name}: ${notes}`),
   ].filter((one) => typeof one === 'object');
 }
 

@@ -7,6 +7,7 @@ import { findReadyBackup } from '#app/manual/find-backup.ts';
 import { withVerdicts } from '#app/query/backup-verdicts.ts';
 import {
   ambiguousName,
+  kindAndName,
   matchesType,
   preferContextNamespace,
   warnOutsideContext,
@@ -61,7 +62,7 @@ export function parseSubjects(given: RestoreSubjects): Subjects {
   const plans = new Set<string>();
   const backups = new Set<string>();
   for (const text of given) {
-    const [, kind = '', name = ''] = /^([^/]+)\/([^/]+)$/.exec(text) ?? [];
+    const [kind, name] = kindAndName(text);
     if (matchesType(kind, PLAN)) plans.add(name);
     else if (matchesType(kind, BACKUP)) backups.add(name);
     else throw invalidOptions(`"${text}" cannot be restored: use plan/NAME or backup/NAME`);

@@ -27,10 +27,12 @@ export interface Restore {
 }
 
 function ended({ notices }: Session, row: RestoreRow, message: string): Restore {
+  // The result of a RestoreJob has its message.
+  if (row.restoreJob !== undefined) return { row: { ...row, state: 'failed', message } };
   const subject =
     row.plan === null ? `Backup ${row.namespace}/${row.backup?.name}` : `Plan ${row.namespace}/${row.plan}`;
   notices.push(notice(`${subject}: ${message}`, 'error'));
-  return { row: { ...row, state: row.restoreJob === undefined ? 'refused' : 'failed', message } };
+  return { row: { ...row, state: 'refused', message } };
 }
 
 /** @param row the row to report if the step fails */
