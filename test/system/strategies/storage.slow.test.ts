@@ -1,8 +1,10 @@
 import { createHash, randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from 'node:fs/promises';
+import { createServer as createHttpServer, request as forward } from 'node:http';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ArtifactState, artifactLossInMessage } from '#backups/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
@@ -218,6 +220,28 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     for (const run of [upload, download, remove, (secrets) => check(line(), secrets)])
       expect(await run(s3(settings))).toMatchObject(failure(message));
   });
+
+  test.each([
+    ['every request', /^/, 400, 'AuthorizationHeaderMalformed', 'this server is in the region attic'],
+    ['a write', /^PUT/, 403, 'AccessDenied', 'storage cap exceeded'],
+    ['a read', /^GET .*GetObject/, 403, 'AccessDenied', 'download cap exceeded'],
+  ])(
+    'an upload keeps the sentence of a server that rejects %s',
+    async (_, rejected, status, code, sentence) => {
+      const error = `<Error><Code>${code}</Code><Message>${sentence}</Message></Error>`;
+      const proxy = createHttpServer((request, response) => {
+        const { method, url, headers } = request;
+        const relay = (answer) => answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+        if (rejected.test(`${method} ${url}`))
+          request.resume().on('end', () => response.writeHead(status).end(error));
+        else request.pipe(forward(endpoint + url, { method, headers }, relay));
+      }).listen(0, '127.0.0.1');
+      onTestFinished(() => void proxy.close());
+      await once(proxy, 'listening');
+      const secrets = s3({ RCLONE_S3_ENDPOINT: `http://127.0.0.1:${proxy.address().port}` });
+      expect(await backupOn('s3').upload(secrets)).toMatchObject(failure(new RegExp(`${code}: ${sentence}`)));
+    },
+  );
 
   test('an upload or deletion fails if rclone succeeds without doing it', async () => {
     const idle = s3({ RCLONE_DRY_RUN: 'true' });

@@ -33,12 +33,20 @@ set_outcome() { failure_ending=${1:+ $1}; } # SENTENCE
 
 # Prints the cause of the error in ./rclone.log. Azure's errors have several lines.
 rclone_error() {
+  local code sentence
   if grep -q '^ERROR CODE: ' rclone.log; then
-    sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
+    code=$(sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1)
+    sentence=$(sed -n 's/.*<Message>\([^<]*\).*/\1/p' rclone.log | tail -n 1 | tr -d '\r')
+    printf %.250s "$code${sentence:+: $sentence}"
+    return
+  fi
+  # S3's errors start with their code, and the others end with their cause.
+  if tail -n 1 rclone.log | grep -q 'api error '; then
+    tail -n 1 rclone.log | sed 's/.*api error //' | head -c 250
     return
   fi
   tail -n 1 rclone.log |
-    sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
+    sed 's/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
     sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
     tail -c 250
 }
@@ -51,6 +59,7 @@ fail_to() { # ACTION
   local action="$1 $uri" secret="Secret backup-$backend" cause
   cat rclone.log >&2
   cause=$(rclone_error)
+  cause=${cause%.}
   if is_archived; then
     fail "Cannot $action: it is in an archive tier. Restore its files from that tier, and try again."
   fi
@@ -65,8 +74,9 @@ fail_to() { # ACTION
       fi
       fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
       ;;
+    AuthorizationHeaderMalformed*) fail "Cannot $action: $cause. Check RCLONE_S3_REGION in $secret." ;;
     *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
-      fail "Access to $action was denied (${cause%%:*}). Check the credentials in $secret and their permissions."
+      fail "Access to $action was denied ($cause). Check the credentials in $secret and their permissions."
       ;;
     *"unable to authenticate"* | *"permission denied"*)
       fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."
