@@ -98,7 +98,7 @@ const SETTINGS = {
   suspend: { annotation: SUSPEND_ANNOTATION, example: 'true', read: oneOf('true', 'false') },
   dst: { annotation: DST_ANNOTATION, example: 'safe', read: oneOf('safe') },
   deadline: { annotation: 'minutehand.dev/starting-deadline-seconds', example: 3600, read: readCount },
-  verify: { annotation: 'minutehand.dev/verify', example: '0 5 * * 0', read: readVerifySchedule },
+  verify: { annotation: 'minutehand.dev/verify', example: 'each', read: readVerifySchedule },
   verifyCheck: { annotation: 'minutehand.dev/verify-check', example: 'select true', read: String },
   acceptSize: {
     annotation: 'minutehand.dev/accept-size',

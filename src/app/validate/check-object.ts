@@ -73,14 +73,18 @@ function ownMetadataFindings({ object }: SourcedObject, { kinds, drivers }: Regi
 
 function unknownFields(
   { object }: SourcedObject,
-  { knownFields }: Pick<ScheduleKind, 'knownFields'>,
+  { knownFields, unknownFieldFix }: Pick<ScheduleKind, 'knownFields' | 'unknownFieldFix'>,
 ): Finding[] {
   return Object.entries(knownFields).flatMap(([holder, known]) => {
     const path = holder.split('.');
     const value = valueAt(object.spec === undefined ? {} : { spec: object.spec }, path);
     const fields = isObject(value) ? Object.keys(value) : [];
     const unknown = fields.filter((field) => !known.includes(field));
-    return unknown.map((field) => unknownField(object.kind, [...path, field], known));
+    return unknown.map((field) => {
+      const finding = unknownField(object.kind, [...path, field], known);
+      const fix = unknownFieldFix?.(object, finding.path);
+      return fix ? { ...finding, fix } : finding;
+    });
   });
 }
 

@@ -305,6 +305,8 @@ export interface ManifestCapability {
   readonly healthTypes?: readonly ResourceType[];
   /** Known field names by parent path, such as `spec` or `spec.rule`. */
   readonly knownFields: Readonly<Record<string, readonly string[]>>;
+  /** The fix for an unknown field whose purpose the kind serves in another way. */
+  readonly unknownFieldFix?: (object: KubeObject, path: FieldPath) => string | undefined;
   /** API defaults by JSON pointer. */
   readonly defaults: Readonly<Record<string, Json>>;
 }

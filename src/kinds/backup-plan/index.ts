@@ -45,6 +45,7 @@ import {
   isHeldByCozystack,
   withOtherScheduler,
 } from './cozystack.ts';
+import { timeZoneFix, withScheduleFix } from './hints.ts';
 import { BACKUP_QUEUE } from './queue.ts';
 import { restoreEvidence } from './restore-evidence.ts';
 import { buildRun, phaseOf, readRun } from './runs.ts';
@@ -104,7 +105,8 @@ function openPlan(object: KubeObject, context: OpenContext): Opened {
   const anchor = planAnchor(object, context);
   const names = nameLengthFindings(object, context);
   const own = planSettings(object, context.settings);
-  const findings = [...names, ...problems, ...own.findings, ...anchor.findings];
+  const explained = problems.map((one) => withScheduleFix(one, object));
+  const findings = [...names, ...explained, ...own.findings, ...anchor.findings];
   if (spec === undefined) return { state: 'invalid', findings, ...readableTiming(object) };
   const isTooLong = names.some(({ severity }) => severity === 'error');
   if (isTooLong || anchor.unreadable || (own.isInvalid && !isObserved(context)))
@@ -186,6 +188,7 @@ export const backupPlan: ScheduleKind = {
   },
   deadlineSection: 'plan',
   settings: PLAN_DEFAULTS,
+  unknownFieldFix: timeZoneFix,
   knownFields: {
     spec: Object.keys(PlanSpec.shape),
     'spec.applicationRef': Object.keys(TypedReference.shape),

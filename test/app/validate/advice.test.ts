@@ -42,6 +42,9 @@ const FORBID = { ...BERLIN, concurrencyPolicy: 'Forbid' };
 describe('advice from validate', () => {
   test.each<[string, object, readonly string[]]>([
     ['no time zone', job({}), ['MissingTimeZone']],
+    ['every five minutes without a zone', job({ schedule: '*/5 * * * *' }), []],
+    ['@hourly without a zone', job({ schedule: '@hourly' }), []],
+    ['every five minutes on Mondays without a zone', job({ schedule: '*/5 * * * 1' }), ['MissingTimeZone']],
     ['a suspended CronJob', job({ suspend: true }), []],
     ['a time that DST skips', job({ ...BERLIN, schedule: '30 2 * 3 *' }), ['ClockChange']],
     ['a time that DST repeats', job({ ...BERLIN, schedule: '30 2 * 10 *' }), ['ClockChange']],
