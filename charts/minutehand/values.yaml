@@ -83,12 +83,13 @@ backups:
   # workVolume and activeDeadlineSeconds. For a large database, set workStorageClass: its dump then needs no room on a node.
   pods: {}
   # Each class has a type and an image, and can have its own parameters and pods. enabled: false removes a class.
-  # The types are postgres, redis, mariadb, mysql, sqlite and command.
+  # The types are postgres, redis, mariadb, mysql, mongodb, sqlite and command.
   classes:
     # {version} becomes the server's version, or defaultVersion if its image does not state one.
     postgres: { type: postgres, image: "docker.io/library/postgres:{version}", defaultVersion: "18" }
     redis: { type: redis, image: "docker.io/library/redis:{version}", defaultVersion: "8" }
     valkey: { type: redis, image: "docker.io/valkey/valkey:{version}", defaultVersion: "9" }
+    mongodb: { type: mongodb, image: "docker.io/library/mongo:{version}", defaultVersion: "8" }
     # A restore test needs the server's extensions. The PostGIS image also has pgvector and pgRouting.
     pgvector: { type: postgres, image: "docker.io/pgvector/pgvector:pg{version}", defaultVersion: "18" }
     postgis: { type: postgres, image: "ghcr.io/cloudnative-pg/postgis:{version}-3-standard-trixie", defaultVersion: "18" }

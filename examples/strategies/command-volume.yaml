@@ -568,7 +568,7 @@ spec:
 
       selects_database() {
         local script="$1"
-        case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql) return 0 ;; esac
+        case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql | shipped:mongodb) return 0 ;; esac
         printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)'
       }
 
@@ -648,6 +648,117 @@ spec:
       rm -rf scratch
 
       report_success test "$script" "$began" >"$TERMINATION_LOG"
+    mongodb/dump.sh: |
+      . "${0%/*}/../shared/contents.sh"
+      . "${0%/*}/../mongodb/tools.sh"
+
+      [ "${DATABASES:-*}" = '*' ] || fail "A MongoDB backup holds all databases. Remove $ANNOTATION.databases."
+      connect
+      run_tool mongodump --archive --gzip
+
+      logged_databases 'done dumping' >names
+      if [ ! -s names ]; then
+        mark_no_database
+        fail "The server $DB_HOST has no database besides admin, config and local. Check that the application writes to it."
+      fi
+      while read -r name; do record databases "$name"; done <names
+      echo 'note: A restore is not atomic: if it fails, the target can be partly restored.' >&2
+    mongodb/restore.sh: |
+      . "${0%/*}/../shared/restore-frame.sh"
+      . "${0%/*}/../mongodb/tools.sh"
+
+      RENAME_ADVICE='A MongoDB database cannot be restored under another name.'
+
+      resolve_destination() {
+        connect
+        report_destination "$DB_HOST:$DB_PORT"
+      }
+
+      check_destination() {
+        local stored
+        run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
+        stored=$(logged_databases 'archive prelude')
+        choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
+        [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
+      }
+
+      load_backup() {
+        stage partly-changed
+        load_archive "${DATABASE:-*}"
+      }
+
+      run_steps
+    mongodb/test.sh: |
+      . "${0%/*}/../mongodb/tools.sh"
+
+      [ -z "${CHECK:-}" ] || fail "A MongoDB restore test runs no check. Remove the annotation minutehand.dev/verify-check."
+
+      mkdir data
+      mongod --dbpath=data --bind_ip=127.0.0.1 --port=27099 --nounixsocket --wiredTigerCacheSizeGB=0.25 \
+        --setParameter=maxIndexBuildMemoryUsageMegabytes=100 >server.log 2>&1 &
+      server=$!
+      trap '{ kill -9 $server; wait $server; } 2>/dev/null || true' EXIT
+      until grep -qs 'Waiting for connections' server.log; do
+        if ! kill -0 $server 2>/dev/null; then
+          cause=$(grep -m 1 '"s":"[EF]"' server.log || tail -n 1 server.log)
+          fail "The test's mongod did not start: ${cause:0:450}"
+        fi
+        sleep 0.2
+      done
+
+      uri=mongodb://127.0.0.1:27099/
+      load_archive '*'
+    mongodb/tools.sh: |
+      . "${0%/*}/../shared/fail.sh"
+      . "${0%/*}/../shared/connection.sh"
+
+      login=()
+
+      try_tool() { # PROGRAM ARGUMENT...
+        "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
+      }
+
+      fail_with_log() { # PROGRAM
+        local cause
+        cause=$(grep -m 1 'Failed: ' log || tail -n 1 log)
+        cause=${cause#*$'\t'}
+        cause=${cause#Failed: }
+        cause=${cause%.}
+        case $cause in
+          *AuthenticationFailed* | *Unauthorized*) fail "$1 was denied: ${cause:0:330}. $(login_advice)" ;;
+          *) fail "$1 failed: ${cause:0:500}" ;;
+        esac
+      }
+
+      run_tool() { try_tool "$@" || fail_with_log "$1"; } # PROGRAM ARGUMENT...
+
+      probe_server() { LC_ALL=C timeout 5 bash -c ': <"/dev/tcp/$0/$1"' "$DB_HOST" "$DB_PORT"; }
+
+      connect() {
+        : "${DB_PORT:=27017}"
+        await_server probe_server
+        if [ -n "${DB_PASSWORD:-}" ]; then login+=(--username="${DB_USER:-root}" --authenticationDatabase=admin); fi
+        if [ -n "${DB_CA_FILE:-}" ]; then login+=(--ssl --sslCAFile="$DB_CA_FILE"); fi
+        uri="mongodb://$DB_HOST:$DB_PORT/"
+        run_tool mongoexport --db=local --collection=system.replset >replica-set
+        if grep -q '"host":.*"host":' replica-set; then
+          uri+="?replicaSet=$(sed -E 's/^[{]"_id":"([^"]*)".*/\1/' replica-set)"
+        fi
+      }
+
+      logged_databases() { # WORDS
+        sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+)\..*/\1/p" log | sed -E '/^(admin|config|local)$/d' | sort -u
+      }
+
+      load_archive() { # DATABASE, or * for all
+        local skipped
+        run_tool mongorestore --archive="$DUMP" --gzip --drop --bypassDocumentValidation \
+          --nsExclude='admin.*' --nsExclude='config.*' --nsInclude="$1.*"
+        skipped=$(sed -nE 's/.* ([1-9][0-9]*) document\(s\) failed to restore.*/\1/p' log)
+        if [ -n "$skipped" ]; then
+          echo "warning: mongorestore skipped $skipped of the Backup's documents, because their keys already existed." >&2
+        fi
+      }
     mysql/account.sh: |
       
       read_account() {
@@ -3269,12 +3380,14 @@ spec:
       }
 
       fail_read_back() { # SUFFIX
+        local cause=''
         cat rclone.log >&2
         if is_archived; then
           fail "$uri$1 cannot be read back, because it was written to an archive tier. Remove that storage class or" \
             "access tier from Secret backup-$backend. Use a lifecycle rule to archive older files."
         fi
-        fail "$uri$1 cannot be read back as it was written. Check the storage and the permission to read it."
+        if grep -q 'Failed to ' rclone.log; then cause=" ($(rclone_error))"; fi
+        fail "$uri$1 cannot be read back as it was written$cause. Check the storage and the permission to read it."
       }
 
       read_back_dump() { # CHECKSUM
@@ -3449,12 +3562,19 @@ spec:
       set_outcome() { failure_ending=${1:+ $1}; } # SENTENCE
 
       rclone_error() {
+        local code sentence
         if grep -q '^ERROR CODE: ' rclone.log; then
-          sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
+          code=$(sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1)
+          sentence=$(sed -n 's/.*<Message>\([^<]*\).*/\1/p' rclone.log | tail -n 1 | tr -d '\r')
+          printf %.250s "$code${sentence:+: $sentence}"
+          return
+        fi
+        if tail -n 1 rclone.log | grep -q 'api error '; then
+          tail -n 1 rclone.log | sed 's/.*api error //' | head -c 250
           return
         fi
         tail -n 1 rclone.log |
-          sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
+          sed 's/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
           sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
           tail -c 250
       }
@@ -3465,6 +3585,7 @@ spec:
         local action="$1 $uri" secret="Secret backup-$backend" cause
         cat rclone.log >&2
         cause=$(rclone_error)
+        cause=${cause%.}
         if is_archived; then
           fail "Cannot $action: it is in an archive tier. Restore its files from that tier, and try again."
         fi
@@ -3479,8 +3600,9 @@ spec:
             fi
             fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
             ;;
+          AuthorizationHeaderMalformed*) fail "Cannot $action: $cause. Check RCLONE_S3_REGION in $secret." ;;
           *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
-            fail "Access to $action was denied (${cause%%:*}). Check the credentials in $secret and their permissions."
+            fail "Access to $action was denied ($cause). Check the credentials in $secret and their permissions."
             ;;
           *"unable to authenticate"* | *"permission denied"*)
             fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."

@@ -4003,12 +4003,14 @@ spec:
       }
 
       fail_read_back() { # SUFFIX
+        local cause=''
         cat rclone.log >&2
         if is_archived; then
           fail "$uri$1 cannot be read back, because it was written to an archive tier. Remove that storage class or" \
             "access tier from Secret backup-$backend. Use a lifecycle rule to archive older files."
         fi
-        fail "$uri$1 cannot be read back as it was written. Check the storage and the permission to read it."
+        if grep -q 'Failed to ' rclone.log; then cause=" ($(rclone_error))"; fi
+        fail "$uri$1 cannot be read back as it was written$cause. Check the storage and the permission to read it."
       }
 
       read_back_dump() { # CHECKSUM
@@ -4183,12 +4185,19 @@ spec:
       set_outcome() { failure_ending=${1:+ $1}; } # SENTENCE
 
       rclone_error() {
+        local code sentence
         if grep -q '^ERROR CODE: ' rclone.log; then
-          sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1
+          code=$(sed -n 's/^ERROR CODE: //p' rclone.log | tail -n 1)
+          sentence=$(sed -n 's/.*<Message>\([^<]*\).*/\1/p' rclone.log | tail -n 1 | tr -d '\r')
+          printf %.250s "$code${sentence:+: $sentence}"
+          return
+        fi
+        if tail -n 1 rclone.log | grep -q 'api error '; then
+          tail -n 1 rclone.log | sed 's/.*api error //' | head -c 250
           return
         fi
         tail -n 1 rclone.log |
-          sed 's/.*api error //; s/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
+          sed 's/.*last error was: //; s/.*request send failed, //; s/.*Failed to [a-z]*: //' |
           sed 's/.*Failed to create file system for "[^"]*": //; s/^NewFs: //' |
           tail -c 250
       }
@@ -4199,6 +4208,7 @@ spec:
         local action="$1 $uri" secret="Secret backup-$backend" cause
         cat rclone.log >&2
         cause=$(rclone_error)
+        cause=${cause%.}
         if is_archived; then
           fail "Cannot $action: it is in an archive tier. Restore its files from that tier, and try again."
         fi
@@ -4213,8 +4223,9 @@ spec:
             fi
             fail "Cannot $action: its container or directory does not exist. Create it, or check the server in $secret."
             ;;
+          AuthorizationHeaderMalformed*) fail "Cannot $action: $cause. Check RCLONE_S3_REGION in $secret." ;;
           *InvalidAccessKeyId* | *SignatureDoesNotMatch* | *AccessDenied* | *Forbidden* | Authoriz* | Authentic*)
-            fail "Access to $action was denied (${cause%%:*}). Check the credentials in $secret and their permissions."
+            fail "Access to $action was denied ($cause). Check the credentials in $secret and their permissions."
             ;;
           *"unable to authenticate"* | *"permission denied"*)
             fail "Access to $action was denied (${cause##*: }). Check the credentials in $secret and their permissions."

@@ -3,7 +3,7 @@ import { fnv1a64 } from '#core/object/hash.ts';
 export type Parameters = Readonly<Record<string, string>>;
 
 /** The values of the parameter `format` for which the command strategies have their own scripts. */
-export const SHIPPED_FORMATS: readonly string[] = ['mariadb', 'mysql', 'sqlite'];
+export const SHIPPED_FORMATS: readonly string[] = ['mariadb', 'mysql', 'sqlite', 'mongodb'];
 
 const READERS = ['format', 'restore', 'test', 'atomic'];
 

@@ -48,6 +48,15 @@ function mysqlDump(path: string, client: string): LoadAdvice {
   };
 }
 
+function mongodbArchive(path: string): LoadAdvice {
+  const options = "--gzip --drop --bypassDocumentValidation --nsExclude='admin.*' --nsExclude='config.*'";
+  return {
+    description:
+      'To drop its collections on a server and load them again, set MONGODB_URI, without a database',
+    command: `mongorestore --uri="\${MONGODB_URI:?}" --archive=${shellQuote(path)} ${options}`,
+  };
+}
+
 function redisSnapshot(path: string, server: string): LoadAdvice {
   const file = `--dir ${shellQuote(artifactDirectory(path))} --dbfilename ${shellQuote(artifactFile(path))}`;
   return {
@@ -63,6 +72,7 @@ function redisSnapshot(path: string, server: string): LoadAdvice {
 export function loadAdvice(path: string, head: string, parameters: Parameters): LoadAdvice {
   const format = shippedFormat(parameters, 'dump');
   if (format === 'mariadb' || format === 'mysql') return mysqlDump(path, format);
+  if (format === 'mongodb') return mongodbArchive(path);
   if (head.startsWith('SQLite format 3'))
     return {
       description: 'The file is the database. To open it, use SQLite',

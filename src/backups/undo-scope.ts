@@ -42,7 +42,7 @@ function writtenDatabases(
   if (into) return [into];
   const selected = database && database !== '*' ? [database] : undefined;
   const { engine, isShipped } = engineOf(source.strategy.name, recordedParameters(source.object), 'restore');
-  if (!isShipped || !['postgres', 'mysql'].includes(protocolOf(engine))) return selected;
+  if (!isShipped || !['postgres', 'mysql', 'mongodb'].includes(protocolOf(engine))) return selected;
   const [stored, held] = [allDatabases(source), allDatabases(undo)];
   // PostgreSQL restores a Backup's only database into the one that the target's Secret names.
   const isOneToOne = engine === 'postgres' && database !== '*' && stored?.length === 1 && held?.length === 1;

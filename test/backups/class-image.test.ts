@@ -40,6 +40,9 @@ test.each([
   ['postgres:18', 'mirror.example/hub/library/postgres:20', 'postgres:20'],
   ['postgres:18', 'tensorchord/vchord-postgres:pg16-v0.4.3', 'postgres:16'],
   ['postgres:18', 'tensorchord/pgvecto-rs:pg14-v0.2.0', 'postgres:14'],
+  ['postgres:18', 'citusdata/citus:13.0', 'postgres:18'],
+  ['mongo:8', 'mongo:7.0.14-jammy', 'mongo:7.0'],
+  ['mongo:8', 'bitnami/mongodb:8.0.13-debian-12-r0', 'mongo:8.0'],
 ])('a class with %s, for a server with %s, runs %s', (image, running, expected) => {
   expect(imageFor(image, server(running))).toBe(expected);
 });
@@ -95,6 +98,26 @@ test.each([
 ])('with serverVersion %s and the tag 17, the class postgres runs %s', (serverVersion, expected) => {
   const parameters = { image: 'postgres:18', imagePattern: 'postgres:{version}', serverVersion };
   expect(withServerImage(parameters, 'postgres', server('postgres:17'))['image']).toBe(expected);
+});
+
+const listening = (containerPort) => ({ ports: [{ containerPort }] });
+const mounting = (mountPath) => ({ ...listening(6000), volumeMounts: [{ mountPath }] });
+
+test.each([
+  ['postgres:18', 'team/hardened-pgvector:pg16', {}, 'postgres:16'],
+  ['postgres:18', 'team/db:13.1-pg16', {}, 'postgres:16'],
+  ['postgres:18', 'team/db:15.4', listening(5432), 'postgres:15'],
+  ['postgres:18', 'team/db:15.4', mounting('/var/lib/postgresql'), 'postgres:15'],
+  ['postgres:18', 'team/web:15.4', listening(80), 'postgres:18'],
+  ['postgres:18', 'team/web:15.4', mounting('/etc/postgres'), 'postgres:18'],
+  ['postgres:18', 'db:2', {}, 'postgres:18'],
+  ['redis:8', 'team/cache:7.2.4', {}, 'redis:7.2'],
+  ['redis:8', 'team/own-valkey:7.2.4', {}, 'redis:8'],
+  ['redis:8', 'redis/redis-stack-server:7.4.0-v3', {}, 'redis:8'],
+  ['valkey/valkey:9', 'team/cache:8.1', {}, 'valkey/valkey:8.1'],
+])('a class with %s, for the unlisted image %s with %j, runs %s', (image, running, more, expected) => {
+  const template = { spec: { containers: [{ image: running, ...more }] } };
+  expect(imageFor(image, { ...server(''), spec: { template } })).toBe(expected);
 });
 
 test('a class without imagePattern keeps its image', () => {

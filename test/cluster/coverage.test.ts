@@ -7,12 +7,14 @@ import {
   claim,
   cronJob,
   database,
+  dumpPlan,
   k8up,
   longhorn,
   manifest,
   maxGap,
   scheduledBackup,
   secret,
+  serverPod,
   statefulSet,
   velero,
   volsync,
@@ -25,7 +27,7 @@ import { makeAccount } from './roles/accounts.ts';
 import { mustKubectl, POLICIES } from './support/install-policies.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, patchStatus } from './world/api.ts';
-import { install } from './world/definitions.ts';
+import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from './world/definitions.ts';
 import { isWrite, requestsSentTo } from './world/sent.ts';
 
 const HOUR = 3600;
@@ -238,6 +240,31 @@ describeOnServer('coverage', () => {
       reason: 'Unreadable',
       message: expect.stringContaining('could not be read'),
     });
+  });
+
+  test("a Plan for a Deployment selects the claim at its pod's data mount, and no other", async () => {
+    const [plan, backupClass] = dumpPlan('postgres');
+    const server = await sharedServer();
+    const bundled = await readDefinitions(BUNDLED_CRD_DIRECTORY);
+    await install(
+      server,
+      bundled.filter(({ spec }) => spec.group === 'backups.cozystack.io'),
+    );
+    await mustKubectl(server, ['create', '-f', '-'], backupClass);
+    const pod = manifest(
+      'v1',
+      'Pod',
+      'app-5d8-x',
+      serverPod('/var/lib/postgresql', { image: 'postgres:18' }),
+      {
+        labels: { 'pod-template-hash': '5d8' },
+        ownerReferences: [{ apiVersion: 'apps/v1', kind: 'ReplicaSet', name: 'app-5d8', uid: 'u' }],
+      },
+    );
+    await plant('ledger', [claim(), BOUND], [claim({ name: 'app-uploads' }), BOUND], [pod], [plan]);
+    const { report } = await run(accounts.both, '-n', 'ledger', '-o', 'json');
+    const counts = report.data.map(({ name, backups }) => [name, backups.length]);
+    expect(Object.fromEntries(counts)).toEqual({ data: 1, 'app-uploads': 0 });
   });
 
   test('a claim that a Velero Schedule newly selects is unknown until a Backup has included it', async () => {

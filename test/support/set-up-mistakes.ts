@@ -100,6 +100,16 @@ export const DECLARED_MISTAKES: Mistakes = [
   ['other-engine', 'use a class for valkey', { image: 'valkey/valkey:9' }],
   ['mariadb-as-mysql', 'use a class for mariadb', { image: 'mariadb:11.4', className: 'mysql' }],
   ['sqlite-without-file', 'parameter.dataClaim', { image: 'wiki:1', className: 'sqlite' }],
+  [
+    'dragonfly',
+    'cannot back up Dragonfly',
+    { image: 'ghcr.io/dragonflydb/dragonfly:v1.34.1', className: 'redis' },
+  ],
+  [
+    'part-of-mongodb',
+    'holds all databases',
+    { image: 'mongo:7.0', className: 'mongodb', parameters: { databases: 'shop' } },
+  ],
   ['class-parameter', 'did you mean encryptionSecret?', { className: 'mistyped' }],
   ['bucket-as-url', 'or TYPE:PATH', { className: 'as-url' }],
   ['request-above-limit', 'memory limit', { className: 'greedy' }],
@@ -183,5 +193,7 @@ export const CORRECT: readonly (readonly [name: string, setUp: SetUp])[] = [
   ['dated-tag', { image: 'registry.example/postgres:2026.1' }],
   ['stated', { parameters: { service: 'stated', secret: 'stated', port: '5432' } }],
   ['open-redis', { image: 'redis:7.4', className: 'redis-7', without: ['Secret'] }],
+  ['open-mongodb', { image: 'mongo:7.0', className: 'mongodb', without: ['Secret'] }],
+  ['own-pgvector', { image: 'team/hardened-pgvector:pg16', className: 'pgvector' }],
   ['mariadb', { image: 'mariadb:10.11', className: 'mariadb' }],
 ];

@@ -175,7 +175,7 @@ const DATABASES: readonly Database[] = [
       const script = entry("{{ Format | replace: 'mariadb', 'mysql' }}", step);
       return ['sh', entry('command', step), json(`{% if Format %}"${script}"{% endif %}`)];
     },
-    formatScripts: /^(mysql|sqlite)\//,
+    formatScripts: /^(mongodb|mysql|sqlite)\//,
     overridable: ['database', 'discardExcluded'],
     planParameters: ['databases', 'dataClaim', 'path'],
     steps: {

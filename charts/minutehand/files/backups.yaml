@@ -5,6 +5,7 @@ defaults:
     postgres: { type: postgres, image: "docker.io/library/postgres:{version}", defaultVersion: "18" }
     redis: { type: redis, image: "docker.io/library/redis:{version}", defaultVersion: "8" }
     valkey: { type: redis, image: "docker.io/valkey/valkey:{version}", defaultVersion: "9" }
+    mongodb: { type: mongodb, image: "docker.io/library/mongo:{version}", defaultVersion: "8" }
     pgvector:
       type: postgres
       image: docker.io/pgvector/pgvector:pg{version}
@@ -46,6 +47,7 @@ types:
   mariadb: { strategy: command, parameters: { format: mariadb } }
   mysql: { strategy: command, parameters: { format: mysql } }
   sqlite: { strategy: command, parameters: { format: sqlite } }
+  mongodb: { strategy: command, parameters: { format: mongodb } }
 strategies:
   postgres-s3:
     activeDeadlineSeconds: 14400
@@ -1893,6 +1895,10 @@ strategies:
       - command/restore.sh
       - command/run.sh
       - command/test.sh
+      - mongodb/dump.sh
+      - mongodb/restore.sh
+      - mongodb/test.sh
+      - mongodb/tools.sh
       - mysql/account.sh
       - mysql/advice.sh
       - mysql/archive.sh
@@ -2379,6 +2385,10 @@ strategies:
       - command/restore.sh
       - command/run.sh
       - command/test.sh
+      - mongodb/dump.sh
+      - mongodb/restore.sh
+      - mongodb/test.sh
+      - mongodb/tools.sh
       - mysql/account.sh
       - mysql/advice.sh
       - mysql/archive.sh

@@ -9,6 +9,13 @@
 {{- $backups = merge (omit $backups "classes") $source.defaults }}
 {{- end }}
 
+{{- /* Up to 0.6.0, users wrote this class themselves. One that they have applied without the chart stays theirs. */}}
+{{- if and (eq (dig "type" "" (($backups.classes).mongodb | default dict)) "mongodb") ($.Capabilities.APIVersions.Has "backups.cozystack.io/v1alpha1/BackupClass") }}
+{{- with lookup "backups.cozystack.io/v1alpha1" "BackupClass" "" "mongodb" }}
+{{- if not (include "minutehand.owns" (dict "root" $ "object" .)) }}{{ $_ := unset $backups.classes "mongodb" }}{{ end }}
+{{- end }}
+{{- end }}
+
 {{- $placeholder := "[{](version|newerVersion)[}]" }}
 {{- range $name, $class := $backups.classes }}
 {{- if and $class (dig "enabled" true $class) }}

@@ -104,9 +104,11 @@ export function declaredDataStores(observed: Observed, kinds: readonly DatabaseK
   return [...single, ...groups];
 }
 
-/** Whether a backup operator created the claim as a cache or as a temporary copy. */
+/** Whether a backup operator created the claim as a cache, a temporary copy or a pod's work volume. */
 export function isScratchClaim({ metadata }: KubeObject, kinds: readonly BaseKind[]): boolean {
-  return (metadata.ownerReferences ?? []).some((owner) =>
+  const owners = metadata.ownerReferences ?? [];
+  if (owners.some(({ kind, name }) => kind === 'Pod' && metadata.name === `${name}-work`)) return true;
+  return owners.some((owner) =>
     kinds.some(
       ({ resource, backups }) =>
         resource.group === groupOf(owner.apiVersion) &&

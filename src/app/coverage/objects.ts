@@ -8,6 +8,7 @@ import type { BaseKind } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { listingOf, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { observedOf } from '#core/model/referents.ts';
+import { distinctBy } from '#core/object/distinct.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -88,10 +89,8 @@ export async function listCoverageObjects(
     ...backupKinds.map(({ resource }) => resource),
   ]);
   const used = backupKinds.filter(({ resource }) => objectsOf(first, resource).length > 0);
-  return add(
-    first,
-    used.flatMap(({ backups }) => backups?.types ?? []),
-  );
+  const extra = used.flatMap(({ backups }) => [...(backups?.types ?? []), ...(backups?.optionalTypes ?? [])]);
+  return add(first, distinctBy(extra, typeId));
 }
 
 /** Lists the runs that record what they included, for the kinds that have schedules. */

@@ -1,9 +1,10 @@
 import type { KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt, textMember } from '#core/object/value-at.ts';
+import { isDataPath } from './engine.ts';
 import { operatedServer } from './operators/index.ts';
 import { bytesAt, type Capacity, requestOf } from './sizes.ts';
 
-const DATA_PATH = /postgres|pgdata|pgsql|mysql|mariadb|redis|valkey/;
+const SERVER_IMAGE = /postgres|pgsql|mysql|mariadb|redis|valkey/;
 
 /** The size of each of a workload's persistent volumes, by the volume's name. */
 function volumeSizes(
@@ -40,13 +41,10 @@ export function capacityOf(application: KubeObject, claims: readonly KubeObject[
   const mounts = containers
     .flatMap((one) => itemsAt(one, 'volumeMounts'))
     .filter((one) => sizes.has(textMember(one, 'name')));
-  const data = mounts.find((one) => {
-    const path = textMember(one, 'mountPath') ?? '';
-    return DATA_PATH.test(path) && !/wal|log|backup|conf/.test(path);
-  });
+  const data = mounts.find((one) => isDataPath(textMember(one, 'mountPath') ?? '', 'other'));
   if (data) return { data: sizes.get(textMember(data, 'name')) };
   // A Deployment may be the database's client, whose volume says nothing about the server.
-  const isServer = kind === 'StatefulSet' || DATA_PATH.test(textMember(containers[0], 'image') ?? '');
+  const isServer = kind === 'StatefulSet' || SERVER_IMAGE.test(textMember(containers[0], 'image') ?? '');
   if (!isServer) return { data: undefined };
   return { data: sizes.size === 1 ? [...sizes.values()][0] : sizes.get('data') };
 }
@@ -55,7 +53,7 @@ export function capacityOf(application: KubeObject, claims: readonly KubeObject[
 export function memoryOf({ spec }: KubeObject): number | undefined {
   const server = itemsAt(spec, 'template', 'spec', 'containers').find((one) => {
     const image = textMember(one, 'image') ?? '';
-    return DATA_PATH.test(image) && !/exporter|sentinel/.test(`${image} ${textMember(one, 'name')}`);
+    return SERVER_IMAGE.test(image) && !/exporter|sentinel/.test(`${image} ${textMember(one, 'name')}`);
   });
   return bytesAt(server, 'resources', 'limits', 'memory');
 }

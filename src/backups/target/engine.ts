@@ -1,13 +1,14 @@
 import { type Parameters, shippedFormat } from '#backups/formats.ts';
 
-export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite';
+export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite' | 'mongodb';
 
 const WORDS: readonly (readonly [Engine, RegExp])[] = [
-  ['postgres', /postg|pgvecto|pgrouting|vchord|timescaledb|paradedb|spilo/],
+  ['postgres', /postg|pgvecto|pgrouting|vchord|timescaledb|paradedb|spilo|citus/],
   ['redis', /redis|valkey/],
   ['mariadb', /mariadb/],
   ['mysql', /mysql/],
   ['sqlite', /sqlite/],
+  ['mongodb', /mongo/],
 ];
 
 export function engineIn(text: string): Engine | undefined {
@@ -27,13 +28,15 @@ export function engineOf(
   step: 'dump' | 'restore',
 ): ClassEngine {
   const shipped = shippedFormat(parameters, step) ?? /^(postgres|redis)-(s3|volume)$/.exec(strategyName)?.[1];
-  const engine =
-    engineIn(shipped ?? parameters['format'] ?? '') ?? engineIn(`${strategyName} ${parameters['image']}`);
+  const stated = engineIn(shipped ?? parameters['format'] ?? '');
+  const guessed = engineIn(`${strategyName} ${parameters['image']}`);
+  // A user's own commands for MongoDB keep the address and the login that they had up to 0.6.0.
+  const engine = stated ?? (guessed === 'mongodb' ? undefined : guessed);
   return { engine, isShipped: shipped !== undefined };
 }
 
 /** The engines that share their port, their variables and their administrator. */
-export type Protocol = 'postgres' | 'mysql' | 'redis' | 'other';
+export type Protocol = 'postgres' | 'mysql' | 'redis' | 'mongodb' | 'other';
 
 export function protocolOf(engine: Engine | undefined): Protocol {
   if (engine === 'mariadb') return 'mysql';
@@ -44,4 +47,19 @@ export const STANDARD_PORTS: Readonly<Partial<Record<Protocol, number>>> = {
   postgres: 5432,
   mysql: 3306,
   redis: 6379,
+  mongodb: 27017,
 };
+
+const DATA_PATHS: Readonly<Record<Exclude<Protocol, 'other'>, RegExp>> = {
+  postgres: /postgres|pgdata|pgsql/,
+  mysql: /mysql|mariadb/,
+  redis: /redis|valkey/,
+  mongodb: /mongo|^\/data\/db\/?$/,
+};
+const OTHER_FILES = /wal|log|backup|dump|archive|-files|conf|secret|cert|^\/etc\/|\/run\//;
+
+/** Whether a mount's path is that of a server's data. With the protocol `other`, it can be any server's. */
+export function isDataPath(path: string, protocol: Protocol): boolean {
+  const patterns = protocol === 'other' ? Object.values(DATA_PATHS) : [DATA_PATHS[protocol]];
+  return patterns.some((one) => one.test(path)) && !OTHER_FILES.test(path);
+}

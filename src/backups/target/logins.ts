@@ -30,7 +30,7 @@ export interface LoginSource {
 
 /** The keys that Secrets usually have. */
 interface UsualKeys {
-  /** Empty if the engine has no administrator, and can run without a password. */
+  /** Empty if the engine has no administrator. */
   readonly administrator: string;
   readonly administratorPassword: readonly string[];
   readonly user: readonly string[];
@@ -62,8 +62,17 @@ const USUAL_KEYS: Readonly<Record<Protocol, UsualKeys>> = {
     user: USER_KEYS,
     password: ['redis-password', 'valkey-password', 'password', 'REDIS_PASSWORD', 'VALKEY_PASSWORD'],
   },
+  mongodb: {
+    administrator: 'root',
+    administratorPassword: ['mongodb-root-password'],
+    user: ['MONGO_INITDB_ROOT_USERNAME', 'username', 'user'],
+    password: ['MONGO_INITDB_ROOT_PASSWORD', 'password'],
+  },
   other: { administrator: '', administratorPassword: [], user: USER_KEYS, password: ['password'] },
 };
+
+/** The other servers accept anybody unless they are given a password. */
+export const needsPassword = (protocol: Protocol): boolean => protocol === 'postgres' || protocol === 'mysql';
 
 const NOTHING = textSource('');
 
@@ -158,7 +167,7 @@ function loginWithoutKey(source: LoginSource): Login {
   const { protocol, parameters, secret } = source;
   const named = planUser(source);
   const user = named ? [named] : [...userKeys(secret, source), defaultUser(source)];
-  const isOptional = USUAL_KEYS[protocol].administrator === '' && !parameters['passwordKey'];
+  const isOptional = !needsPassword(protocol) && !parameters['passwordKey'];
   const given: PodVariable = { kind: 'Variable', name: 'DB_PASSWORD' };
   return { secret, user, password: isOptional ? [given, NOTHING] : [given] };
 }
@@ -169,7 +178,9 @@ function loginsWithKey(source: LoginSource): readonly Login[] {
   const { passwordKey } = parameters;
   if (passwordKey) return [secret, ...others].map((one) => loginWithKey(one, passwordKey.split(','), source));
 
-  const logins = [...namedLogins(secret, source)];
+  // An application's user of MongoDB usually exists only in its own database, so the server's administrator is first.
+  const first = source.protocol === 'mongodb' && !parameters['secret'] ? statedLogins(source) : [];
+  const logins = [...first, ...namedLogins(secret, source)];
   // In a Secret that the server reads, its variables say what each key means. Redis has no variable for a user.
   const isExplained = stated.some((login) => readsSecret(login, secret));
   const isOtherUser = USUAL_KEYS[source.protocol].administrator === '' && planUser(source) !== undefined;

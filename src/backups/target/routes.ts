@@ -118,7 +118,9 @@ export function serverPort(workload: KubeObject, protocol: Protocol): number | u
   const ports = containerPorts(workload, protocol);
   if (standard === undefined) return numberAt(ports[0], 'containerPort');
   if (ports.some((one) => numberAt(one, 'containerPort') === standard)) return standard;
-  const named = ports.find((one) => /(postgres(ql)?|mysql|mariadb|redis|valkey)$/.test(nameOf(one)));
+  const named = ports.find((one) =>
+    /(postgres(ql)?|mysql|mariadb|redis|valkey|mongo(db)?)$/.test(nameOf(one)),
+  );
   const image = textAt(serverContainer(workload, protocol)?.container, 'image') ?? '';
   const only = serverImage(image) && ports.length === 1 ? ports[0] : undefined;
   return numberAt(named ?? only, 'containerPort') ?? standard;

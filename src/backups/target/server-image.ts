@@ -34,13 +34,14 @@ export function parseImage(image: string): ImageName {
 /** Spilo's and Red Hat's images, such as `postgresql-15-c9s`. */
 const VERSION_IN_NAME = /^(?:spilo|postgresql)-(\d\d)(?:-|$)/;
 /** The tags of these images start with the extension's version, and state PostgreSQL's as in `pg17`. */
-const OWN_VERSION_FIRST = /^(pgvector|pgvecto-rs|vchord-(postgres|suite)|timescaledb(-ha)?|paradedb)$/;
+const OWN_VERSION_FIRST = /^(pgvector|pgvecto-rs|vchord-(postgres|suite)|timescaledb(-ha)?|paradedb|citus)$/;
 const SERVER_NAMES = [
   /^(postgres|postgresql(-repmgr)?|postgis|pgrouting)$/,
   OWN_VERSION_FIRST,
   VERSION_IN_NAME,
   /^(redis|valkey|valkey-bundle)$/,
   /^(mariadb(-galera)?|mysql)$/,
+  /^(mongo|mongodb(-(community|enterprise)-server)?|percona-server-mongodb)$/,
 ];
 
 /** Reads a version such as `16.4.0-debian-12`. A tag that starts with a year is no version. */
@@ -58,15 +59,38 @@ const RELEASES: Readonly<Record<string, RegExp>> = {
   valkey: /^(7(\.2)?|[89](\.\d)?)$/,
   mysql: /^(5(\.[5-7])?|8(\.[0-4])?|9(\.[0-7])?|26(\.(7|10))?)$/,
   mariadb: /^(5\.5|1[0-3](\.\d|\.1[01])?)$/,
+  mongodb: /^([4-8](\.0)?|4\.[24]|8\.[23])$/,
 };
 /** An official image, also in a mirror that keeps its path. */
 const OFFICIAL = /^(docker\.io\/)?[^/]+$|(^|\/)(library\/[^/]+|valkey\/valkey)$/;
 
-/** A private image can have its own numbering. The tag of an official one also counts for a later release. */
-function releaseIn({ repository, tag }: ImageName, { engine, isValkey }: Product): string | undefined {
-  const version = versionIn(tag, engine);
-  if (version === undefined || OFFICIAL.test(repository)) return version;
-  return RELEASES[isValkey ? 'valkey' : (engine ?? '')]?.test(version) ? version : undefined;
+/** PostgreSQL's version in a tag such as `0.8.1-pg17`. */
+function markedVersion(tag: string, engine: Engine | undefined): string | undefined {
+  if (engine !== 'postgres') return undefined;
+  return /(?<![a-z])(?:pg|postgres(?:ql)?)-?(\d\d)(?!\d)/i.exec(tag)?.[1];
+}
+
+/** A private image can have its own numbering, so its tag counts only if it is a release of the product. */
+function knownRelease(tag: string, { engine, isValkey }: Product): string | undefined {
+  const version = versionIn(tag, engine) ?? '';
+  const isRelease = RELEASES[isValkey ? 'valkey' : (engine ?? '')]?.test(version);
+  return markedVersion(tag, engine) ?? (isRelease ? version : undefined);
+}
+
+/** The tag of an official image also counts for a later release. */
+function releaseIn({ repository, tag }: ImageName, product: Product): string | undefined {
+  const later = OFFICIAL.test(repository) ? versionIn(tag, product.engine) : undefined;
+  return knownRelease(tag, product) ?? later;
+}
+
+/** Reads an image of any name as a server of the class's product. Undefined if its tag states no version of that. */
+export function imageOfProduct(image: string, product: Product): ServerImage | undefined {
+  const { name, tag } = parseImage(image);
+  // Redis Stack has modules that the official images have only from version 8.
+  if (serverImage(image) || name.startsWith('redis-stack')) return undefined;
+  const isValkey = engineIn(name) === 'redis' ? name.includes('valkey') : !!product.isValkey;
+  const version = knownRelease(tag, { ...product, isValkey });
+  return version === undefined ? undefined : { ...product, isValkey, image, version };
 }
 
 /** Recognises the usual images of database servers. */
@@ -78,7 +102,7 @@ export function serverImage(image: string): ServerImage | undefined {
   const server = { image, engine, isValkey: name.startsWith('valkey') };
   const inName = VERSION_IN_NAME.exec(name)?.[1];
   if (inName) return { ...server, version: inName };
-  if (OWN_VERSION_FIRST.test(name)) return { ...server, version: /\bpg(\d\d)\b/.exec(tag)?.[1] };
+  if (OWN_VERSION_FIRST.test(name)) return { ...server, version: markedVersion(tag, engine) };
   return { ...server, version: releaseIn(parts, server) };
 }
 

@@ -1,11 +1,11 @@
 /** Finds the database server in an application. */
 
 import type { Parameters } from '#backups/formats.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { itemsAt, textAt, valueAt } from '#core/object/value-at.ts';
-import { type Engine, engineIn, type Protocol, protocolOf } from './engine.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
+import { type Engine, engineIn, isDataPath, type Protocol, protocolOf, STANDARD_PORTS } from './engine.ts';
 import { operatedServer } from './operators/index.ts';
-import { isFloating, type ServerImage, serverImage, versionIn } from './server-image.ts';
+import { imageOfProduct, isFloating, type ServerImage, serverImage, versionIn } from './server-image.ts';
 import { type PodContainer, textOf } from './variables.ts';
 
 export function containersIn({ spec }: KubeObject): readonly PodContainer[] {
@@ -69,16 +69,42 @@ function statedVersion({ serverVersion = '' }: Parameters, engine: Engine | unde
   return STATED_VERSION.test(serverVersion) ? versionIn(serverVersion, engine) : undefined;
 }
 
+export function listensOnStandardPort(container: Json, protocol: Protocol): boolean {
+  return itemsAt(container, 'ports').some(
+    (one) => memberAt(one, 'containerPort') === STANDARD_PORTS[protocol],
+  );
+}
+
+/** A Plan can also name a database's client, whose tag says nothing about the server. */
+function unlistedServerImage(
+  application: KubeObject,
+  engine: Engine,
+  { secret, service }: Parameters,
+): string {
+  const containers = containersIn(application).map(({ container }) => container);
+  const listening = containers.find((one) => listensOnStandardPort(one, protocolOf(engine)));
+  const storing = containers.find((one) =>
+    itemsAt(one, 'volumeMounts').some((item) =>
+      isDataPath(textAt(item, 'mountPath') ?? '', protocolOf(engine)),
+    ),
+  );
+  const [first] = containers;
+  const mayBeClient = secret || service || itemsAt(first, 'ports').length > 0;
+  return textAt(listening ?? storing ?? (mayBeClient ? undefined : first), 'image') ?? '';
+}
+
 /** An application's server of this engine. A version that its Plan states wins over the objects. */
 export function serverFor(
   application: KubeObject,
   engine: Engine | undefined,
   parameters: Parameters,
 ): ServerImage | undefined {
-  const found = serversOf(application).find((one) => one?.engine === engine);
+  const isValkey = serverImage(parameters['image'] ?? '')?.isValkey ?? false;
+  let found = serversOf(application).find((one) => one?.engine === engine);
+  if (engine && parameters['imagePattern'])
+    found ??= imageOfProduct(unlistedServerImage(application, engine, parameters), { engine, isValkey });
   const version = statedVersion(parameters, engine);
   if (version === undefined) return found;
   if (found) return { ...found, version };
-  const isValkey = serverImage(parameters['image'] ?? '')?.isValkey ?? false;
   return { image: `version ${version}`, isNameOnly: true, engine, isValkey, version };
 }

@@ -52,6 +52,11 @@ const VARIABLES: Readonly<Record<Protocol, readonly Variables[]>> = {
     { passwords: ['MARIADB_PASSWORD', 'MYSQL_PASSWORD'], users: ['MARIADB_USER', 'MYSQL_USER'] },
   ],
   redis: [{ passwords: ['REDIS_PASSWORD', 'VALKEY_PASSWORD'] }],
+  mongodb: [
+    { passwords: ['MONGO_INITDB_ROOT_PASSWORD'], users: ['MONGO_INITDB_ROOT_USERNAME'] },
+    { passwords: ['MONGODB_INITDB_ROOT_PASSWORD'], users: ['MONGODB_INITDB_ROOT_USERNAME'] },
+    { passwords: ['MONGODB_ROOT_PASSWORD'], users: ['MONGODB_ROOT_USER'] },
+  ],
   other: [],
 };
 
@@ -65,7 +70,7 @@ const WITHOUT_PASSWORD: Partial<Record<Protocol, Readonly<Record<string, RegExp>
   },
 };
 
-/** An unknown database's variables, such as `MONGO_INITDB_ROOT_PASSWORD`. */
+/** An unknown database's variables, such as `ARANGO_ROOT_PASSWORD`. */
 function rootVariables(containers: readonly PodContainer[]): Variables {
   const items = containers.flatMap(({ container }) => itemsAt(container, 'env'));
   const names = [...new Set(items.map((one) => nameOf(one).replace(/_FILE$/, '')))];

@@ -191,6 +191,8 @@ export interface BackupRules {
   readonly trigger?: string | undefined;
   /** The kinds in the operator's group that own its cache and temporary claims. `suffix` limits the claims by name. */
   readonly scratchOwners?: readonly { readonly kind: string; readonly suffix?: string }[] | undefined;
+  /** Types that show further sources. Unlike `types`, an unreadable list of these makes no backup uncertain. */
+  readonly optionalTypes?: readonly ResourceType[];
   /** Reads the retention rule in a schedule or an object that it references. Undefined if it has no valid one. */
   readonly keeps?: ((object: KubeObject, defaults: KindDefaults) => KeepRule | undefined) | undefined;
   readonly references: (schedule: KubeObject, inventory: Inventory) => readonly BackupReference[];

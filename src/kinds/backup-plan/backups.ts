@@ -1,8 +1,11 @@
+import { POD } from '#api/resources.ts';
 import { resolveBackupClass } from '#backups/backup-class.ts';
 import { annotatedParameters, type Parameters } from '#backups/parameters.ts';
 import { planSettings } from '#backups/plan-settings.ts';
 import { APPLICATION_GROUP, type Application, applicationOf, looseReference } from '#backups/reference.ts';
 import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
+import { dataVolumeOf } from '#backups/target/data-volume.ts';
+import { engineIn, engineOf, type Protocol, protocolOf } from '#backups/target/engine.ts';
 import { databasesBeyondSecret, POSTGRES_DATABASE } from '#backups/target/operators/cloudnative-pg.ts';
 import { operatorOwner } from '#backups/target/operators/index.ts';
 import {
@@ -27,6 +30,27 @@ function belongsTo(object: KubeObject, { apiGroup, kind, name }: Application): b
   const { labels = {} } = object.metadata;
   const label = (field: string): string | undefined => labels[`${APPLICATION_GROUP}/application.${field}`];
   return label('group') === apiGroup && label('kind') === kind && label('name') === name;
+}
+
+/** In manifests, a pod template has the kind and the name of its workload. */
+function isPodOf({ kind, metadata }: KubeObject, application: Application): boolean {
+  if (kind !== POD.kind) return kind === application.kind && metadata.name === application.name;
+  const replicaSet = {
+    kind: 'ReplicaSet',
+    name: `${application.name}-${metadata.labels?.['pod-template-hash']}`,
+  };
+  const owner = application.kind === 'Deployment' ? replicaSet : application;
+  return (metadata.ownerReferences ?? []).some((one) => one.kind === owner.kind && one.name === owner.name);
+}
+
+function holdsData(
+  claim: KubeObject,
+  application: Application,
+  protocol: Protocol,
+  inventory: Inventory,
+): boolean {
+  const mounts = inventory.mountsOf(claim).filter(({ pod }) => isPodOf(pod, application));
+  return mounts.some(({ pod, volume }) => dataVolumeOf(pod.spec, protocol) === volume);
 }
 
 /** On a cluster, the Backup's own record says what was left out, and it counts through the Plan's health. */
@@ -76,25 +100,32 @@ const RULES: BackupRules = backupRulesOf(BACKUP_CLASS, {
       .flatMap((one) => inventory.list(one, namespace))
       .filter((one) => belongsTo(one, application));
     const doubt = `the claim may belong to ${kind} ${name}`;
-    const similar = inventory
-      .list(CLAIM, namespace)
-      .filter((claim) =>
-        type
-          ? inventory.mountsOf(claim).some(({ pod }) => pod.metadata.name.replace(/-\d+$/, '') === name)
-          : labelled.length === 0 && `-${claim.metadata.name}-`.includes(`-${name}-`),
-      );
+    const claims = inventory.list(CLAIM, namespace);
+    const similar = claims.filter((claim) =>
+      type
+        ? inventory.mountsOf(claim).some(({ pod }) => pod.metadata.name.replace(/-\d+$/, '') === name)
+        : labelled.length === 0 && `-${claim.metadata.name}-`.includes(`-${name}-`),
+    );
     const isForeign = 'strategyRef' in entry && entry.strategyRef.apiGroup !== JOB_DRIVER_GROUP;
+    const engine =
+      entry.state === 'matched'
+        ? engineOf(entry.strategyRef.name, parameters, 'dump').engine
+        : engineIn(className);
+    const mounted = claims.filter(
+      (one) => !isForeign && holdsData(one, application, protocolOf(engine), inventory),
+    );
     const partial =
       !isForeign && databaseCaveat(type && inventory.find(type, namespace, name), parameters, inventory);
     return [
       ...(type ? [{ key: keyIn(type, namespace, name), isNamed: true, ...partial }] : []),
-      ...labelled.map((one) => ({ key: keyOf(one) })),
-      ...similar.map((claim) => ({ key: keyOf(claim), doubt })),
+      ...[...labelled, ...mounted].map((one) => ({ key: keyOf(one) })),
+      ...(mounted.length > 0 ? [] : similar).map((claim) => ({ key: keyOf(claim), doubt })),
     ];
   },
 });
 
 export const PLAN_BACKUP_RULES: BackupRules = {
   ...RULES,
+  optionalTypes: [POD],
   referencedKinds: [...RULES.referencedKinds, POSTGRES_DATABASE.kind],
 };

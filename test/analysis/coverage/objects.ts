@@ -208,3 +208,26 @@ export const release = (values: Fields = {}, metadata: Fields = {}) =>
     { chartRef: { kind: 'OCIRepository', name: 'app' }, values },
     metadata,
   );
+
+/** The spec of a pod with the claim `data` at this path, and a claim for uploads. */
+export function serverPod(mountPath: string, container: Fields) {
+  const volumeMounts = [
+    { name: 'uploads', mountPath: '/uploads' },
+    { name: 'data', mountPath },
+  ];
+  return {
+    containers: [{ name: 'server', volumeMounts, ...container }],
+    volumes: volumeMounts.map(({ name }) => ({ name, persistentVolumeClaim: { claimName: name } })),
+  };
+}
+
+/** A Plan for the Deployment `app`, and a class of the Job driver. */
+export function dumpPlan(format: string) {
+  const application = { apiGroup: 'apps', kind: 'Deployment' };
+  const strategyRef = { apiGroup: 'jobdriver.backups.cozystack.io', kind: 'JobBackupStrategy', name: 'dump' };
+  const [own, backupClass] = plan({ ...application, name: 'app' });
+  return [
+    own,
+    { ...backupClass, spec: { strategies: [{ application, strategyRef, parameters: { format } }] } },
+  ];
+}

@@ -10,6 +10,8 @@ test.each([
   ['volsync-dst-data-cache', 'ReplicationDestination', VOLSYNC, 0],
   ['volsync-data-dest', 'ReplicationDestination', VOLSYNC, 1],
   ['nightly-x7k2p', 'DataUpload', 'velero.io/v2alpha1', 0],
+  ['data-work', 'Pod', 'v1', 0],
+  ['data-files', 'Pod', 'v1', 1],
   ['upload', 'DataUpload', 'example.com/v1', 1],
 ])('the claim %s of a %s in %s has %i rows', async (name, kind, apiVersion, rows) => {
   const owned = claim({ name, ownerReferences: [{ apiVersion, kind, name: 'data', uid: 'u' }] });

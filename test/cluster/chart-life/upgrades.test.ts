@@ -75,12 +75,22 @@ for (const [version, count, majors] of [
     },
   );
 
-testWithHelm([3], 'an upgrade from a later revision of 0.4.0 can be rolled back', async (release) => {
-  for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);
-  const stored = await release.storeBackup();
-  const before = await release.live();
-  await release.upgrade(SECOND);
-  await release.helm('rollback', ['2']);
-  expect(await release.live()).toEqual(before);
-  expect(await release.list(BACKUPS)).toEqual([stored]);
-});
+testWithHelm(
+  [3],
+  'an upgrade from a later revision of 0.4.0 can be rolled back, and keeps a class mongodb from outside the chart',
+  async (release) => {
+    for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);
+    const stored = await release.storeBackup();
+    const before = await release.live();
+    await release.upgrade(SECOND);
+    await release.helm('rollback', ['2']);
+    expect(await release.live()).toEqual(before);
+    expect(await release.list(BACKUPS)).toEqual([stored]);
+
+    const spec = { strategies: before.mysql.strategies };
+    const own = { apiVersion: stored.apiVersion, kind: 'BackupClass', metadata: { name: 'mongodb' }, spec };
+    await release.kubectl('create -f -', own);
+    await release.deploy(CURRENT, SECOND);
+    expect((await release.live()).mongodb).toEqual(spec);
+  },
+);

@@ -9,7 +9,13 @@ const SQLITE = {
   parameters: { format: 'sqlite', image: 'sqlite:3' },
 };
 
-function warningsFor(dataClaim: string, path: string, subPath?: string) {
+function warningsFor(
+  dataClaim: string,
+  path: string,
+  subPath?: string,
+  securityContext: object = { runAsUser: 0 },
+  ofClass = {},
+) {
   const objects = databaseWithPlan('wiki', {
     image: 'wiki:1',
     className: 'sqlite',
@@ -17,7 +23,8 @@ function warningsFor(dataClaim: string, path: string, subPath?: string) {
   });
   const { spec } = objects.find(({ kind }) => kind === 'StatefulSet');
   Object.assign(spec.template.spec.containers[0].volumeMounts[0], { subPath });
-  return warningsOf(objects, {}, SQLITE);
+  Object.assign(spec.template.spec, { securityContext });
+  return warningsOf(objects, { pod: { securityContext: ofClass } }, SQLITE);
 }
 
 test.each([
@@ -31,5 +38,18 @@ test.each([
   'the claim %s, the path %s and the subPath %s give the warnings %s',
   async (claim, path, subPath, expected) => {
     expect(await warningsFor(claim, path, subPath)).toMatch(expected);
+  },
+);
+
+test.each([
+  ['a.db', {}, {}, /sets no runAsUser.*backups.classes.sqlite.pods/],
+  ['a.db', { fsGroup: 1000 }, {}, /sets no runAsUser/],
+  ['', {}, {}, /(?=.*parameter.path)(?=.*sets no runAsUser)/s],
+  ['a.db', {}, { runAsUser: 1000 }, /^$/],
+  ['a.db', {}, { runAsUser: null }, /^$/],
+])(
+  'the path %j, with %j on the application and %j on the class, gives %s',
+  async (path, own, ofClass, expected) => {
+    expect(await warningsFor('data-wiki-0', path, undefined, own, ofClass)).toMatch(expected);
   },
 );

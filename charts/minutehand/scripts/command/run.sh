@@ -17,7 +17,7 @@ check_command() {
 
 selects_database() {
   local script="$1"
-  case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql) return 0 ;; esac
+  case ${script:+shipped}:${FORMAT:-} in shipped:mariadb | shipped:mysql | shipped:mongodb) return 0 ;; esac
   printf %s "${COMMAND:-}" | grep -qE '[$][{]?DATABASE([^A-Za-z0-9_]|$)'
 }
 

@@ -62,7 +62,7 @@ async function warnOfUnknownCapacity(
   const application = found.object;
   const parameters = { ...recordedParameters(object), ...stated };
   const { engine, isShipped } = engineOf(strategy.name, parameters, 'restore');
-  if (parameters['capacity'] || !isShipped || engine === 'sqlite') return;
+  if (parameters['capacity'] || !isShipped || engine === 'sqlite' || engine === 'mongodb') return;
   const listing = await store.listLabelled({ type: CLAIM, namespace, labels: {} });
   if (capacityOf(application, objectsIn(listing)).data !== undefined) return;
   const what = `the capacity of ${application.kind} ${application.metadata.name} is unknown, so the restore may fill its volume unless its login can measure the free space`;

@@ -7,7 +7,7 @@ import { isService } from '#backups/target/address.ts';
 import { followsOnlyNewer, followsServer, isSameProduct } from '#backups/target/class-image.ts';
 import { type Engine, engineOf, protocolOf } from '#backups/target/engine.ts';
 import { extensionOf, lacksExtension } from '#backups/target/extensions.ts';
-import { serverFor, serversOf } from '#backups/target/server.ts';
+import { containersIn, serverFor, serversOf } from '#backups/target/server.ts';
 import {
   isFloating,
   isNewerVersion,
@@ -30,7 +30,7 @@ import { parametersFor } from '#drivers/job/target-reads.ts';
 const path = ['spec', 'backupClassName'];
 
 /** The oldest servers whose own programs the scripts work with. */
-const OLDEST: Partial<Record<Engine, number>> = { postgres: 13, redis: 6.2 };
+const OLDEST: Partial<Record<Engine, number>> = { postgres: 13, redis: 6.2, mongodb: 4.4 };
 
 /** The chart's class that follows the version of this server. */
 function classFor({ engine, isValkey }: ServerImage): string | undefined {
@@ -123,11 +123,22 @@ function fitProblem(start: StartableOrder, engine: Engine, pair: Pair): StartPro
   return productProblem(pair) ?? versionProblem(pair) ?? tooOld;
 }
 
+/** Dragonfly speaks Redis's protocol, but does not send the snapshot that a backup asks for. */
+function dragonflyProblem(application: KubeObject): StartProblem | undefined {
+  const images = containersIn(application).map(({ container }) => textAt(container, 'image') ?? '');
+  const image = images.find((one) => /^dragonfly(db|-weekly|-dev)?$/.test(parseImage(one).name));
+  if (image === undefined) return undefined;
+  const what = `${application.kind} ${application.metadata.name} runs ${image}, and the classes for Redis cannot back up Dragonfly`;
+  return { effect: 'fails', path, what, fix: "back up the volume with Dragonfly's own snapshots instead" };
+}
+
 export function imageProblems(
   start: StartableOrder,
   engine: Engine,
   application: KubeObject,
 ): readonly StartProblem[] {
+  const unsupported = engine === 'redis' ? dragonflyProblem(application) : undefined;
+  if (unsupported) return [unsupported];
   const servers = serversOf(application);
   const server = serverFor(application, engine, start.parameters) ?? servers[0];
   if (server === undefined) return unknownVersionProblems(start, application, undefined);

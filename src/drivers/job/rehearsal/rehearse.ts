@@ -26,7 +26,7 @@ import { targetSourceOf } from '#drivers/job/target-reads.ts';
 import { extensionProblems } from './image-rules.ts';
 import { largeDatabaseDoubts } from './large-database.ts';
 import { networkDoubts } from './network.ts';
-import { BAD_PARAMETER, scriptNeeds, scriptProblems } from './script-rules.ts';
+import { BAD_PARAMETER, fileOwnerDoubts, scriptNeeds, scriptProblems } from './script-rules.ts';
 
 const POD_FIX = "the chart's value backups.pods has the settings of the pod";
 const SAMPLE_UID = '00000000-0000-4000-8000-000000000000';
@@ -129,7 +129,7 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     : [];
   return {
     job,
-    problems: [...problems, ...doubts],
+    problems: [...problems, ...doubts, ...fileOwnerDoubts(start, application)],
     needs: problems.length === 0 ? scriptNeeds(start, application, connection) : [],
   };
 }

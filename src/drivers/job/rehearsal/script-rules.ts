@@ -4,14 +4,17 @@ import { BUCKET_SYNTAX } from '#backups/bucket.ts';
 import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
 import { engineOf } from '#backups/target/engine.ts';
 import { fileMountOf } from '#backups/target/file-mount.ts';
+import { needsPassword } from '#backups/target/logins.ts';
 import { operatorOwner } from '#backups/target/operators/index.ts';
+import { containersIn } from '#backups/target/server.ts';
 import type { Connection } from '#backups/target/target.ts';
 import type { WorkloadLogin } from '#backups/target/variables.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import type { Json, KubeObject } from '#core/object/object.ts';
+import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
 import type { Need, StartProblem } from '#core/run/start-problem.ts';
+import { jobSettingsOf } from '#drivers/job/pod-settings.ts';
 import type { StartableOrder } from '#drivers/job/start.ts';
 import { imageProblems } from './image-rules.ts';
 
@@ -87,7 +90,7 @@ function mountProblems(parameters: Parameters, application: KubeObject): readonl
 function fileProblems(parameters: Parameters, application: KubeObject | undefined): readonly StartProblem[] {
   const { dataClaim, path } = parameters;
   if (!dataClaim || !path) {
-    const fix = `set the annotations ${ANNOTATION}dataClaim and ${ANNOTATION}path`;
+    const fix = `set the annotations ${ANNOTATION}dataClaim and ${ANNOTATION}path, which counts from the root of the claim`;
     return [{ ...BAD_PARAMETER, what: 'a SQLite backup needs a claim, and the path of the file in it', fix }];
   }
   const mount = itemsAt(application?.spec, 'template', 'spec', 'containers')
@@ -97,6 +100,21 @@ function fileProblems(parameters: Parameters, application: KubeObject | undefine
   if (mount === undefined) return application ? mountProblems(parameters, application) : [];
   const what = `the parameter path starts with the container's directory ${mount}, but counts from the root of the claim`;
   return [{ ...BAD_PARAMETER, effect: 'doubt', what, fix: `did you mean ${path.slice(mount.length)}?` }];
+}
+
+/** The pod takes its user from the class or the application. No object shows the user that an image sets. */
+export function fileOwnerDoubts(start: StartableOrder, application: KubeObject): readonly StartProblem[] {
+  const { parameters, strategyRef } = start;
+  const { engine, isShipped } = engineOf(strategyRef.name, parameters, 'restore');
+  const settings = jobSettingsOf(parameters);
+  if (engine !== 'sqlite' || !isShipped || typeof settings === 'string') return [];
+  const [first] = containersIn(application);
+  const holders = [settings.pod as Json, settings.container as Json, first?.pod, first?.container];
+  if (holders.some((one) => valueAt(one, ['securityContext', 'runAsUser']) !== undefined)) return [];
+  const className = textAt(start.order.object.spec, 'backupClassName');
+  const what = `${application.kind} ${application.metadata.name} sets no runAsUser, so restores fail unless user 999 can write the SQLite file`;
+  const fix = `set securityContext.runAsUser to the file's owner (0 if the image runs as root), there or in the chart's value backups.classes.${className}.pods`;
+  return [{ effect: 'doubt', path: ['spec', 'applicationRef'], what, fix }];
 }
 
 /** An autoscaler may start the server again before the slot, so this is only a doubt. */
@@ -122,6 +140,12 @@ export function scriptProblems(
   }
   if (!isShipped || engine === undefined) return problems;
   if (engine === 'sqlite') return [...problems, ...fileProblems(parameters, application)];
+  if (engine === 'mongodb' && (parameters['databases'] || '*') !== '*')
+    problems.push({
+      ...BAD_PARAMETER,
+      what: 'a MongoDB backup holds all databases',
+      fix: `remove ${ANNOTATION}databases`,
+    });
   if (application === undefined) return problems;
   return [...problems, ...stoppedServer(application), ...imageProblems(start, engine, application)];
 }
@@ -164,8 +188,9 @@ export function scriptNeeds(
   if (encryptionSecret)
     needs.push({ kind: 'Secret', names: [encryptionSecret], fix: 'create it with the key PASSPHRASE' });
   const secrets = loginSecrets(connection);
-  const needsPassword = hasServer && engine !== 'redis' && !parameters[JOB_PARAMETER]?.includes('PASSWORD');
-  if (secrets.length > 0 && (secret || needsPassword))
+  const needsSecret =
+    hasServer && needsPassword(connection.protocol) && !parameters[JOB_PARAMETER]?.includes('PASSWORD');
+  if (secrets.length > 0 && (secret || needsSecret))
     needs.push({ kind: 'Secret', names: secrets, fix: secretFix(application) });
   const { address } = connection;
   if (service)

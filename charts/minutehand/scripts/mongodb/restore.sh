@@ -1,0 +1,30 @@
+# shellcheck shell=bash
+# The restore step for MongoDB. It drops each of the Backup's collections and loads it again.
+#
+# Reads: the inputs of tools.sh and shared/restore-destination.sh
+# Leaves: the restored collections. Other collections and the users stay as they are.
+. "${0%/*}/../shared/restore-frame.sh"
+. "${0%/*}/../mongodb/tools.sh"
+
+RENAME_ADVICE='A MongoDB database cannot be restored under another name.'
+
+resolve_destination() {
+  connect
+  report_destination "$DB_HOST:$DB_PORT"
+}
+
+# The dry run logs in, and lists the archive's collections.
+check_destination() {
+  local stored
+  run_tool mongorestore --archive="$DUMP" --gzip --dryRun --verbose
+  stored=$(logged_databases 'archive prelude')
+  choose_destination "$stored" "${DB_NAME:-}" "${USUAL_DB_NAME:-}"
+  [ -z "$new_name" ] || reject_destination "$stored" "$new_name"
+}
+
+load_backup() {
+  stage partly-changed
+  load_archive "${DATABASE:-*}"
+}
+
+run_steps

@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# Runs MongoDB's database tools, and reads their log.
+#
+# Reads: DB_HOST, DB_PORT, DB_USER, DB_PASSWORD, DB_CA_FILE and DUMP
+# Leaves: `uri` and `login` from connect, and the log of the last tool in ./log
+. "${0%/*}/../shared/fail.sh"
+. "${0%/*}/../shared/connection.sh"
+
+login=()
+
+# The password goes through standard input, because the node's process list shows arguments.
+try_tool() { # PROGRAM ARGUMENT...
+  "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
+}
+
+fail_with_log() { # PROGRAM
+  local cause
+  cause=$(grep -m 1 'Failed: ' log || tail -n 1 log)
+  cause=${cause#*$'\t'}
+  cause=${cause#Failed: }
+  cause=${cause%.}
+  case $cause in
+    *AuthenticationFailed* | *Unauthorized*) fail "$1 was denied: ${cause:0:330}. $(login_advice)" ;;
+    *) fail "$1 failed: ${cause:0:500}" ;;
+  esac
+}
+
+run_tool() { try_tool "$@" || fail_with_log "$1"; } # PROGRAM ARGUMENT...
+
+# shellcheck disable=SC2016
+probe_server() { LC_ALL=C timeout 5 bash -c ': <"/dev/tcp/$0/$1"' "$DB_HOST" "$DB_PORT"; }
+
+# With the name of a replica set, the tools go from any member to the primary, by the names in the set's configuration.
+# A set's only member often calls itself localhost, so it is used directly.
+connect() {
+  : "${DB_PORT:=27017}"
+  await_server probe_server
+  if [ -n "${DB_PASSWORD:-}" ]; then login+=(--username="${DB_USER:-root}" --authenticationDatabase=admin); fi
+  if [ -n "${DB_CA_FILE:-}" ]; then login+=(--ssl --sslCAFile="$DB_CA_FILE"); fi
+  uri="mongodb://$DB_HOST:$DB_PORT/"
+  run_tool mongoexport --db=local --collection=system.replset >replica-set
+  if grep -q '"host":.*"host":' replica-set; then
+    uri+="?replicaSet=$(sed -E 's/^[{]"_id":"([^"]*)".*/\1/' replica-set)"
+  fi
+}
+
+# Prints the users' databases among the collections that follow these words in ./log. Newer tools quote the names.
+logged_databases() { # WORDS
+  sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+)\..*/\1/p" log | sed -E '/^(admin|config|local)$/d' | sort -u
+}
+
+# The target keeps its users, so that its Secret stays valid. A collection can hold documents that are older than its
+# validator. mongorestore skips a duplicate key, and ends at any other error.
+load_archive() { # DATABASE, or * for all
+  local skipped
+  run_tool mongorestore --archive="$DUMP" --gzip --drop --bypassDocumentValidation \
+    --nsExclude='admin.*' --nsExclude='config.*' --nsInclude="$1.*"
+  skipped=$(sed -nE 's/.* ([1-9][0-9]*) document\(s\) failed to restore.*/\1/p' log)
+  if [ -n "$skipped" ]; then
+    echo "warning: mongorestore skipped $skipped of the Backup's documents, because their keys already existed." >&2
+  fi
+}

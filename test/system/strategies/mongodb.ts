@@ -1,0 +1,71 @@
+/** Starts real MongoDB servers. The packages have no shell, so commands go over the wire protocol. */
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { until } from '#test/cluster/support/until.ts';
+import { freePort } from '#test/support/free-port.ts';
+
+export const PREFIX = join(
+  process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'),
+  'minutehand/tools/mongodb',
+);
+
+const int32 = (value) => Buffer.from(Int32Array.of(value).buffer).toString('latin1');
+
+/** Encodes ASCII strings, integers, lists and objects. */
+function bson(document: object): string {
+  const field = ([key, value]) => {
+    if (typeof value === 'number') return `\x10${key}\0${int32(value)}`;
+    if (typeof value === 'string') return `\x02${key}\0${int32(value.length + 1)}${value}\0`;
+    return `${Array.isArray(value) ? '\x04' : '\x03'}${key}\0${bson(value)}`;
+  };
+  const fields = Object.entries(document).map(field).join('');
+  return `${int32(fields.length + 5)}${fields}\0`;
+}
+
+const OK = 'ok\0\0\0\0\0\0\0\xf0\x3f';
+
+/** Sends an OP_MSG without a login, and returns the reply's bytes as text. */
+async function send(port: string, command: object, $db = 'admin'): Promise<string> {
+  const body = bson({ ...command, $db });
+  const socket = connect(Number(port), '127.0.0.1');
+  socket.write(`${[body.length + 21, 1, 0, 2013, 0].map(int32).join('')}\0${body}`, 'latin1');
+  const [data] = await once(socket, 'data');
+  socket.destroy();
+  const reply = data.toString('latin1');
+  if (!reply.includes(OK)) throw new Error(reply);
+  return reply;
+}
+
+export async function startMongodb({ directory, start }, ...flags: string[]) {
+  const port = `${await freePort()}`;
+  const address = ['--bind_ip=127.0.0.1', `--port=${port}`, '--nounixsocket'];
+  await start(`${PREFIX}/bin/mongod`, ['--dbpath', await directory(), ...address, ...flags]);
+  const host = `127.0.0.1:${port}`;
+  const command = (document: object, database?: string) => send(port, document, database);
+  await until('MongoDB starts', () => command({ ping: 1 }).catch(() => undefined));
+  const login: string[] = [];
+  const tool = (name: string, database: string, input = '') =>
+    execa(`${PREFIX}/bin/${name}`, [`--host=${host}`, ...login, '-d', database, '-c', 'items'], { input });
+  return {
+    port,
+    host,
+    command,
+    async initiate(members: object[]) {
+      await command({ replSetInitiate: { _id: 'rs0', members, settings: { electionTimeoutMillis: 5000 } } });
+      const isPrimary = async () => (await command({ hello: 1 })).includes('isWritablePrimary\0\x01');
+      await until('MongoDB is the primary', async () => (await isPrimary()) || undefined);
+    },
+    async createRoot(user: string, pwd: string) {
+      await command({ createUser: user, pwd, roles: ['root'] });
+      login.push(`--username=${user}`, `--password=${pwd}`, '--authenticationDatabase=admin');
+    },
+    insert: (_id: number, database = 'shop') => tool('mongoimport', database, JSON.stringify({ _id })),
+    async ids(database = 'shop') {
+      const { stdout } = await tool('mongoexport', database);
+      return stdout.match(/(?<="_id":)\d+/g)?.map(Number);
+    },
+  };
+}
