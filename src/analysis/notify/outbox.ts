@@ -2,9 +2,10 @@ import type { HealthState } from '#analysis/health/health.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
 import { type Alert, advanceAlerts, ENDINGS, keyOfId, type View } from './alerts.ts';
 import { needsAttention } from './observation.ts';
+import { isDue } from './urgency.ts';
 
 export const EVENT_STATUSES = ['firing', 'reminder', ...ENDINGS] as const;
 
@@ -71,6 +72,8 @@ const BURST_SECONDS = 3600;
 /** The longest time for which a problem, or the end of one, is held back for a later message. */
 const COLLECT_FIRING_SECONDS = 900;
 const COLLECT_ENDED_SECONDS = 1800;
+/** The waits of an outage's jobs end in different minutes, so each alert is held for this long after its wait. */
+const COLLECT_AFTER_WAIT_SECONDS = 300;
 
 function isUnannounced({ progress, announcedAt }: Alert): boolean {
   return progress === 'new' && announcedAt === undefined;
@@ -109,17 +112,28 @@ function markSent(alert: Alert, { repeats }: SinkPolicy, now: Instant): Alert {
   return { ...alert, ...announcement, progress: isClosed ? 'closed' : 'sent', note: undefined };
 }
 
+/** Whether a new alert can wait for others during a burst. */
+function canBeCollected({ id, since }: Alert, lastMessageAt: number, view: View): boolean {
+  const { now, observations, alertAfter } = view;
+  const seen = observations.get(id);
+  const wasDueAt = (at: number): boolean => seen === undefined || isDue(seen, alertAfter, instant(at), since);
+  // The last message had no room for it.
+  if (since <= lastMessageAt && wasDueAt(lastMessageAt)) return false;
+  const limit = Math.min(seen?.alertAfter ?? alertAfter, COLLECT_FIRING_SECONDS);
+  const isYoung = now - Math.min(since, seen?.since ?? since) < limit;
+  return isYoung || !wasDueAt(now - Math.min(limit, COLLECT_AFTER_WAIT_SECONDS));
+}
+
 /** Whether every listed alert can wait for a later message. */
 function canWait(listed: readonly Alert[], all: readonly Alert[], view: View): boolean {
-  const { now, observations, alertAfter } = view;
+  const { now } = view;
   const recent = all.filter(({ announcedAt }) => announcedAt && now - announcedAt < BURST_SECONDS);
   const hasOpen = all.some(({ progress, ending }) => progress === 'sent' && ending === undefined);
-  return listed.every(({ id, progress, ending, since, at = now }) => {
+  const lastMessageAt = Math.max(0, ...recent.map(({ announcedAt = 0 }) => announcedAt));
+  return listed.every((alert) => {
+    const { progress, ending, at = now } = alert;
     if (ending !== undefined) return progress === 'sent' && hasOpen && now - at < COLLECT_ENDED_SECONDS;
-    if (progress !== 'new' || recent.length < BURST) return false;
-    const seen = observations.get(id);
-    const limit = Math.min(seen?.alertAfter ?? alertAfter, COLLECT_FIRING_SECONDS);
-    return now - Math.min(since, seen?.since ?? since) < limit;
+    return progress === 'new' && recent.length >= BURST && canBeCollected(alert, lastMessageAt, view);
   });
 }
 

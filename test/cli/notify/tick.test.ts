@@ -234,7 +234,7 @@ test.each([{ type: 'slack' }, { type: 'ntfy' }, { type: 'discord' }, { body: { c
       bodies.push(String(body));
       return { state: 'taken' };
     };
-    for (const minute of [0, 15, 16, 17])
+    for (const minute of [0, 1, 2, 3])
       await tick(
         minute,
         names.map((name) => broken(name)),

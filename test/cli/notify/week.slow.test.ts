@@ -118,7 +118,7 @@ function tickTimes(): number[] {
   return slots.filter((slot) => IS_LONG || isNeeded(slot)).map((slot) => slot + 40);
 }
 
-test('in a week of 40 CronJobs, Slack gets at most 25 messages, and each lasting failure within 35 minutes', {
+test('in a week of 40 CronJobs, Slack gets at most 25 messages, and each lasting failure within 40 minutes', {
   timeout: 3_600_000,
 }, async () => {
   const notifications = { sinks: [{ name: 'chat', type: 'slack', urlEnv: 'HOOK' }] };
@@ -148,7 +148,7 @@ test('in a week of 40 CronJobs, Slack gets at most 25 messages, and each lasting
   const isReported = ({ name, period, slot }) =>
     messages.some(
       ({ now, text }) =>
-        now > slot && now <= slot + (period === DAY ? 1 : 35) * MINUTE && text.includes(`shop/${name}\``),
+        now > slot && now <= slot + (period === DAY ? 1 : 40) * MINUTE && text.includes(`shop/${name}\``),
     );
   expect(lasting.filter((one) => !isReported(one))).toEqual([]);
 });
