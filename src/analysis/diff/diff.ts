@@ -170,7 +170,7 @@ export interface Diff {
   readonly deletions?: readonly DeletedObject[];
   /** New problems that belong to no object. */
   readonly broken: readonly Diagnostic[];
-  /** The problems among them that are about neither a schedule nor data, and that are old or have no known deployer. */
+  /** The problems among them that are about neither a schedule nor data. */
   readonly incidental?: readonly Diagnostic[];
 }
 
@@ -198,7 +198,7 @@ export const GUARD_NAMES = [
 export type GuardName = (typeof GUARD_NAMES)[number];
 
 export type Guard =
-  /** With `sparesNew`, which the preset sets, a new input, name or manual CronJob and a retained volume do not match. */
+  /** With `sparesNew`, which the preset sets, a new name or manual CronJob and a retained volume do not match. */
   | { readonly name: Exclude<GuardName, 'peak'>; readonly sparesNew?: true }
   /** More starts than this in one minute. */
   | { readonly name: 'peak'; readonly above: number };
@@ -220,5 +220,4 @@ export const RECOMMENDED_GUARDS: readonly Exclude<GuardName, 'peak'>[] = [
   'shortens-retention',
   'stops',
   'unprotected',
-  'unresolved-schedule',
 ];

@@ -13,7 +13,7 @@ export function showsSchedule(one: UnresolvedChange): boolean {
 }
 
 /** A build that breaks or is repaired may have schedules that were not compared. */
-function isRelevantInput(one: UnresolvedChange): boolean {
+export function isRelevantInput(one: UnresolvedChange): boolean {
   if (showsSchedule(one) || one.change === 'unknown' || one.holdsData) return true;
   return isRepositoryError(one) && one.change !== 'changed';
 }
@@ -28,6 +28,7 @@ export function isRelevant(diff: Diff, tripped: readonly Tripped[]): boolean {
     coverage,
     deletions,
     problems,
+    diff.blocked ?? [],
     unresolved.filter(isRelevantInput),
   ];
   return findings.some(({ length }) => length > 0);

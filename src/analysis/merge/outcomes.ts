@@ -69,9 +69,7 @@ function cascadeProblems(outcomes: readonly ObjectOutcome[], { head }: Sides): r
       3,
     );
     const what = `the ${keyText(container.key)} is pruned, which deletes ${names}`;
-    return buildProblem(container, what, `keep the ${container.key.kind} in Git, or remove its objects too`, {
-      isFatal: container.key.kind === 'Namespace',
-    });
+    return buildProblem(container, what, `keep the ${container.key.kind} in Git, or remove its objects too`);
   });
 }
 

@@ -11,8 +11,6 @@ export interface Problem extends Finding {
   readonly blocks?: 'parent' | 'itself' | 'later';
   /** A warning holds back the build that contains the object, unless this is true of the cluster. */
   readonly condition?: string;
-  /** Like a failed build, it fails `diff` even without a guard. */
-  readonly isFatal?: boolean;
   /** The manifest alone shows it, so the validation of a schedule finds it too. */
   readonly isOwn?: boolean;
 }

@@ -121,11 +121,10 @@ function missingReferences(input: RequirementInput): readonly Problem[] {
       const [state, fix = '', isCertain = true] = unmet(waiting, ref) ?? [];
       if (state === undefined) return [];
       const what = `${waiting.key.group === 'argoproj.io' ? 'Argo CD' : 'Flux'} does not apply ${keyText(waiting.key)} without ${keyText(ref.key)}, which ${state}`;
-      const isFatal = !head.get(ref) && [waiting.key.kind, 'GitRepository'].includes(ref.key.kind);
       const effect = isCertain
         ? ({ blocks: base.get(waiting) ? 'later' : 'itself' } as const)
         : ({ code: 'Unresolved', severity: 'warning' } as const);
-      return buildProblem(waiting, what, fix, { ...effect, isFatal });
+      return buildProblem(waiting, what, fix, effect);
     }),
   );
 }

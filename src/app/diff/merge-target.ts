@@ -1,4 +1,3 @@
-import { controllerOf } from '#analysis/merge/controllers.ts';
 import { type Inventory, indexManifests } from '#analysis/merge/inventory.ts';
 import { type MergeInput, type ObjectOutcome, predictMerge } from '#analysis/merge/outcomes.ts';
 import type { Problem } from '#analysis/merge/problem.ts';
@@ -11,7 +10,7 @@ import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { ownerChainIds, type RenderedObject } from '#source/repository/rendered-object.ts';
 import type { Target } from '#source/repository/targets.ts';
-import { isOnlyUserOfData } from '#source/repository/unlisted.ts';
+import { incidentalProblems } from './incidental-problems.ts';
 import { type AllTargets, referenceContext } from './reference-context.ts';
 
 export type TargetPair = readonly [base: Target, head: Target];
@@ -19,15 +18,20 @@ export type TargetPair = readonly [base: Target, head: Target];
 /** One side's target, followed by the targets that hold the owners of its objects. */
 type Cluster = readonly Target[];
 
+interface TargetInput extends MergeInput {
+  /** The schedules and data of all targets, because an Application can deploy to another cluster. */
+  readonly guarded: () => readonly Manifest[];
+}
+
 export interface TargetMerge {
   /** By `keyId`. Unchanged objects are left out. */
   readonly outcomes: ReadonlyMap<string, ObjectOutcome>;
   readonly blocked: readonly ObjectKey[];
   /** The problems of added and changed objects. */
   readonly rejections: readonly Diagnostic[];
-  /** Those among them that are about neither a schedule nor data, and that are old or have no known deployer. */
+  /** Those among them that are about neither a schedule nor data. */
   readonly incidental: readonly Diagnostic[];
-  /** The objects that exist after the merge. Missing dependencies are among its errors, like failed builds. */
+  /** The objects that exist after the merge. */
   readonly head: Target;
   readonly placeOf: (object: Manifest) => Place | undefined;
   /** Predicts the merge again, knowing that the API server rejects the objects with these IDs too. */
@@ -122,25 +126,8 @@ function locate(
   ];
 }
 
-/** Whether the base already leaves these variables unset, as a standby cluster may do on purpose. */
-function repeatsUnsetVariables({ object, code }: Problem, base: Inventory): boolean {
-  if (code !== 'UnsetVariable') return false;
-  return object.unset.every((name) => base.all.some(({ unset }) => unset.includes(name)));
-}
-
-/** Without a Flux or Argo CD object, it is only a guess how an object is applied, and what its rejection holds back. */
-function isIncidental(problem: Problem, base: Inventory, head: Target): boolean {
-  const { object, code } = problem;
-  if (code === 'MissingReference') return false;
-  const isDeclared = object.parent !== undefined || controllerOf(object) !== undefined;
-  if (isDeclared && !repeatsUnsetVariables(problem, base)) return false;
-  const id = keyId(object.key);
-  if (head.objects.some(({ rendered }) => keyId(rendered.key) === id)) return false;
-  return isOnlyUserOfData(object.key.kind) || !head.collected().some(({ key }) => keyId(key) === id);
-}
-
 /** Keeps the results for the target's own clusters, because the input also has the cluster of Argo CD. */
-function predict(pair: TargetPair, input: MergeInput): TargetMerge {
+function predict(pair: TargetPair, input: TargetInput): TargetMerge {
   const [, head] = pair;
   const merge = predictMerge(input);
   const clusters = new Set(pair.flatMap(({ manifests }) => manifests.map(({ cluster }) => cluster)));
@@ -148,18 +135,15 @@ function predict(pair: TargetPair, input: MergeInput): TargetMerge {
     merge.outcomes.filter(({ cluster }) => clusters.has(cluster)).map((one) => [keyId(one.key), one]),
   );
   const problems = merge.problems.filter(({ object }) => clusters.has(object.cluster));
-  const groups = Object.groupBy(problems, (one) => {
-    if (one.isFatal) return 'fatal';
-    return isIncidental(one, input.base, head) ? 'incidental' : 'others';
-  });
-  const fatal = locate(groups.fatal ?? [], pair, input.head).map(({ object: _object, ...rest }) => rest);
+  const minor = new Set(problems.length === 0 ? [] : incidentalProblems(merge, input.base, input.guarded()));
+  const groups = Object.groupBy(problems, (one) => (minor.has(one) ? 'incidental' : 'others'));
   const incidental = locate(groups.incidental ?? [], pair, input.head);
   return {
     outcomes,
     rejections: [...locate(groups.others ?? [], pair, input.head), ...incidental],
     incidental,
     blocked: merge.blocked.filter(({ cluster }) => clusters.has(cluster)).map(({ key }) => key),
-    head: { ...afterMerge(pair, outcomes), diagnostics: [...head.diagnostics, ...fatal] },
+    head: afterMerge(pair, outcomes),
     placeOf: (object) => head.locate(object as RenderedObject, []),
     rejecting: (ids) => predict(pair, { ...input, rejected: objectsWithIds(ids, input.head) }),
   };
@@ -169,7 +153,7 @@ function predict(pair: TargetPair, input: MergeInput): TargetMerge {
 export function mergeTarget(
   pair: TargetPair,
   [bases, heads]: readonly [Cluster, Cluster],
-  given: Pick<MergeInput, 'checks' | 'interim'>,
+  given: Pick<TargetInput, 'checks' | 'interim' | 'guarded'>,
   all: AllTargets,
 ): TargetMerge {
   const unresolved = unresolvedIn(heads);

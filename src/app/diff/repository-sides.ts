@@ -14,14 +14,19 @@ import {
 import { invalidOptions } from '#app/result.ts';
 import { serverChecks } from '#app/validate/rendered-findings.ts';
 import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
-import { knownTypes } from '#core/kind/types-of.ts';
+import { dataTypesOf } from '#core/kind/backup-rules.ts';
+import { knownTypes, scheduleKinds } from '#core/kind/types-of.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.ts';
+import { keyId } from '#core/object/key.ts';
+import { lazy } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Repository } from '#source/repository/repository.ts';
 import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
 import type { Trial } from '#source/repository/trials/trial.ts';
 import { changedReferents } from './changed-referents.ts';
+import { schedulesAndData } from './incidental-problems.ts';
+import { isLost, lostTargetChanges } from './lost-targets.ts';
 import { mergeTarget, type TargetMerge, type TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';
 import { type SideSource, sideName } from './side.ts';
@@ -98,6 +103,7 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
   const delivering = new Set(
     own.size === 0 ? [] : other.objects.filter((one) => one.isSchedule).flatMap((one) => one.lineage),
   );
+  const declared = lazy(() => new Set(other.manifests.map(({ key }) => keyId(key))));
   return {
     ...target,
     objects: visible(target.objects, () => other.objects),
@@ -111,11 +117,14 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
     uncompared: () => (open.size === 0 ? [] : target.collected().filter(isHidden)),
     unresolved: target.unresolved
       .filter((one) => open.has(one.id) || !isHidden(one))
-      .map((one) =>
-        delivering.has(one.id) && !open.has(one.id)
-          ? { ...one, holdsSchedule: true, isRenderedOnOtherSide: true }
-          : one,
-      ),
+      .map((one) => {
+        if (open.has(one.id) || !(delivering.has(one.id) || declared().has(one.id))) return one;
+        return {
+          ...one,
+          isRenderedOnOtherSide: true,
+          ...(delivering.has(one.id) && { holdsSchedule: true }),
+        };
+      }),
   };
 }
 
@@ -167,7 +176,7 @@ function distinctChanges(changes: readonly UnresolvedChange[]): readonly Unresol
 export async function repositorySides(
   base: SideSource,
   head: RepositorySource,
-  { ports, read, options, statuses }: DiffRequest,
+  { ports, read, options, statuses, countsLostTargets }: DiffRequest,
 ): Promise<RepositorySides> {
   if (base.kind !== 'repository' && base.kind !== 'cluster')
     throw invalidOptions('a repository can only be compared with a repository or a cluster');
@@ -194,18 +203,28 @@ export async function repositorySides(
     const sides = [{ base, head: sourceOf(target, head), targets: [EMPTY_TARGET, target] as const }];
     return { sides, unresolved, isTracked: after?.isTracked };
   }
+  const dataTypes = dataTypesOf(scheduleKinds(read));
+  const all = pairTargets(before.targets, after.targets);
+  const gone = all.flatMap(([a, b]) => (after.targets.includes(b) ? [] : a));
+  // A guessed target is not missed if the head reaches its files in another way.
+  const replaced = gone.filter(
+    ({ guessedFrom }) => !statuses && guessedFrom && after.isRendered(guessedFrom),
+  );
+  const lost = (countsLostTargets ? [] : gone).filter(
+    (one) => !replaced.includes(one) && isLost(one, after, withArgoCluster(one, after.targets).slice(1)),
+  );
+  const remaining = before.targets.filter((one) => !replaced.includes(one) && !lost.includes(one));
+  const paired = all.filter(([a]) => a === EMPTY_TARGET || remaining.includes(a));
   // Run history comes from a single cluster, so with it all targets are merged into one.
-  const isOne = statuses !== undefined || before.targets.length + after.targets.length === 0;
-  const targetsOf = ({ targets }: Repository): readonly Target[] =>
-    isOne ? [mergeTargets(targets)] : targets;
-  // A guessed target does not stop if the head reaches its files in another way.
-  const isReplaced = ([{ guessedFrom }, fresh]: TargetPair): boolean =>
-    guessedFrom !== undefined && !after.targets.includes(fresh) && !isOne && after.isRendered(guessedFrom);
-  const whole = pairTargets(targetsOf(before), targetsOf(after)).filter((pair) => !isReplaced(pair));
+  const isOne = statuses !== undefined || paired.length === 0;
+  const whole: readonly TargetPair[] = isOne
+    ? [[mergeTargets(remaining), mergeTargets(after.targets)]]
+    : paired;
   const pairs = whole.map(
     ([a, b]): TargetPair => [comparable(a, b, after.targets), comparable(b, a, before.targets)],
   );
   const checks = await serverChecks(options.validate);
+  const guarded = lazy(() => whole.flat().flatMap((one) => schedulesAndData(one, dataTypes)));
   const label = ({ name }: Target): { target?: string } =>
     pairs.length > 1 || head.target ? { target: name } : {};
   const matters = ({ objects, diagnostics, unresolved, collected }: Target): boolean =>
@@ -223,6 +242,7 @@ export async function repositorySides(
     withoutBase(pair, pairs[index]?.[1] ?? pair[1], after, knownTypes(read)),
   );
   const unresolved = distinctChanges([
+    ...lost.flatMap((one) => lostTargetChanges(one, dataTypes)),
     ...pairs.flatMap((pair) => unresolvedIn(pair).map((one) => ({ ...one, ...label(pair[1]) }))),
     ...unresolvedChanges(unrenderedOnBothSides(before, after), unrenderedOnBothSides(after, before)),
   ]).map((one) =>
@@ -234,7 +254,7 @@ export async function repositorySides(
       const [old, fresh] = pairs[index] ?? [a, b];
       const own = uncompared[index] ?? [];
       const clusters = [withArgoCluster(a, before.targets), withArgoCluster(b, after.targets)] as const;
-      const given = { checks, interim: before.interim ?? new Map() };
+      const given = { checks, guarded, interim: before.interim ?? new Map() };
       const merge = mergeTarget([old, fresh], clusters, given, [before.targets, after.targets]);
       if (
         index > 0 &&

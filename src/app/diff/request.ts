@@ -46,12 +46,16 @@ export type DiffOptions = ValidateOptions &
     trailersFrom: string;
   }>;
 
+const REMOVAL_GUARDS: readonly string[] = ['stops', 'deletes-data', 'loses-data'];
+
 /** The context that both sides share. */
 export interface DiffRequest {
   readonly ports: Ports;
   readonly options: Omit<DiffOptions, 'guards'>;
   /** Without presets. */
   readonly guards: readonly Guard[];
+  /** A guard against removals is named, so the objects of a target that is no longer found count as removed. */
+  readonly countsLostTargets: boolean;
   readonly read: TickSettings & { readonly collect: readonly string[] };
   readonly now: Instant;
   readonly selection: Selection;
@@ -114,6 +118,7 @@ export async function loadDiffRequest(
     ports,
     options,
     guards: expandGuards(options.guards ?? []),
+    countsLostTargets: (options.guards ?? []).some(({ name }) => REMOVAL_GUARDS.includes(name)),
     read: {
       ...read,
       collect: kindsNeededForCoverage(scheduleKinds(read)),

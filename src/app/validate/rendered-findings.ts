@@ -46,7 +46,7 @@ export function problemDiagnostics(
     ...target.unresolved.flatMap(({ id, reason }) => (reason === 'build-failed' ? id : [])),
   ]);
   return problems.flatMap((problem): Diagnostic | [] => {
-    const { object, isOwn, path, blocks: _blocks, isFatal: _fatal, condition: _when, ...finding } = problem;
+    const { object, isOwn, path, blocks: _blocks, condition: _when, ...finding } = problem;
     const isCovered =
       isOwn &&
       reported.has(keyId(object.key)) &&

@@ -17,6 +17,7 @@ export const UNRESOLVED_REASONS = [
   'missing-path',
   'build-failed',
   'unset-variable',
+  'target-not-found',
 ] as const;
 export type UnresolvedReason = (typeof UNRESOLVED_REASONS)[number];
 
@@ -43,7 +44,7 @@ export interface UnresolvedInput extends Unresolved {
   readonly content: Json;
   /** The entry is a schedule, or it renders one on the other side of the diff. */
   readonly holdsSchedule?: boolean;
-  /** The other side of the diff renders this input, and its output has a schedule. */
+  /** The other side of the diff renders this input. */
   readonly isRenderedOnOtherSide?: boolean;
   /**
    * Set if more is known about how the input is deployed. `unused`: nothing deploys the file. `optional`: the same,
@@ -51,12 +52,8 @@ export interface UnresolvedInput extends Unresolved {
    * an unresolved schedule may refer to it.
    */
   readonly use?: 'unused' | 'optional' | 'referent';
-  /** No Flux or Argo CD object was found that could deploy the file, although a pipeline still might. */
-  readonly hasNoDeployer?: boolean;
   /** A build that fails may be the one that deploys the file. */
   readonly isBehindFailedBuild?: boolean;
-  /** The head has the same file in another place. */
-  readonly isMoved?: boolean;
   /** The file belongs to a tool that only `--renderer` runs. */
   readonly needsRenderer?: boolean;
   readonly placeOf?: (path: FieldPath) => Place | undefined;

@@ -1,6 +1,6 @@
 import type { ManifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
 import type { Diff, Tripped } from '#analysis/diff/diff.ts';
-import { isRelevant, showsSchedule } from '#analysis/diff/relevance.ts';
+import { isRelevant, isRelevantInput, showsSchedule } from '#analysis/diff/relevance.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { codeBlock, codeSpan, diffBlock } from '#render/markdown/code.ts';
@@ -161,6 +161,7 @@ function problemBullets(comparison: Diff): readonly string[] {
 /** Lists the findings that have no row in the table. */
 function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly string[] {
   const [peak] = comparison.peaks;
+  const unresolved = comparison.unresolved.filter(isRelevantInput);
   const hasRisen = (peak?.after?.starts ?? 0) > Math.max(1, peak?.before?.starts ?? 0);
   return [
     ...tripped.map((one) => `- **Guard tripped**: ${guardText(one, nameOf)}`),
@@ -174,7 +175,7 @@ function findingBullets(comparison: Diff, tripped: readonly Tripped[]): readonly
     ...problemBullets(comparison),
     ...imageUpdatesText(comparison, codeSpan).map((text) => `- ${text}`),
     ...(peak !== undefined && hasRisen ? [`- ${escapeMarkdown(peakLine(peak))}`] : []),
-    ...unresolvedLines(comparison, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [
+    ...unresolvedLines({ ...comparison, unresolved }, MAX_UNRESOLVED).flatMap(({ place, text, values }) => [
       `- **Unresolved**${place === undefined || place.startsWith('-:') ? '' : ` (${codeSpan(place)})`}: ${escapeMarkdown(text)}`,
       ...valueBullets(values),
     ]),
@@ -202,12 +203,10 @@ function footOf(comparison: Diff): string {
 
 /** The whole comment for a change that concerns no schedule and no data. */
 function unrelatedHead(comparison: Diff): string {
-  const { unresolved } = comparison;
-  const names = new Set(unresolved.map(({ object, file }) => (object ? nameOf(object) : codeSpan(file))));
-  const result =
-    names.size === 0
-      ? `${unchangedHeadline(comparison)}.`
-      : `Unresolved, with no sign of a schedule: ${listed([...names])}. Nothing else changes a schedule.`;
+  const [counted] = unresolvedHeadline(comparison);
+  const result = counted
+    ? `${counted} Nothing else changes a schedule.`
+    : `${unchangedHeadline(comparison)}.`;
   const line = [result, ...imageUpdatesText(comparison, codeSpan), UNRELATED_MARKER].join(' ');
   return [line, problemBullets(comparison).join('\n')].join('\n\n').trimEnd();
 }

@@ -22,9 +22,12 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   if (unresolved.length === 0) return [];
   if (unresolved.every(({ change }) => change === 'unknown'))
     return [`Not evaluated: ${plural(unresolved.length, 'input')} that can affect schedules.`];
-  const touching = unresolved.filter(showsSchedule).length;
-  const others = unresolved.length - touching;
+  const changes = unresolved.filter(({ reason }) => reason !== 'target-not-found');
+  const lost = unresolved.length - changes.length;
+  const touching = changes.filter(showsSchedule).length;
+  const others = changes.length - touching;
   const parts = [
+    ...(lost > 0 ? [`${plural(lost, 'target that is', 'targets that are')} no longer found`] : []),
     ...(touching > 0
       ? [plural(touching, 'change that touches a schedule', 'changes that touch a schedule')]
       : []),

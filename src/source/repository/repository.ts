@@ -45,6 +45,8 @@ export interface RepositoryRequest extends WorkspaceOptions, Identity {
 
 export interface Repository {
   readonly targets: readonly Target[];
+  /** Of all entry points, whichever targets are selected. */
+  readonly entryNames: readonly string[];
   /** Set in a diff. */
   readonly interim?: InterimBuilds | undefined;
   /** Set in a diff. */
@@ -179,6 +181,7 @@ export async function readRepositories(
     const { doubtful, ...compared } = await compareVersions(rendered, request);
     return rendered.map((version, index) => ({
       targets: targets[index] ?? [],
+      entryNames: version.roots.map(({ name }) => name),
       isTracked,
       ...compared,
       ...describeUnread(version, request, doubtful?.[index]),

@@ -38,6 +38,8 @@ export interface Target {
   readonly name: string;
   /** The names that its entry points would have as separate targets. */
   readonly aliases: readonly string[];
+  /** Each file is named as reports show it. */
+  readonly entryPoints?: readonly Pick<RenderedEntryPoint, 'name' | 'file'>[];
   /** It consists of a chart whose values files were chosen by their layout. */
   readonly isGuess?: boolean;
   /** Set if it is only a guess that something deploys the target: the file of its entry point. */
@@ -382,6 +384,7 @@ function toTarget(
   );
   return {
     name,
+    entryPoints: shares.map(({ root }) => ({ name: root.name, file: context.shown(root.file) })),
     isGuess: shares.every(({ root }) => root.isGuess),
     guessedFrom: shares.every((share) => share.root.mayLackValues || share.root.isGuess) ? root : undefined,
     objects,

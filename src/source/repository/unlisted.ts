@@ -27,7 +27,7 @@ interface Omission {
 }
 
 /** Coverage reads these kinds only to see which claims are in use. */
-export function isOnlyUserOfData(kind: string): boolean {
+function isOnlyUserOfData(kind: string): boolean {
   return /^(?:Pod|Job|Deployment|DaemonSet|Service|Namespace)$/.test(kind);
 }
 
@@ -145,7 +145,7 @@ function missedByApplication(file: string, base: Side, head: Side): Omission | u
 }
 
 /** Whether `before` has the same file in a place where `checkout` does not. */
-export function isMoved(file: string, before: Checkout, checkout: Checkout): boolean {
+function isMoved(file: string, before: Checkout, checkout: Checkout): boolean {
   const content = (text: string): string => JSON.stringify(parseIfYaml(text));
   return before.files
     .filter(

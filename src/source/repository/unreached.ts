@@ -11,7 +11,6 @@ import type { RenderedEntryPoint } from './entry-point.ts';
 import { manifestFiles, mayDeployUnrenderedFiles, rendersOrDeploysFile } from './entry-points.ts';
 import { HELMFILE, rendererAdvice } from './renderer-advice.ts';
 import { mentionsFluxKustomization, withoutComments } from './text-search.ts';
-import { isMoved } from './unlisted.ts';
 import type { UnresolvedRender } from './unresolved-render.ts';
 import type { WalkContext } from './walk.ts';
 
@@ -132,9 +131,6 @@ export function findUnrenderedFiles(
     const chart = chartOf(file, checkout);
     return chart === undefined || used.has(joinPaths(chart, 'Chart.yaml')) ? file : chart;
   });
-  const hasNoDeployer = !isScoped && !mayBeDeployed;
-  const head = workspace.sides.at(-1) ?? checkout;
-  const movesAway = (path: string): boolean => !head.has(path) && isMoved(path, head, checkout);
   const failedBuilds = unresolvedRenders.filter((one) => one.reason === 'build-failed' && hidesFiles(one));
   return [...new Set(units)].map((path): UnrenderedFile => {
     const isUnlisted = used.has(findKustomizationFile(posix.dirname(path), checkout) ?? '');
@@ -147,8 +143,6 @@ export function findUnrenderedFiles(
       isUnlisted,
       ...(!isScoped && isCommentedOut(path, used, context) && { use: 'unused' }),
       ...(!isIncomplete && !isScoped && { use: isInComponent(path, context) ? 'optional' : 'unused' }),
-      hasNoDeployer,
-      ...(hasNoDeployer && movesAway(path) && { isMoved: true }),
       ...(failedBuild && { isBehindFailedBuild: true }),
       reason: 'not-rendered',
       message: `${path} may hold a schedule, but ${why}`,

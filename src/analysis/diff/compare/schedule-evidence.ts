@@ -8,12 +8,8 @@ import {
   isTimingLeaf,
   type JsonLeaf,
   leavesOf,
-  type Scalar,
   type UnresolvedInput,
 } from '#core/model/unresolved.ts';
-import { memberAt } from '#core/object/value-at.ts';
-import { DIALECTS } from '#core/slot/dialect.ts';
-import { compileTiming } from '#core/slot/timing.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
 import { type LeafEdit, withLines } from './content-edits.ts';
 
@@ -119,77 +115,4 @@ export function touchesSchedule(
   const test = use === 'referent' ? isInherited : isEvidence;
   const leaves = edits.flat().filter((leaf) => leaf !== undefined);
   return leaves.some((leaf) => !isShifted(leaf, edits) && test(leaf, marks));
-}
-
-function isOn(leaf: JsonLeaf): boolean {
-  const isInverted = /(?:suspend|paused|disabled?)(?:\]\.value)?$/i.test(leaf.label);
-  return String(leaf.value) === String(!isInverted);
-}
-
-/** Whether the edit moves a schedule to another valid time, adds one, or turns one on. */
-function keepsRunning([before, after]: LeafEdit): boolean {
-  if (after === undefined) return false;
-  if (looksLikeCron(before?.value) || looksLikeCron(after.value))
-    return isUsableCron(after.value, before?.value);
-  if (/^(?:true|false)$/.test(String(after.value))) return isOn(after);
-  return before === undefined || isTimingLeaf(after) || SCHEDULE_KEY.test(after.label);
-}
-
-/** Another dialect cannot be judged, so the old expression must have been one that Kubernetes accepts. */
-function isUsableCron(fresh: Scalar, old: Scalar | undefined): boolean {
-  const fires = (expression: Scalar | undefined): boolean => {
-    const compiled = compileTiming({
-      expression: String(expression),
-      dialect: DIALECTS.kubernetes,
-      zone: 'UTC',
-    });
-    return compiled.ok && !compiled.timing.never;
-  };
-  if (fires(fresh)) return true;
-  if (fires(old)) return false;
-  return looksLikeCron(fresh) && (old !== undefined || String(fresh).trim().split(/\s+/).length !== 5);
-}
-
-/** Whether the edit adds a switch next to a new expression in a chart's own defaults, where it overrides nothing. */
-function isNewSwitch([before, after]: LeafEdit, edits: readonly LeafEdit[], input: UnresolvedInput): boolean {
-  if (before !== undefined || after === undefined || !SWITCH.test(after.label)) return false;
-  const chart = String(after.path[0]).replace(/values\.yaml$/, 'Chart.yaml');
-  if (!chart.endsWith('Chart.yaml') || memberAt(input.content, chart) === undefined) return false;
-  const block = after.label.replace(/[^.]*$/, '');
-  return edits.some(([old, fresh]) => !old && fresh?.label.startsWith(block) && looksLikeCron(fresh.value));
-}
-
-/** Whether a change that touches a schedule shows no sign of stopping or breaking it, or of changing its data. */
-export function looksHarmless(
-  before: UnresolvedInput | undefined,
-  after: UnresolvedInput | undefined,
-  edits: readonly LeafEdit[],
-): boolean {
-  const sides = [before, after].filter((one) => one !== undefined);
-  if (after !== undefined && isRepositoryError(after) && after.reason !== before?.reason) return false;
-  // The schedule is still there, although only one side can be rendered.
-  if (sides.some((one) => one.isRenderedOnOtherSide)) return true;
-  if (after === undefined) return before?.isMoved === true;
-  if (before === undefined) return true;
-  if (sides.every(({ use }) => use === 'unused')) return true;
-  const marks = sides.flatMap(({ content }) => leavesOf(content).flatMap(withLines)).filter(marksSchedule);
-  const isShown = (leaf: JsonLeaf | undefined): boolean =>
-    leaf !== undefined && !isShifted(leaf, edits) && isEvidence(leaf, marks);
-  // An entry that is inserted into a list replaces none.
-  const evidence = edits
-    .filter((edit) => edit.some(isShown) && !isNewSwitch(edit, edits, after))
-    .map(([old, fresh]): LeafEdit => [old && !isShifted(old, edits) ? old : undefined, fresh]);
-  // A schedule that nothing deploys protects no data, so it may select other data.
-  if (sides.every(({ hasNoDeployer }) => hasNoDeployer))
-    return evidence.every(
-      (edit) => keepsRunning(edit) || edit.some((leaf) => leaf && setsSelection(leaf, marks)),
-    );
-  // A key that is new next to an old expression can narrow the data that the schedule selects.
-  const narrows = (leaf: JsonLeaf | undefined): boolean =>
-    leaf !== undefined &&
-    setsSelection(
-      leaf,
-      marks.filter((mark) => !edits.some(([old, fresh]) => !old && fresh?.label === mark.label)),
-    );
-  return evidence.every((edit) => keepsRunning(edit) && !edit.some(narrows));
 }

@@ -13,7 +13,7 @@ import { compareText, keyText } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
 import { contentEdits, type LeafEdit } from './content-edits.ts';
 import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
-import { looksHarmless, touchesSchedule } from './schedule-evidence.ts';
+import { touchesSchedule } from './schedule-evidence.ts';
 
 export interface ValueChange {
   readonly path: string;
@@ -32,15 +32,15 @@ export interface UnresolvedChange extends Unresolved {
   readonly keys: readonly string[];
   /** There is evidence that the change touches a schedule. */
   readonly touchesSchedule: boolean;
-  /** The evidence is only of an edit that leaves the schedule running, or of a new schedule. */
-  readonly looksHarmless?: boolean;
+  /** The object is on both sides, and one of them renders it. */
+  readonly isRenderedOnOtherSide?: boolean;
   /** It edits the values of a local chart that has a schedule, or repairs a build that has one. */
   readonly feedsSchedule?: boolean;
   /** It was validated, and no build depends on it. It is listed to show its lines, and matches no guard. */
   readonly isOnlyListed?: boolean;
   /** A build that fails may be the one that deploys it. */
   readonly isBehindFailedBuild?: boolean;
-  /** It is such a manifest, and declares a claim. */
+  /** It is such a manifest or a lost target, and declares data. */
   readonly holdsData?: boolean;
   /** Set for a schedule that is not forecast, because of its kind or because nothing deploys it. */
   readonly edit?: ManifestEdit;
@@ -156,7 +156,9 @@ function entryOf(
   return {
     ...toUnresolved(input),
     ...(input.isBehindFailedBuild && { isBehindFailedBuild: true, holdsData: declaresClaim(input) }),
-    ...(input.isRenderedOnOtherSide && isRepositoryError(input) && { feedsSchedule: true }),
+    ...(input.isRenderedOnOtherSide &&
+      input.holdsSchedule &&
+      isRepositoryError(input) && { feedsSchedule: true }),
   };
 }
 
@@ -185,7 +187,7 @@ function changeOf(
       values: timing.map((pair) => toValueChange(pair, file)),
       keys: before && after ? keysOf(pairs, file) : [],
       touchesSchedule: touchesSchedule(before, after, pairs),
-      looksHarmless: looksHarmless(before, after, pairs),
+      isRenderedOnOtherSide: input.isRenderedOnOtherSide === true,
       ...editOf(before, after),
     },
   ];
@@ -224,6 +226,7 @@ export function unresolvedChanges(
 
 export function unresolvedSentence(one: UnresolvedChange): string {
   const { object, file, message, change, target, reason } = one;
+  if (reason === 'target-not-found') return message;
   const input = file === '-' ? 'the repository' : 'file';
   const subject = `${object === undefined ? input : keyText(object)}${target === undefined ? '' : ` in ${target}`}`;
   // For these reasons, `change` refers to the failure. The object itself may exist on both sides.
@@ -231,6 +234,8 @@ export function unresolvedSentence(one: UnresolvedChange): string {
     if (change === 'added') return `${subject} does not build: ${message}`;
     if (change === 'removed') return `${subject} did not build before this change: ${message}`;
   }
+  if (one.isRenderedOnOtherSide)
+    return `${subject} ${change === 'added' ? 'is no longer rendered' : 'was not rendered before this change'}: ${message}`;
   return `${subject} ${change === 'unknown' ? 'not compared' : change}: ${message}`;
 }
 

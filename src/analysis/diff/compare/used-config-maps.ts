@@ -12,7 +12,7 @@ import { declaredAddition, declaredEdit } from './declared-fields.ts';
 
 const REFERENCE_FIELDS: readonly unknown[] = ['configMap', 'configMapRef', 'configMapKeyRef'];
 
-function configMapsOf({ spec }: KubeObject): readonly string[] {
+export function configMapsOf({ spec }: KubeObject): readonly string[] {
   return leavesOf(spec ?? null)
     .filter(({ path }) => path.at(-1) === 'name' && REFERENCE_FIELDS.includes(path.at(-2)))
     .map(({ value }) => String(value));

@@ -96,7 +96,7 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
       ({
         object,
         edit: _edit,
-        looksHarmless: _harmless,
+        isRenderedOnOtherSide: _rendered,
         feedsSchedule: _feeds,
         isOnlyListed: _listed,
         isBehindFailedBuild: _behind,

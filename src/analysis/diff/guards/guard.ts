@@ -86,30 +86,15 @@ const MATCHES: Readonly<Record<Exclude<GuardName, 'peak'>, (diff: Diff) => reado
 };
 
 /** The guards that match less in the preset than when they are named. */
-const LENIENT: readonly GuardName[] = [
-  'invalid',
-  'likely-mistake',
-  'loses-data',
-  'never-fires',
-  'stops',
-  'unresolved-schedule',
-];
+const LENIENT: readonly GuardName[] = ['invalid', 'likely-mistake', 'loses-data', 'never-fires', 'stops'];
 
-/**
- * Leaves out new unresolved objects, harmless edits that were not evaluated, new files that are reported as unlisted,
- * retained volumes, the old names of renamed schedules, and the impossible dates of manual CronJobs.
- */
+/** Leaves out retained volumes, the old names of renamed schedules, and the impossible dates of manual CronJobs. */
 function withoutHarmless(diff: Diff): Diff {
-  const added = new Set(diff.objects?.flatMap(({ key, isNew }) => (isNew ? keyId(key) : [])));
-  const unlisted = new Set(diff.broken.map(({ code, place }) => code === 'UnlistedFile' && place?.file));
-  const unresolved = diff.unresolved
-    .filter(({ object, file }) => (object ? !added.has(keyId(object)) : !unlisted.has(file)))
-    .filter(({ looksHarmless }) => !looksHarmless);
   const schedules = diff.schedules
     .filter(({ renamedTo }) => renamedTo === undefined)
     .map(({ isManualOnly, ...one }) => (isManualOnly ? { ...one, neverFires: false } : one));
   const deletions = (diff.deletions ?? []).filter(({ effect }) => effect !== 'releases-volume');
-  return { ...diff, unresolved, schedules, deletions };
+  return { ...diff, schedules, deletions };
 }
 
 /** Turns the incidental problems into notes if only the preset asks for their guard. */

@@ -107,14 +107,16 @@ function affectedTemplates(
   });
 }
 
-function isValuesOfSchedule(
+/** Includes the Chart.yaml, under which a chart that is not rendered is listed. */
+function valuesOfSchedule(
   file: string,
   values: readonly ChangedValues[],
   { context }: RenderedVersion,
-): boolean {
-  if (file.includes('templates/') || !/\.ya?ml$/.test(file) || file.endsWith('Chart.yaml')) return false;
+): readonly string[] {
+  if (file.includes('templates/') || !/\.ya?ml$/.test(file) || file.endsWith('Chart.yaml')) return [];
   const chart = values.find((one) => one.file === file)?.chart ?? innermostChart(file, context.checkout);
-  return chart !== undefined && scheduleTemplates(chart, context).length > 0;
+  if (chart === undefined || scheduleTemplates(chart, context).length === 0) return [];
+  return [file, joinPaths(chart, 'Chart.yaml')];
 }
 
 function failedBuilds({ roots }: RenderedVersion): readonly UnresolvedRender[] {
@@ -196,6 +198,6 @@ export async function accountForChangedFiles(versions: Versions, isScoped: boole
     trials,
     problems: distinctBy(problems, ({ place, what }) => `${place?.file} ${what}`),
     isChanged,
-    scheduleValues: changed.filter((file) => isValuesOfSchedule(file, values, head)).map(head.shown),
+    scheduleValues: changed.flatMap((file) => valuesOfSchedule(file, values, head)).map(head.shown),
   };
 }

@@ -1,0 +1,39 @@
+/** A target can leave the repository without leaving its cluster, so its objects do not count as removed. */
+
+import { type UnresolvedChange, unresolvedChanges } from '#analysis/diff/compare/unresolved-changes.ts';
+import { manifestId } from '#analysis/merge/inventory.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import type { Repository } from '#source/repository/repository.ts';
+import type { Target } from '#source/repository/targets.ts';
+import { isData, withOwners } from './incidental-problems.ts';
+
+/**
+ * Whether the head has neither an entry point of the target, nor an owner that could prune its objects.
+ * @param hubs the head's targets that can hold those owners
+ */
+export function isLost(
+  { entryPoints = [], manifests }: Target,
+  head: Repository,
+  hubs: readonly Target[],
+): boolean {
+  if (entryPoints.some(({ name }) => head.entryNames.includes(name))) return false;
+  const rendered = new Set(hubs.flatMap((hub) => hub.manifests).map(manifestId));
+  return !manifests.flatMap(withOwners).some((one) => rendered.has(manifestId(one)));
+}
+
+/** Reports a lost target, unless it had nothing to compare. */
+export function lostTargetChanges(
+  target: Target,
+  dataTypes: readonly ResourceType[],
+): readonly UnresolvedChange[] {
+  const { name, objects, manifests, unresolved, entryPoints } = target;
+  const touchesSchedule =
+    objects.some((one) => one.isSchedule) ||
+    unresolvedChanges(unresolved, []).some((one) => one.touchesSchedule);
+  const holdsData = manifests.some((one) => isData(one, dataTypes));
+  if (!touchesSchedule && !holdsData && unresolved.length === 0) return [];
+  const message = `the target ${name} is no longer found, so it was not compared; if it has moved, pass --entry`;
+  const place = { file: entryPoints?.[0]?.file ?? name, line: 1 };
+  const edits = { change: 'removed', versionOnly: false, values: [], keys: [] } as const;
+  return [{ reason: 'target-not-found', message, ...place, ...edits, touchesSchedule, holdsData }];
+}
