@@ -28,7 +28,8 @@ const VALUE_WORDS = `a valid label must be an empty string or consist of alphanu
 /** The length in bytes of UTF-8, which is what the API server counts. */
 export function byteLength(text: string): number {
   let bytes = text.length;
-  for (let at = 0; at < text.length; at++) {
+  // A search skips ASCII, such as a long script, much faster than the loop.
+  for (let at = text.search(/[\u0080-\uffff]/); at >= 0 && at < text.length; at++) {
     const unit = text.charCodeAt(at);
     // A surrogate pair has two units and four bytes.
     if (unit > 0x7f) bytes += unit > 0x7ff && (unit < 0xd800 || unit > 0xdfff) ? 2 : 1;

@@ -4,6 +4,7 @@ import { absentReferent } from '#core/checks/absent-referent.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent, Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
 import { withoutNulls } from '#core/object/nulls.ts';
 import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
@@ -143,19 +144,35 @@ function usedParameters(strategy: KubeObject): readonly string[] {
   return names;
 }
 
+type Mistyped = readonly (readonly [key: string, what: string])[];
+
+/** By strategy, and by the keys of the parameters, which most Plans of a class share. */
+const knownMistyped = new WeakMap<KubeObject, Map<string, Mistyped>>();
+
 /** Describes each parameter that the strategy does not use, but that resembles one that it does. */
 export function mistypedParameters(
   { strategyRef, parameters = {} }: Pick<z.infer<typeof BackupClassStrategy>, 'strategyRef' | 'parameters'>,
   referents: Referents,
-): readonly (readonly [key: string, what: string])[] {
+): Mistyped {
   const found = referents.find(JOB_BACKUP_STRATEGY, '', strategyRef.name);
   if (strategyRef.apiGroup !== JOB_BACKUP_STRATEGY.group || found.state !== 'found') return [];
-  const used = usedParameters(found.object);
-  const unset = used.filter((name) => !(name in parameters));
-  return Object.keys(parameters).flatMap((key) => {
+  const keys = Object.keys(parameters);
+  const known = memoized(knownMistyped, found.object, () => new Map<string, Mistyped>());
+  return memoized(known, JSON.stringify(keys), () => findMistyped(keys, found.object));
+}
+
+function findMistyped(keys: readonly string[], strategy: KubeObject): Mistyped {
+  const used = usedParameters(strategy);
+  const unset = used.filter((name) => !keys.includes(name));
+  return keys.flatMap((key) => {
     const meant = used.includes(key) ? undefined : nearestName(key, unset);
     return meant
-      ? [[key, `${strategyRef.name} does not use the parameter ${key}; did you mean ${meant}?`] as const]
+      ? [
+          [
+            key,
+            `${strategy.metadata.name} does not use the parameter ${key}; did you mean ${meant}?`,
+          ] as const,
+        ]
       : [];
   });
 }

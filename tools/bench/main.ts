@@ -29,7 +29,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
  * One table of medians; without names every section runs.
  * --size scales cron-jobs, postgres-pods, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
- * --rows selects rows of network, and --rounds is the number of its idle ticks.
+ * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
  */
 

@@ -104,9 +104,9 @@ async function settle(site: Installation, hour: number): Promise<void> {
 async function measureReads(server: ApiServer, options: NetworkOptions, report: Report): Promise<void> {
   const { rows, rounds, baseline } = options;
   const site = await installChart(server);
-  async function compare(row: Row, hour: number, measure: typeof measureTick, count: number): Promise<void> {
+  async function compare(row: Row, hour: number, measure: typeof measureTick): Promise<void> {
     if (!rows.includes(row)) return;
-    const minutes = IDLE_MINUTES.slice(0, count);
+    const minutes = IDLE_MINUTES.slice(0, rounds);
     const results = await takeTurns(buildsWith(baseline), minutes.length, ({ bundle }, round) =>
       measure(site, { bundle, now: instant(hour + (minutes[round] ?? 0) * 60), delayMs: DELAY_MS }),
     );
@@ -116,8 +116,8 @@ async function measureReads(server: ApiServer, options: NetworkOptions, report: 
   const cron = dailyAt(site.slot + 12 * HOUR);
   await addPlans(site, { namespaces: numbered('team', 200), perNamespace: 1, cron });
   await settle(site, site.slot);
-  await compare('status', site.slot, measureStatus, 1);
-  await compare('idle', site.slot, measureTick, rounds);
+  await compare('status', site.slot, measureStatus);
+  await compare('idle', site.slot, measureTick);
   if (!rows.includes('day')) return;
 
   const later = { ...site, slot: instant(site.slot + HOUR) };
@@ -125,7 +125,7 @@ async function measureReads(server: ApiServer, options: NetworkOptions, report: 
   await backUpAndTest(later, baseline ?? BUNDLE);
   await addEarlierHours(later);
   await settle(later, later.slot);
-  await compare('day', later.slot, measureTick, rounds);
+  await compare('day', later.slot, measureTick);
 }
 
 export function networkSection(options: NetworkOptions): Section {
@@ -143,12 +143,11 @@ export function networkSection(options: NetworkOptions): Section {
         const samples = runs.map(({ milliseconds, usage }) => ({ milliseconds, ...usage }));
         const summary = summarize(samples, ...trafficNotes(runs), ...remarks);
         say(`${row}${suffix}: ${summary.note}`);
-        measurements.push({
-          scenario: NETWORK_ROWS[row],
-          subject: `minutehand${suffix}`,
-          items: 1,
-          ...summary,
-        });
+        const measured = { scenario: NETWORK_ROWS[row], subject: `minutehand${suffix}`, items: 1 };
+        measurements.push({ ...measured, ...summary });
+        if (row !== 'status') return;
+        const cpu = samples.flatMap((sample) => sample.cpu ?? []);
+        measurements.push({ ...measured, scenario: `${measured.scenario}, CPU`, clock: 'cpu', runs: cpu });
       };
       for (const build of wants('start', 'record') ? buildsWith(options.baseline) : [])
         await withServer((server) => measureWrites(server, build, options, report));

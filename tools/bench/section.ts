@@ -9,7 +9,7 @@ export interface Measurement {
   readonly subject: string;
   /** The milliseconds of each run. */
   readonly runs: readonly number[];
-  /** `cpu` is thread CPU time, which other processes barely affect. Defaults to `wall`. */
+  /** `cpu` is CPU time, which other processes barely affect. Defaults to `wall`. */
   readonly clock?: 'cpu' | 'wall';
   /** How many items a run handled; ratios are per item. */
   readonly items: number;

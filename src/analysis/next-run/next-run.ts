@@ -9,7 +9,12 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { textAt, valueAt } from '#core/object/value-at.ts';
 import type { RunPlan } from '#core/run/plan.ts';
-import { isCertainProblem, type StartProblem, startProblemText } from '#core/run/start-problem.ts';
+import {
+  isCertainProblem,
+  type Rehearsal,
+  type StartProblem,
+  startProblemText,
+} from '#core/run/start-problem.ts';
 import { type Lookup, unmetNeeds } from './needs.ts';
 import { podNeeds } from './pod-needs.ts';
 import { bindingNeeds, exclusionOf, outageOf, type Scheduler, schedulerFor } from './scheduler.ts';
@@ -24,6 +29,8 @@ export interface NextRunInput extends OrderInput {
   readonly findNeeded?: Lookup | undefined;
   /** Checks a pod against the rules of its namespace. */
   readonly admit?: (pod: Json, namespace: string, live: Live) => readonly StartProblem[];
+  /** Returns an earlier rehearsal of the schedule if it still holds, or else a new one. */
+  readonly reuse?: (schedule: KubeObject, rehearse: () => Rehearsal | undefined) => Rehearsal | undefined;
 }
 
 export interface NextRun {
@@ -82,13 +89,15 @@ export function nextRun(open: OpenSchedule, input: NextRunInput): NextRun {
   const plan = schedule.manualRuns(input.now);
   const candidate = rehearsingDriver(kind, input.drivers);
   const run = candidate || findNeeded ? plan.runs[0]?.build() : undefined;
+  const rehearse = (): Rehearsal | undefined => run && candidate?.rehearse?.(run, input);
   const {
     job,
     problems = [],
+    doubts,
     needs = [],
     podFix,
     assignedBy,
-  } = (run && candidate?.rehearse?.(run, input)) ?? {};
+  } = (input.reuse ? input.reuse(object, rehearse) : rehearse()) ?? {};
   const scheduled = { kind, object, driver: assignedBy && candidate };
   const isOurs = assignedBy !== undefined || writerOf(kind, object, input.settings).state === 'ours';
   const objects = [run, job].filter((one) => one !== undefined);
@@ -104,6 +113,7 @@ export function nextRun(open: OpenSchedule, input: NextRunInput): NextRun {
     ...(isOurs ? [exclusionOf(scheduled, scheduler), outageOf(scheduled, scheduler, assignedBy)] : []),
     ...withoutTargets(open, plan),
     ...problems,
+    ...(doubts?.() ?? []),
     ...rejections.map((one) => ({ ...one, fix: podFix ?? one.fix })),
     ...(findNeeded ? unmetNeeds(needed, namespace, findNeeded) : []),
   ];

@@ -17,7 +17,7 @@ import { referentsOf } from '#core/model/referents.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
-import type { StartProblem } from '#core/run/start-problem.ts';
+import type { Rehearsal, StartProblem } from '#core/run/start-problem.ts';
 import { mergeProblems, mistakeInRun } from './declared-next-runs.ts';
 import { type LiveReader, liveReader } from './live-reader.ts';
 import { readScheduler } from './read-scheduler.ts';
@@ -75,6 +75,17 @@ function unreadNotes({ unreadKinds }: LiveReader): readonly Diagnostic[] {
   const kinds = [...unreadKinds].sort().join(', ');
   const what = `the next runs were checked without the objects of these kinds, which could not be read: ${kinds}`;
   return [{ code: 'EvidenceUnreadable', severity: 'note', what }];
+}
+
+/** A rehearsal that asked for no unread object is final, so later passes do not render its Job again. */
+function rehearsalCache(reader: LiveReader): NonNullable<NextRunInput['reuse']> {
+  const final = new Map<KubeObject, Rehearsal>();
+  return (schedule, rehearse) => {
+    const asked = reader.pending();
+    const rehearsal = final.get(schedule) ?? rehearse();
+    if (rehearsal?.job && reader.pending() === asked) final.set(schedule, rehearsal);
+    return rehearsal;
+  };
 }
 
 export async function readNextRuns(
@@ -146,6 +157,7 @@ export async function readNextRuns(
       return { entry, id: keyId(keyOf(object)), depth: depthOf?.(object) ?? 'job' };
     });
   const problems = new Map<string, readonly StartProblem[]>();
+  const reuse = rehearsalCache(reader);
   for (let open = checks; open.length > 0; ) {
     open = open.filter(({ entry, id, depth }) => {
       const asked = reader.pending();
@@ -154,7 +166,7 @@ export async function readNextRuns(
     });
     await reader.read();
     const rendered = open.flatMap(({ entry, depth }) => (depth === 'job' && entry.decision ? entry : []));
-    inputs.job = { ...thorough, ...(await loadTemplatesFor(rendered, drivers)) };
+    inputs.job = { ...thorough, reuse, ...(await loadTemplatesFor(rendered, drivers)) };
   }
   const complete = reader.isExhausted() ? [] : checks.filter(({ depth }) => depth === 'job');
   const isCommandOnFiles = references !== undefined && ownScheduler === undefined;

@@ -51,6 +51,8 @@ export interface Need extends Partial<Pick<StartProblem, 'fix' | 'effect' | 'isL
 
 /** What a driver would do with an order that does not exist yet. */
 export interface Rehearsal {
+  /** Checks the surroundings of the Job. It can be called again once more objects have been read. */
+  readonly doubts?: () => readonly StartProblem[];
   /** The Job that it would create. Undefined after a problem, or if an input could not be read. */
   readonly job?: KubeObject | undefined;
   readonly problems: readonly StartProblem[];

@@ -3,6 +3,7 @@ import { zodFindings } from '#api/zod-findings.ts';
 import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
 import { JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { memberAt, objectAt, textMember } from '#core/object/value-at.ts';
@@ -92,11 +93,21 @@ export function hasScript({ spec }: KubeObject, file: string): boolean {
   return Object.keys(annotations).some((key) => key.endsWith(annotationOf(file)));
 }
 
+const scriptUses = new WeakMap<Scripts, Map<string, readonly string[]>>();
+
+/** Searches each script of a strategy once, however many Jobs use it. */
+function scriptsUsedBy(user: string, scripts: Scripts): readonly string[] {
+  const known = memoized(scriptUses, scripts, () => new Map<string, readonly string[]>());
+  return memoized(known, user, () =>
+    Object.keys(scripts).filter((name) => scripts[user]?.includes(`/${name}`)),
+  );
+}
+
 /** Selects the scripts that a text names by their path, and those that these scripts name as `/NAME`. */
 export function scriptsNamedIn(text: string, scripts: Scripts): Scripts {
   const all = Object.keys(scripts).sort();
   const used = new Set(all.filter((name) => text.includes(`${DIRECTORY}/${name}`)));
-  for (const user of used) for (const name of all) if (scripts[user]?.includes(`/${name}`)) used.add(name);
+  for (const user of used) for (const name of scriptsUsedBy(user, scripts)) used.add(name);
   return Object.fromEntries(Object.entries(scripts).filter(([name]) => used.has(name)));
 }
 

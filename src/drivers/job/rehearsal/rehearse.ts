@@ -22,7 +22,7 @@ import { nearestOfSameVersion } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { evaluateBackupJob } from '#drivers/job/backup-order.ts';
 import { applicationReference, planStart, type StartableOrder } from '#drivers/job/start.ts';
-import { targetSourceOf } from '#drivers/job/target-reads.ts';
+import { targetReads, targetSourceOf } from '#drivers/job/target-reads.ts';
 import { extensionProblems } from './image-rules.ts';
 import { largeDatabaseDoubts } from './large-database.ts';
 import { networkDoubts } from './network.ts';
@@ -98,6 +98,8 @@ function planWatched(
 function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
   const reference = applicationReference(start);
   const found = input.live.object(reference);
+  // These lists arrive together with the application, so that the Job is rendered only once.
+  for (const list of targetReads(start)) input.live.labelled(list);
   const application = found.state === 'found' ? found.object : undefined;
   const { work, undefinedVariable } = planWatched(start, input);
   const job = work.steps.find((step) => step.verb === 'create')?.change.object;
@@ -119,17 +121,19 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
   if (application === undefined) return { job, problems, needs: [] };
   const target = targetSourceOf(start, application, input.live);
   const connection = connectionOf(target);
-  const doubts = job
-    ? [
-        ...networkDoubts(start, target, connection, job, input.live),
-        ...largeDatabaseDoubts(start, target, input.live),
-        ...misplacedSettings(application),
-        ...extensionProblems(start, application, input),
-      ]
-    : [];
+  const jobDoubts = (): readonly StartProblem[] =>
+    job
+      ? [
+          ...networkDoubts(start, target, connection, job, input.live),
+          ...largeDatabaseDoubts(start, target, input.live),
+          ...misplacedSettings(application),
+          ...extensionProblems(start, application, input),
+        ]
+      : [];
   return {
     job,
-    problems: [...problems, ...doubts, ...fileOwnerDoubts(start, application)],
+    problems,
+    doubts: () => [...jobDoubts(), ...fileOwnerDoubts(start, application)],
     needs: problems.length === 0 ? scriptNeeds(start, application, connection) : [],
   };
 }

@@ -9,11 +9,13 @@ import {
   Liquid,
   type Operators,
   type Tag,
+  type Template,
   toValue,
   toValueSync,
 } from 'liquidjs';
 import type { Rendered, RenderTemplate } from '#core/kind/driver.ts';
-import { isObject } from '#core/object/canonical.ts';
+import { isObject, sameValue } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 
 /** Maximum tags, outputs and literals rendered per order. Each loop iteration counts. */
@@ -21,26 +23,33 @@ const MAX_STEPS = 10_000;
 /** Maximum characters and items produced or scanned per order. */
 const MAX_WORK = 512 * 1024;
 
+interface Usage {
+  steps: number;
+  work: number;
+}
+
 /** Limits rendering by counting operations, because a timeout would not be deterministic. */
 interface TemplateBudget {
+  readonly used: Usage;
   readonly step: () => void;
   readonly work: (amount: number) => void;
 }
 
 /** Returns a counter that throws when the total exceeds `most` or an amount is invalid. */
-function limit(most: number, problem: string): (amount: number) => void {
-  let used = 0;
+function limit(used: Usage, unit: keyof Usage, most: number, problem: string): (amount: number) => void {
   return (amount) => {
-    used += Math.max(0, Number(amount));
-    if (!(used <= most)) throw new Error(problem);
+    used[unit] += Math.max(0, Number(amount));
+    if (!(used[unit] <= most)) throw new Error(problem);
   };
 }
 
 function newTemplateBudget(): TemplateBudget {
-  const step = limit(MAX_STEPS, `the templates take more than ${MAX_STEPS} steps`);
+  const used = { steps: 0, work: 0 };
+  const step = limit(used, 'steps', MAX_STEPS, `the templates take more than ${MAX_STEPS} steps`);
   return {
     step: () => step(1),
-    work: limit(MAX_WORK, `the templates process more than ${MAX_WORK} characters`),
+    used,
+    work: limit(used, 'work', MAX_WORK, `the templates process more than ${MAX_WORK} characters`),
   };
 }
 
@@ -286,11 +295,33 @@ function problemOf(error: unknown): string {
 
 const ENGINE = createEngine();
 
-function render(template: string, variables: JsonObject, budget: TemplateBudget): Rendered {
+/** A successful rendering, and what it took from the budget. */
+interface Output extends Usage {
+  /** The JSON of each variable that the template can read. */
+  readonly inputs: readonly string[];
+  readonly rendered: Rendered;
+}
+
+interface KnownTemplate {
+  parsed?: Template[];
+  last?: Output;
+}
+
+const MAX_KNOWN = 500;
+/** All Plans of a class render the same templates, and most of them from the same parameters. */
+const knownTemplates = new Map<string, KnownTemplate>();
+
+function render(
+  template: string,
+  known: KnownTemplate,
+  variables: JsonObject,
+  budget: TemplateBudget,
+): Rendered {
   try {
     const context = createContext(variables, budget);
     const emitter = createEmitter(budget);
-    toValueSync(ENGINE.renderer.renderTemplates(ENGINE.parse(template), context, emitter));
+    known.parsed ??= ENGINE.parse(template);
+    toValueSync(ENGINE.renderer.renderTemplates(known.parsed, context, emitter));
     return { ok: true, text: emitter.buffer };
   } catch (error) {
     const problem = problemOf(error);
@@ -300,10 +331,40 @@ function render(template: string, variables: JsonObject, budget: TemplateBudget)
   }
 }
 
+/** Only an index and `size` can reach a variable without naming it. */
+function readableVariables(template: string, variables: JsonObject): readonly string[] {
+  const names = Object.keys(variables);
+  return /\[|\bsize\b/.test(template) ? names : names.filter((name) => template.includes(name));
+}
+
+/** Returns false, and charges nothing, if the budget does not cover the cost. */
+function chargeAgain({ steps, work }: Usage, used: Usage): boolean {
+  const fits = used.steps + steps <= MAX_STEPS && used.work + work <= MAX_WORK;
+  if (!fits) return false;
+  used.steps += steps;
+  used.work += work;
+  return true;
+}
+
 /** Rendering is deterministic: it does not depend on the machine or the time. */
 export const renderTemplate: RenderTemplate = (variables) => {
   const budget = newTemplateBudget();
-  return (template) => render(template, variables, budget);
+  const { used } = budget;
+  const texts = new Map<string, string>();
+  const inputOf = (name: string): string =>
+    memoized(texts, name, () => JSON.stringify([name, variables[name]]));
+  if (knownTemplates.size > MAX_KNOWN) knownTemplates.clear();
+  return (template) => {
+    const known = memoized(knownTemplates, template, (): KnownTemplate => ({}));
+    const inputs = readableVariables(template, variables).map(inputOf);
+    const { last } = known;
+    if (last && sameValue(last.inputs, inputs) && chargeAgain(last, used)) return last.rendered;
+    const before = { ...used };
+    const rendered = render(template, known, variables, budget);
+    if (rendered.ok)
+      known.last = { inputs, rendered, steps: used.steps - before.steps, work: used.work - before.work };
+    return rendered;
+  };
 };
 
 export function syntaxProblem(template: string): string | undefined {

@@ -99,3 +99,18 @@ it('variables and counters do not carry over from one render to the next', () =>
   expect(render(template)).toEqual({ ok: true, text: '0' });
   expect(render('{{ seen }}').ok).toBe(false);
 });
+
+test.each(['{{ A.b }}', '{{ [Key].b }}'])(
+  '%s follows its variable from one order to the next',
+  (template) => {
+    const texts = ['x', 'x', 'y'];
+    const results = texts.map((b) => renderTemplate({ A: { b }, Key: 'A' })(template));
+    expect(results).toMatchObject(texts.map((text) => ({ text })));
+  },
+);
+
+test('a template that is repeated with the same variables uses up the budget', () => {
+  const renderOne = renderTemplate({ Text: 'x'.repeat(50_000) });
+  const results = Array.from({ length: 6 }, () => renderOne('{{ Text }}').ok);
+  expect(results).toEqual([true, true, true, true, true, false]);
+});
