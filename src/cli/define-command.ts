@@ -5,8 +5,10 @@ import {
   type TypedPositionalParameters,
 } from '@stricli/core';
 import type { ExitCode } from '#app/exit-code.ts';
+import type { Instant } from '#core/time/instant.ts';
+import { type GivenTime, resolveTimes } from './args/times.ts';
 import type { Io } from './io.ts';
-import { withErrorReporting } from './output/stderr.ts';
+import { printNotice, withErrorReporting } from './output/stderr.ts';
 
 type ParsedFlags = Readonly<Record<string, unknown>>;
 
@@ -28,8 +30,9 @@ export type FlagParameter = NonNullable<Parameters['flags']>[string];
 
 export type Positional = NonNullable<Parameters['positional']>;
 
+type Resolved<T> = T extends GivenTime ? Instant : T;
 type Single<Flag> = Flag extends { parse: (text: string) => infer T }
-  ? T
+  ? Resolved<T>
   : Flag extends { values: readonly (infer T)[] }
     ? T
     : boolean;
@@ -83,13 +86,15 @@ export function defineCommand<const Flags extends object>(
     // Stricli derives definitions from value types. FlagValues derives them the other way round.
     parameters: { flags, aliases, positional } as never,
     docs: { brief, fullDescription: description },
-    func(values, ...args) {
+    func(given, ...args) {
+      const { flags: values, notices } = resolveTimes(given, this.io.clock);
       this.choose({
         flags: values,
         run: (io) =>
-          withErrorReporting(io, { 'no-color': values['no-color'] === true }, () =>
-            run(values as FlagValues<Flags>, io, args),
-          ),
+          withErrorReporting(io, { 'no-color': values['no-color'] === true }, () => {
+            for (const one of notices) printNotice(io, one);
+            return run(values as FlagValues<Flags>, io, args);
+          }),
       });
     },
   });

@@ -17,7 +17,7 @@ const HELP_WIDTH = 100;
 
 function application(
   commands: ReadonlyMap<string, DefinedCommand>,
-  takesFiles: boolean,
+  flags: object,
   width: number,
 ): Application<Context> {
   return buildApplication(
@@ -26,7 +26,7 @@ function application(
       name: 'minutehand',
       scanner: { caseStyle: 'original', allowArgumentEscapeSequence: true },
       documentation: { disableAnsiColor: true },
-      localization: { text: usageText(takesFiles) },
+      localization: { text: usageText(flags) },
     },
     {
       help: {
@@ -92,6 +92,6 @@ export async function parseCommandLine(argv: readonly string[], io: Io): Promise
     },
   };
   const width = Math.min(io.stdout.columns || HELP_WIDTH, HELP_WIDTH);
-  await run(application(commands, 'filename' in flags, width), withOwnSpelling(expanded, flags), context);
+  await run(application(commands, flags, width), withOwnSpelling(expanded, flags), context);
   return chosen.command ?? usageCode(Number(parser.exitCode), io, expanded);
 }

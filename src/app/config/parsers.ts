@@ -2,7 +2,6 @@ import { parseLabelSelector } from '#api/label-selector.ts';
 import { dnsLabelProblem } from '#api/metadata.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { parseDuration } from '#core/time/duration.ts';
-import { type Instant, parseInstant } from '#core/time/instant.ts';
 
 /** Tests an object's labels against a label selector. */
 export type LabelPredicate = (labels: Readonly<Record<string, string>>) => boolean;
@@ -16,12 +15,6 @@ const DAY = 86_400;
 const MAX_WINDOW_SECONDS = 92 * DAY;
 
 // The error messages of these parsers are appended to the flag or setting and its value.
-
-export function readInstant(text: string): Instant {
-  const at = parseInstant(text);
-  if (at === undefined) throw new Error('is not an RFC 3339 time such as 2026-11-29T03:00:00Z');
-  return at;
-}
 
 /** @returns whole seconds */
 export function readDuration(text: string): number {

@@ -2,6 +2,7 @@ import type { StatusSource } from '#app/diff/request.ts';
 import type { SideSource } from '#app/diff/side.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import { invalidOptions } from '#app/result.ts';
+import { diffAdvice } from './diff-advice.ts';
 import type { CommonFlags } from './flags.ts';
 import { clusterOf, manifestsOf } from './options.ts';
 
@@ -11,7 +12,12 @@ interface SideFlags extends CommonFlags {
   readonly statuses?: string;
 }
 
-const NO_MANIFESTS = 'no manifests to compare: specify -f PATH or -k DIR';
+function noManifests({ base }: SideFlags): Error {
+  return invalidOptions('no manifests to compare', [
+    diffAdvice(base),
+    'to check single manifests, add -f PATH or -k DIR',
+  ]);
+}
 
 function parseSide(flag: string, text: string, flags: SideFlags): SideSource {
   if (text === 'cluster') return clusterOf(flags);
@@ -24,7 +30,7 @@ function parseSide(flag: string, text: string, flags: SideFlags): SideSource {
   const revision = text.slice('git:'.length);
   if (revision === '')
     throw invalidOptions(`${flag}: expected a revision after git:, such as git:origin/main`);
-  if (manifests === undefined) throw invalidOptions(`${flag}: ${NO_MANIFESTS}`);
+  if (manifests === undefined) throw noManifests(flags);
   if ('dir' in manifests) return { ...manifests, revision };
   if (manifests.paths.includes('-'))
     throw invalidOptions(`${flag}: standard input has no revisions: pass files or directories to -f`);
@@ -35,7 +41,7 @@ function parseSide(flag: string, text: string, flags: SideFlags): SideSource {
 export function diffSidesFromFlags(flags: SideFlags): readonly [base: SideSource, head: ManifestSource] {
   const base = parseSide('--base', flags.base ?? 'cluster', flags);
   const head = flags.head === undefined ? manifestsOf(flags) : parseSide('--head', flags.head, flags);
-  if (head === undefined) throw invalidOptions(NO_MANIFESTS);
+  if (head === undefined) throw noManifests(flags);
   if (head.kind === 'cluster') throw invalidOptions('--head: the cluster can only be the base');
   if ([base, head].every((side) => side.kind === 'paths' && side.paths.includes('-')))
     throw invalidOptions('only one side can read standard input');

@@ -1,7 +1,6 @@
 import {
   readCount,
   readDuration,
-  readInstant,
   readNamespace,
   readSelector,
   readShard,
@@ -9,6 +8,7 @@ import {
 } from '#app/config/parsers.ts';
 import type { FlagValues } from '#cli/define-command.ts';
 import { DEFAULT_WAIT } from './argv.ts';
+import { readAnyTime } from './times.ts';
 
 export type OutputFormat = 'text' | 'json' | 'yaml';
 
@@ -93,7 +93,7 @@ export const selectionFlags = {
 
 export const decisionFlags = {
   state: optionalFlag(readText, 'DIR', 'Directory that stores status, runs and events in place of a cluster'),
-  now: optionalFlag(readInstant, 'RFC3339', 'Use this time instead of the current time'),
+  now: optionalFlag(readAnyTime, 'TIME', 'Use this time instead of the current time'),
   grace: optionalFlag(
     readDuration,
     'DURATION',

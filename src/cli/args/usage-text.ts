@@ -14,6 +14,7 @@ import {
 } from '@stricli/core';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { escapeText } from '#render/text/escape-text.ts';
+import { diffAdvice } from './diff-advice.ts';
 
 function shown(text: string): string {
   return `"${escapeText(text)}"`;
@@ -75,7 +76,7 @@ function where(name: string): string {
   return /^[a-z]/.test(name) ? `--${name}: ` : `${name}: `;
 }
 
-function scannerMessage(problem: ArgumentScannerError, takesFiles: boolean): string {
+function scannerMessage(problem: ArgumentScannerError, flags: object): string {
   // Stricli's own formatter dispatches on class names, which minification changes.
   if (problem instanceof FlagNotFoundError) {
     const { input, corrections } = problem;
@@ -91,10 +92,17 @@ function scannerMessage(problem: ArgumentScannerError, takesFiles: boolean): str
     return `--${problem.externalFlagName} cannot be ${shown(problem.input)}: use ${oneOf(problem.values)}`;
   if (problem instanceof UnsatisfiedFlagError)
     return `--${problem.externalFlagName} needs a value${problem.externalFlagName === 'dry-run' ? ': use --dry-run=client or --dry-run=server' : ''}`;
-  return countMessage(problem, takesFiles);
+  return countMessage(problem, flags);
 }
 
-function countMessage(problem: ArgumentScannerError, takesFiles: boolean): string {
+/** The argument of a command that takes none is probably a path, or for `diff` a revision. */
+function argumentHint(input: string, flags: object): string {
+  const isPath = /^[./]|(?:\/|\.ya?ml|\.json)$/.test(input);
+  if ('base' in flags && !isPath) return `\n  ${diffAdvice(input)}`;
+  return 'filename' in flags ? `; did you mean -f ${input}?` : '';
+}
+
+function countMessage(problem: ArgumentScannerError, flags: object): string {
   if (problem instanceof UnexpectedFlagError) {
     const { externalFlagName, previousInput, input } = problem;
     return `--${externalFlagName} is given twice, with ${shown(previousInput)} and ${shown(input)}: keep one`;
@@ -102,8 +110,7 @@ function countMessage(problem: ArgumentScannerError, takesFiles: boolean): strin
   if (problem instanceof UnexpectedPositionalError) {
     const { expectedCount, input } = problem;
     if (expectedCount === 0) {
-      const intended = takesFiles ? `; did you mean -f ${escapeText(input)}?` : '';
-      return `unexpected argument ${shown(input)}: this command takes none${intended}`;
+      return `unexpected argument ${shown(input)}: this command takes none${argumentHint(escapeText(input), flags)}`;
     }
     return expectedCount === 1
       ? `unexpected argument ${shown(input)}: this command takes only one`
@@ -116,11 +123,11 @@ function countMessage(problem: ArgumentScannerError, takesFiles: boolean): strin
   return escapeText(problem.message);
 }
 
-export function usageText(takesFiles: boolean): ApplicationText {
+export function usageText(flags: object): ApplicationText {
   return {
     ...text_en,
     exceptionWhileParsingArguments: (problem) =>
-      `error: ${problem instanceof ArgumentScannerError ? scannerMessage(problem, takesFiles) : escapeText(messageOf(problem))}`,
+      `error: ${problem instanceof ArgumentScannerError ? scannerMessage(problem, flags) : escapeText(messageOf(problem))}`,
     noCommandRegisteredForInput: ({ input, corrections }) => {
       const commands = corrections.map((one) => one.replaceAll('`', ''));
       if (input.startsWith('-')) return `error: no command follows ${shown(input)}: put the command first`;

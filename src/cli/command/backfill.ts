@@ -1,8 +1,8 @@
-import { readInstant } from '#app/config/parsers.ts';
 import { backfill } from '#app/manual/backfill.ts';
 import { budgetFlags, optionalFlag, switchFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
+import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { backfillText } from '#render/manual/backfill-text.ts';
@@ -33,11 +33,11 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
   flags: {
     from: {
       kind: 'parsed',
-      parse: readInstant,
-      placeholder: 'RFC3339',
-      brief: 'Start of the range, inclusive',
+      parse: readPastTime,
+      placeholder: 'TIME',
+      brief: 'Start of the range, inclusive, such as 2026-11-29 or 2h',
     },
-    to: optionalFlag(readInstant, 'RFC3339', 'End of the range, inclusive (default: now)'),
+    to: optionalFlag(readPastTime, 'TIME', 'End of the range, inclusive (default: now)'),
     'max-creates': {
       ...budgetFlags['max-creates'],
       brief: 'Maximum runs to create, oldest slots first (default: 10)',

@@ -1,15 +1,20 @@
 import { downloadBackup } from '#app/backup-files/download.ts';
-import { readInstant, readText } from '#app/config/parsers.ts';
+import { readText } from '#app/config/parsers.ts';
 import { clusterFlags, decisionFlags, optionalFlag, outputFlags, selectionFlags } from '#cli/args/flags.ts';
 import { referenceOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
+import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import { downloadProgress, downloadText } from '#cli/output/download-text.ts';
 import { presentResult } from '#cli/output/present.ts';
 
 const FLAGS = {
   to: optionalFlag(readText, 'PATH', 'New file or existing directory (default: the working directory)'),
-  before: optionalFlag(readInstant, 'RFC3339', 'Choose among the Backups that were taken before this time'),
+  before: optionalFlag(
+    readPastTime,
+    'TIME',
+    'Choose among the Backups before this time, such as 2026-11-29 or 2h',
+  ),
   writer: optionalFlag(
     readText,
     'ID',

@@ -1,4 +1,4 @@
-import { readInstant, readText } from '#app/config/parsers.ts';
+import { readText } from '#app/config/parsers.ts';
 import { parseSubjects, type RestoreSubjects } from '#app/manual/restore/select.ts';
 import { type Reviewer, restoreMany } from '#app/manual/restore-many.ts';
 import { invalidOptions, notice } from '#app/result.ts';
@@ -16,6 +16,7 @@ import {
 } from '#cli/args/flags.ts';
 import { referencesOf, wordArgument } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
+import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { presentResult, printPreview } from '#cli/output/present.ts';
@@ -27,7 +28,11 @@ const FLAGS = {
   lost: switchFlag('Restore the applications that still need it after import backups; needs -n or -A'),
   all: switchFlag('Restore the applications of all Plans, even healthy ones; needs -n or -A'),
   'backup-first': switchFlag('Back up each target first, and print the command that undoes the restore'),
-  before: optionalFlag(readInstant, 'RFC3339', 'Choose among the Backups that were taken before this time'),
+  before: optionalFlag(
+    readPastTime,
+    'TIME',
+    'Choose among the Backups before this time, such as 2026-11-29 or 2h',
+  ),
   writer: optionalFlag(
     readText,
     'ID',

@@ -15,24 +15,15 @@ import {
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
 import { parsePodRules } from '#cli/args/pod-rules.ts';
+import { type GivenTime, looksLikeTime, readAnyTime } from '#cli/args/times.ts';
 import { type Context, defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
-import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { simulationText } from '#render/simulation/simulation-text.ts';
 
 /** The value of --from: a start time or a capture file. */
-interface Start {
-  readonly at?: Instant;
-  readonly file?: string;
-}
-
-function readStart(text: string): Start {
-  const at = parseInstant(text);
-  if (at !== undefined) return { at };
-  if (/^\d{4}-\d{2}-\d{2}(?:[T ][\d:.]*Z?)?$/.test(text))
-    throw new Error('must be a capture file or an RFC 3339 time such as 2026-11-29T03:00:00Z');
-  return { file: readText(text) };
+function readStart(text: string): GivenTime | string {
+  return looksLikeTime(text) ? readAnyTime(text) : readText(text);
 }
 
 /** Two years, including a leap day. */
@@ -91,7 +82,7 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
     from: optionalFlag(
       readStart,
       'FILE',
-      'Capture file to start from (- for standard input); an RFC 3339 time acts as --now',
+      'Capture file to start from (- for standard input); a time acts as --now',
     ),
     for: defaultFlag(readPeriod, 'DURATION', '30d', 'Period to simulate (default: 30d)'),
     duration: {
@@ -111,10 +102,11 @@ jitter depends on a UID that is not assigned yet, the slots are only an example.
     'tick-offset': defaultFlag(readOffset, 'DURATION', '0s', 'Second of the minute at which ticks start'),
   },
   positional: objectArgument(0, ({ play }) => play !== undefined),
-  run({ from: { at, file } = {}, ...given }, io, args) {
+  run({ from, ...given }, io, args) {
+    const at = typeof from === 'string' ? undefined : from;
     if (at !== undefined && given.now !== undefined)
       throw invalidOptions('--now cannot be used with a time in --from');
-    const flags = file === undefined ? given : { ...given, from: file };
+    const flags = typeof from === 'string' ? { ...given, from } : given;
     const { outcome } = flags;
     const days = (seconds: number): number => Math.floor(seconds / 86_400);
     const progress = startProgress(io, (done, total) => `simulated ${days(done)} of ${days(total)} days`);

@@ -1,4 +1,4 @@
-import { readInstant, readPositiveDuration, readText } from '#app/config/parsers.ts';
+import { readPositiveDuration, readText } from '#app/config/parsers.ts';
 import { EXIT_BY_STATUS } from '#app/exit-code.ts';
 import { timeline } from '#app/query/timeline.ts';
 import {
@@ -11,6 +11,7 @@ import {
 } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate } from '#cli/args/options.ts';
+import { readPastTime } from '#cli/args/times.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
@@ -49,7 +50,7 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       'Output format; html is a self-contained page',
     ),
     'no-color': outputFlags['no-color'],
-    start: optionalFlag(readInstant, 'RFC3339', 'Start of the window (default: the start of today)'),
+    start: optionalFlag(readPastTime, 'TIME', 'Start of the window (default: the start of today)'),
     window: defaultFlag(
       readWindow,
       'DURATION',

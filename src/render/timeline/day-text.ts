@@ -1,8 +1,6 @@
 import type { CalendarDay } from '#analysis/timeline/days.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { weekdayOf } from '#render/text/moment-text.ts';
-
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'] as const;
+import { MONTHS, weekdayOf } from '#render/text/moment-text.ts';
 
 /** `date` has the form `2026-11-30`. */
 export function dayParts({ number }: Pick<CalendarDay, 'number'>) {

@@ -339,7 +339,11 @@ describe('limits of diff flags', () => {
 
 describe('diff with invalid arguments', () => {
   test.each<readonly [string, readonly string[], string]>([
-    ['omitting -f and -k', [], 'no manifests to compare: specify -f PATH or -k DIR'],
+    ['omitting -f and -k', [], 'minutehand diff --repo . --base git:origin/main...'],
+    ['a revision as an argument', ['main'], 'minutehand diff --repo . --base git:main'],
+    ['a file as an argument', ['job.yaml'], 'did you mean -f job.yaml?'],
+    ['only a branch as base', ['--base', 'main'], 'minutehand diff --repo . --base git:main'],
+    ['only a Git base', ['--base', 'git:HEAD^'], "minutehand diff --repo . --base 'git:HEAD^'"],
     ['combining -f and -k', ['-f', 'head', '-k', 'head'], '-k cannot be used with -f'],
     ['an empty revision', ['-f', 'head', '--base', 'git:'], 'expected a revision after git:'],
     ['standard input on both sides', ['-f', '-', '--base', '-'], 'only one side can read standard input'],

@@ -228,9 +228,9 @@ describe('simulate', () => {
     const text = stdout.replaceAll(/\s+/g, ' ');
     expect(text).toMatch(/--duration \[KIND=\]DURATION [^-]*one kind \(CronJob=20m\)/);
     expect(text).toContain('--from FILE Capture file to start from');
-    expect(text).toContain('an RFC 3339 time acts as --now');
+    expect(text).toContain('a time acts as --now');
     expect(text).toContain(
-      '--now RFC3339 Start time (default: now); the first tick is at the next --tick-offset',
+      '--now TIME Start time (default: now); the first tick is at the next --tick-offset',
     );
   });
 
@@ -249,7 +249,7 @@ describe('simulate', () => {
     [['--duration', 'pod=3m'], /"pod" is not a schedule kind/],
     [['--tick-offset', '75s'], /--tick-offset/],
     [['--from', 'tomorrow'], /--from cannot be used with -f/],
-    [['--from', '2026-06-10'], /--from: "2026-06-10" must be a capture file or an RFC 3339 time/],
+    [['--from', '2026-06-31'], /--from: "2026-06-31" is not a time/],
     [['--now', FROM], /--now cannot be used with a time in --from/],
   ])('rejects %j and names the problem', async (argv, message) => {
     const { code, stderr } = await simulate([policy('night', NEW)], ...argv);

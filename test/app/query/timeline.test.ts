@@ -202,7 +202,7 @@ describe('timeline usage errors', () => {
     [['--timezone', 'europe/berlin'], /Europe\/Berlin/],
     [['--window', '36d'], /--window.*is too long: the maximum is 35d/],
     [['--window', '0d'], /--window/],
-    [['--start', 'tomorrow'], /--start.*is not an RFC 3339 time/],
+    [['--start', 'tomorrow'], /--start.*is not a time/],
     [['-o', 'yaml'], /--output/],
     [['thing/x'], /"thing" is not a schedule kind/],
   ])('rejects %j', async (argv, message) => {

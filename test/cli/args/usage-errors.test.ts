@@ -74,16 +74,19 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   ],
   [
     ['plan', '-f', '.', '--now', 'noon'],
-    'error: --now: "noon" is not an RFC 3339 time such as 2026-11-29T03:00:00Z',
+    'error: --now: "noon" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
   ],
   [
-    ['plan', '-f', '.', '--now', '2026-12-01 02:15'],
-    'error: --now: "2026-12-01 02:15" is not an RFC 3339 time such as 2026-11-29T03:00:00Z',
+    ['plan', '-f', '.', '--now', '2026-12-01 24:15'],
+    'error: --now: "2026-12-01 24:15" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
   ],
-  [['plan', '-f', '.', '--now='], 'error: --now: "" is not an RFC 3339 time such as 2026-11-29T03:00:00Z'],
+  [
+    ['plan', '-f', '.', '--now='],
+    'error: --now: "" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
+  ],
   [
     ['plan', '-f', '.', '--now', '2026-02-30T00:00:00Z'],
-    'error: --now: "2026-02-30T00:00:00Z" is not an RFC 3339 time such as 2026-11-29T03:00:00Z',
+    'error: --now: "2026-02-30T00:00:00Z" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
   ],
   [['plan', '-f', '.', '--grace', '90x'], 'error: --grace: "90x" is not a duration such as 90s, 1h30m or 7d'],
   [['plan', '-f', '.', '--grace', '1y'], 'error: --grace: "1y" is not a duration such as 90s, 1h30m or 7d'],
@@ -113,7 +116,7 @@ const ROWS: readonly (readonly [readonly string[], string])[] = [
   ],
   [
     ['plan', '-f', '.', '--state', 'a\u001b[31m', '--now', '\u202Ex'],
-    'error: --now: "\\u202ex" is not an RFC 3339 time such as 2026-11-29T03:00:00Z',
+    'error: --now: "\\u202ex" is not a time such as 2026-11-29, "2026-11-29 03:00", 2026-11-29T03:00:00Z or "2h ago"',
   ],
   [['next', '-f', '.', '--count', '0'], 'error: --count: "0" is not a whole number from 1 to 1000000'],
   [

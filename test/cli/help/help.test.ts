@@ -20,8 +20,8 @@ const INPUT = [
 ];
 const CLUSTER = ['--kubeconfig FILE', '--context NAME', '--cluster NAME', '--user NAME', '--as NAME'];
 const SELECTION = ['-n, --namespace NAME', '-A, --all-namespaces', '-l, --selector LABELS'];
-const DECISION = ['--state DIR', '--now RFC3339', '--grace DURATION', '--dst safe', '--config FILE'];
-const STORED = ['--state DIR', '--now RFC3339', '--config FILE'];
+const DECISION = ['--state DIR', '--now TIME', '--grace DURATION', '--dst safe', '--config FILE'];
+const STORED = ['--state DIR', '--now TIME', '--config FILE'];
 const BUDGET = ['--max-creates N', '--max-creates-per-lane N', '--max-deletes N', '--fail-on invalid|failed'];
 const SHARD = '--shard I/N';
 const READING = ['--full', '--events on|off'];
@@ -145,7 +145,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...DECISION,
     '-o, --output text|svg|html|json',
     '--no-color',
-    '--start RFC3339',
+    '--start TIME',
     '--window DURATION',
     '--timezone ZONE',
     ...HELP,
@@ -178,8 +178,8 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...HELP,
   ],
   backfill: [
-    '--from RFC3339',
-    '--to RFC3339',
+    '--from TIME',
+    '--to TIME',
     '--max-creates N',
     '--despite-running',
     '--dry-run client|server',
@@ -223,7 +223,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     '--strict',
     '--config FILE',
     '--grace DURATION',
-    '--now RFC3339',
+    '--now TIME',
     ...HELP,
   ],
   capture: [

@@ -61,7 +61,7 @@ test('a flag shared by several commands appears in the same help section, unless
 });
 
 test.each([
-  ['backfill', 'minutehand backfill KIND/NAME --from RFC3339 [-f PATH] [flags]'],
+  ['backfill', 'minutehand backfill KIND/NAME --from TIME [-f PATH] [flags]'],
   ['validate', 'minutehand validate -f PATH [flags]'],
   ['next', 'minutehand next [KIND/NAME] [-f PATH] [flags]'],
   ['adopt', 'minutehand adopt [KIND/NAME] [-f PATH] [flags]'],

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { readAnyTime, readPastTime, resolveTimes } from '#cli/args/times.ts';
+import { runMinutehand } from '#test/support/run-cli.ts';
+import { temporaryFolder } from '#test/support/temporary-folder.ts';
+
+const NOW = '2027-03-10T16:00:00Z';
+
+test.each([
+  ['2027-03-09', '2027-03-09T00:00Z'],
+  ['2027-03-09 18:30', '2027-03-09T18:30Z'],
+  ['2027-03-09T18:30:05', '2027-03-09T18:30:05Z'],
+  ['2027-03-09t18:30:05.9-02:00', '2027-03-09T20:30:05Z'],
+  ['2027-03-09 18:30, 21 h 30 min ago', '2027-03-09T18:30Z'],
+  ['Tue 2027-03-09 18:30 UTC', '2027-03-09T18:30Z'],
+  ['Tue 2027-03-09 18:30 +01:00 Europe/Berlin (17:30 UTC)', '2027-03-09T17:30Z'],
+  ['Tue 9 Mar 2027', '2027-03-09T00:00Z'],
+  ['2027-03-28 2:30 Europe/Berlin', '2027-03-28T01:30Z'],
+  ['2027-03-28 12:00 Europe/Berlin', '2027-03-28T10:00Z'],
+  ['2027-10-31 02:30 Europe/Berlin', '2027-10-31T00:30Z'],
+  ['1d2h', '2027-03-09T14:00Z'],
+  ['5 h 12 min ago', '2027-03-10T10:48Z'],
+  ['in 2h', '2027-03-10T18:00Z'],
+  ['now', NOW],
+])('the time %s means %s', (text, expected) => {
+  const { flags } = resolveTimes({ before: readPastTime(text) }, () => Date.parse(NOW));
+  expect(flags['before']).toBe(Date.parse(expected) / 1000);
+});
+
+test.each([
+  ['2027-02-30', 'is not a time'],
+  ['20270309', 'is not a time'],
+  ['9 Mrz 2027', 'is not a time'],
+  ['in 2h ago', 'is not a time'],
+  ['Mon 2027-03-09', '2027-03-09 is a Tue'],
+  ['2027-03-09 6:30 PM', 'unknown time zone'],
+  ['9999w ago', 'is too long'],
+  ['2h', 'use "2h ago" or "in 2h"'],
+])('--now %s is rejected with "%s"', (text, message) => {
+  expect(() => readAnyTime(text)).toThrow(message);
+});
+
+test.each([
+  ['2027-03-10', 'Wed 2027-03-10 00:00 UTC'],
+  ['20h', 'Tue 2027-03-09 20:00 UTC'],
+  ['2027-03-09 18:30:00', 'Tue 2027-03-09 18:30 UTC'],
+])('restore --before %s states %s and chooses the Backup of 9 March', async (time, stated) => {
+  const line = `restore plan/jobs -f test/fixtures/restore/nightly-backups.yaml --now ${NOW} --dry-run=client -o json`;
+  const { stdout, stderr } = await runMinutehand([
+    ...line.split(' '),
+    '--state',
+    await temporaryFolder(),
+    '--before',
+    time,
+  ]);
+  expect(JSON.parse(stdout).restores[0].backup.takenAt).toBe('2027-03-09T03:01:00Z');
+  expect(stderr.match(/ means .*/g)).toEqual([` means ${stated}`]);
+});
+
+test.each([
+  ['timeline --timezone Asia/Tokyo --start 2027-03-09', '2027-03-08T15:00:00Z'],
+  ['simulate --for 1h --from 2027-03-09', '2027-03-09T00:00:00Z'],
+])('%s starts at %s', async (line, start) => {
+  const { stdout } = await runMinutehand(`${line} -f examples/etcd-defrag -o json`.split(' '));
+  expect(JSON.parse(stdout).from).toBe(start);
+});
