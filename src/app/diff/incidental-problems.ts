@@ -50,8 +50,9 @@ export function incidentalProblems(
   );
   return merge.problems.filter((problem) => {
     const id = manifestId(problem.object);
-    if (problem.code === 'MissingReference' || own.has(id)) return false;
-    const holdsBack = blocked.length > 0 && problem.blocks !== undefined;
-    return repeatsUnsetVariables(problem, base) || !(around.has(id) || holdsBack);
+    if (problem.code === 'MissingReference') return false;
+    if (repeatsUnsetVariables(problem, base)) return problem.object.key.kind === 'ConfigMap' || !own.has(id);
+    const holdsBack = blocked.length > 0 && problem.severity === 'error' && problem.blocks !== undefined;
+    return !around.has(id) && !holdsBack;
   });
 }

@@ -348,10 +348,8 @@ it.each<readonly [string, Files, Files, findings: string[], guards: string]>([
   ['was always outside of the repository', waitsFor('outside'), MOVED, [], ''],
 ])('diff gives the expected findings when a Flux dependency %s', async (_, base, edits, findings, guards) => {
   const result = await diff(base, edits);
-  const reported = result.stderr.match(
-    /\b(?:error|warning)\b(?=.*Flux does not apply Kustomization flux-system\/app)/g,
-  );
-  expect([reported ?? [], result.guards.join()]).toEqual([findings, guards]);
+  const reported = result.broken.filter(({ what }) => what.includes('Flux does not apply Kustomization flux-system/app'));
+  expect([reported.map(({ severity }) => severity), result.guards.join()]).toEqual([findings, guards]);
 });
 
 it('diff prints a build warning only for the change that causes it', async () => {

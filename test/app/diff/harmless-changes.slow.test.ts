@@ -14,8 +14,8 @@ import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
-async function check(cwd: string, guards = 'recommended') {
-  const args = ['diff', '--repo', 'after', '--base', 'before', '--fail-on', guards, ...NOW];
+async function check(cwd: string, guards = 'recommended', ...flags: string[]) {
+  const args = ['diff', '--repo', 'after', '--base', 'before', '--fail-on', guards, ...NOW, ...flags];
   const { code, stdout } = await runMinutehand([...args, '-o', 'json'], { cwd });
   const comment = (await runMinutehand([...args, '-o', 'markdown'], { cwd })).stdout;
   const report = JSON.parse(stdout);
@@ -42,6 +42,33 @@ test.each([
   expect(await check(cwd)).toMatchObject({ code: 0, changes, relevant });
 });
 
+test.each([
+  ['return-from-trial-branch', /1 schedule changed. Not evaluated: 1 change with no sign(?!.*alpha)/s],
+  ['unused-template-branch', /Unresolved.*gone.yaml does not exist/],
+  ['chart-of-a-pipeline', /touches a schedule.*services\/ledger/s],
+  ['moved-entry-point', /## Not evaluated: 1 target that is no longer found.*deploy\/shop/s],
+  ['removed-test-values', /weekly-values.yaml is no longer found/],
+])('the change %s passes with a comment that matches %s', async (name, comment) => {
+  const report = await check(resolve('test/fixtures/harmless-changes', name));
+  expect(report).toMatchObject({ code: 0, relevant: true, comment: expect.stringMatching(comment) });
+});
+
+test.each(['stops', 'deletes-data', 'unresolved-schedule'])(
+  'a target that is no longer found fails the named guard %s',
+  async (guard) => {
+    const report = await check(resolve('test/fixtures/harmless-changes/moved-entry-point'), guard);
+    expect(report.tripped).toMatchObject([{ guard }]);
+  },
+);
+
+test.each([[[]], [['--target', 'prod']]])(
+  'a cluster that a root Application prunes fails with the flags %j',
+  async (flags) => {
+    const report = await check(resolve('test/fixtures/pruned-cluster'), 'recommended', ...flags);
+    expect(report.tripped).toMatchObject([{ guard: 'deletes-data' }]);
+  },
+);
+
 const job = (image: string) =>
   manifest('batch/v1', 'Job', 'migrate', {
     spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image }] } } },
@@ -61,29 +88,54 @@ test('a rejected Job that nothing declared deploys is a note, and fails only the
   expect(await check(cwd, 'recommended,invalid')).toMatchObject({ code: 3, broken: [{ severity: 'error' }] });
 });
 
-test('a rejected Job that Flux deploys fails recommended', async () => {
-  const base = {
-    'cluster/app.yaml': flux('app'),
-    'app/job.yaml': cronJob('a', '0 3 * * *'),
-    'app/migrate.yaml': job('a'),
-  };
-  expect(await check(await sides(base, { 'app/migrate.yaml': job('b') }))).toMatchObject({
-    code: 3,
-    relevant: true,
-  });
+const JOB = cronJob('a', '0 3 * * *');
+const EDIT = { 'app/job.yaml': cronJob('a', '0 2 * * *') };
+const MAP = manifest('v1', 'ConfigMap', 'web', {});
+const CLAIM = manifest('v1', 'PersistentVolumeClaim', 'data', {});
+
+test.each([
+  ['an unchanged schedule', 0, {}],
+  ['an edited schedule', 3, EDIT],
+])('a Job that Flux rejects next to %s exits with %i', async (_, code, edit) => {
+  const base = { 'cluster/app.yaml': flux('app'), 'app/job.yaml': JOB, 'app/migrate.yaml': job('a') };
+  const cwd = await sides(base, { 'app/migrate.yaml': job('b'), ...edit });
+  expect(await check(cwd)).toMatchObject({ code, relevant: true });
 });
+
+const remoteApplication = (project) =>
+  argo('app', { path: 'app' }, { project, destination: { name: 'edge', namespace: 'apps' } });
+
+for (const [missing, before, after] of [
+  ['dependency', flux('app'), flux('app', { dependsOn: [{ name: 'absent' }] })],
+  ['AppProject', remoteApplication('default'), remoteApplication('absent')],
+] as const)
+  test.each([
+    ['a ConfigMap', 0, 'note', MAP],
+    ['a schedule', 3, 'error', JOB],
+    ['a claim', 3, 'error', CLAIM],
+  ])(
+    `a missing ${missing} of the owner of %s exits with %i, and can be acknowledged`,
+    async (_, code, severity, text) => {
+      const cwd = await sides(
+        { 'cluster/app.yaml': before, 'app/all.yaml': text },
+        { 'cluster/app.yaml': after },
+      );
+      expect(await check(cwd)).toMatchObject({ code, broken: [{ severity }] });
+      expect((await check(cwd, 'invalid', '--acknowledge', 'invalid=flux-system/app')).code).toBe(0);
+    },
+  );
 
 test.each([
   ['STANDBY', 0],
   ['OTHER', 3],
 ])(
-  'beside an old unset variable STANDBY, a new ConfigMap with the unset %s exits with %i',
+  'beside an old unset variable STANDBY, a new ConfigMap of a CronJob with the unset %s exits with %i',
   async (name, code) => {
     const settings = (map, variable) =>
-      manifest('v1', 'ConfigMap', map, { data: { value: `\${${variable}}` } });
+      manifest('v1', 'ConfigMap', map, { metadata: { name: map, namespace: 'default' }, data: { value: `\${${variable}}` } });
     const base = {
       'cluster/app.yaml': flux('app', { postBuild: { substitute: { A: 'a' } } }),
-      'app/job.yaml': cronJob('a', '0 3 * * *'),
+      'app/job.yaml': JOB.replace('{name: main', '{envFrom: [{configMapRef: {name: new}}], name: main'),
       'app/old.yaml': settings('old', 'STANDBY'),
     };
     const report = await check(await sides(base, { 'app/new.yaml': settings('new', name) }));
@@ -101,58 +153,6 @@ test.each([
   };
   const cwd = await sides({ 'cluster/app.yaml': flux('app'), ...version('v1', 'v1') }, version('v2', name));
   expect(await check(cwd)).toMatchObject({ code: 0, relevant });
-});
-
-test.each([
-  [['cronjobs/a', 'cronjobs/b', 'web.yaml'], 0],
-  [['cronjobs/b', 'web.yaml'], 3],
-])('in an overlay that lacks its .env file, the resources %j exit with %i', async (resources, code) => {
-  const overlay = (listed) => ({
-    'app/kustomization.yaml': JSON.stringify({
-      resources: listed,
-      secretGenerator: [{ name: 'a', envs: ['.env'] }],
-    }),
-  });
-  const directory = (name) =>
-    inDirectory(`app/cronjobs/${name}`, {
-      'kustomization.yaml': 'resources: [job.yaml]',
-      'job.yaml': cronJob(name, '0 3 * * *'),
-    });
-  const base = {
-    ...overlay(['cronjobs/a', 'web.yaml']),
-    ...directory('a'),
-    'app/web.yaml': manifest('v1', 'ConfigMap', 'web', {}),
-  };
-  expect((await check(await sides(base, { ...overlay(resources), ...directory('b') }))).code).toBe(code);
-});
-
-test('templates that move into subdirectories of a chart that does not render are no change', async () => {
-  const chart = (first, second) =>
-    inDirectory('chart', {
-      'Chart.yaml':
-        'apiVersion: v2\nname: app\nversion: 1.0.0\ndependencies: [{name: lib, version: 1.0.0, repository: "https://charts.example.invalid"}]',
-      'templates/uses-lib.yaml': '{{ include "lib.name" . }}',
-      [`templates/${first}`]: cronJob('a', '0 3 * * *'),
-      [`templates/${second}`]: manifest('v1', 'ConfigMap', 'web', {}),
-    });
-  const cwd = await temporaryFolder({
-    ...inDirectory('before', chart('cron.yaml', 'map.yaml')),
-    ...inDirectory('after', chart('work/cron.yaml', 'settings/map.yaml')),
-  });
-  expect((await check(cwd)).code).toBe(0);
-});
-
-test.each([
-  ['dump: {schedule: "0 3 * * *"}\nreport: {enabled: false, schedule: "0 4 * * *"}', 0],
-  ['dump: {enabled: false, schedule: "0 3 * * *"}', 3],
-])('in a chart without a version, the new defaults %j exit with %i', async (values, code) => {
-  const base = {
-    'chart/Chart.yaml': 'apiVersion: v2\nname: app',
-    'chart/values.yaml': 'dump: {schedule: "0 3 * * *"}',
-    'chart/templates/dump.yaml': cronJob('dump', '{{ .Values.dump.schedule }}'),
-    'chart/templates/report.yaml': cronJob('report', '{{ .Values.report.schedule }}'),
-  };
-  expect((await check(await sides(base, { 'chart/values.yaml': values }))).code).toBe(code);
 });
 
 test('a Compose file next to a chart that does not build gets no comment', async () => {
@@ -195,15 +195,16 @@ const INPUTS = {
 };
 
 for (const [input, filesOf] of Object.entries(INPUTS))
-  test.each([
-    [{ schedule: '0 2 * * *' }, 0],
-    [{ schedule: '0 25 * * *' }, 3],
-    [{ enabled: false }, 3],
-    [{ includedNamespaces: ['other'] }, 3],
-  ])(`in ${input}, the edit %j exits with %i`, async (edit, code) => {
-    const cwd = await sides(filesOf(SETTINGS), filesOf({ ...SETTINGS, ...edit }));
-    expect(await check(cwd)).toMatchObject({ code, relevant: true });
-  });
+  test.each([{ schedule: '0 25 * * *' }, { enabled: false }, { includedNamespaces: ['other'] }])(
+    `in ${input}, the edit %j gets a comment, and fails only unresolved-schedule`,
+    async (edit) => {
+      const cwd = await sides(filesOf(SETTINGS), filesOf({ ...SETTINGS, ...edit }));
+      expect(await check(cwd, 'recommended,unresolved-schedule')).toMatchObject({
+        tripped: [{ guard: 'unresolved-schedule' }],
+      });
+      expect(await check(cwd)).toMatchObject({ code: 0, relevant: true });
+    },
+  );
 
 test('a new time in Jsonnet passes', async () => {
   const jsonnet = (hour: number) => ({ 'app/main.jsonnet': `cronJob.new('dump', '0 ${hour} * * *')\n` });

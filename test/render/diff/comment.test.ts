@@ -149,7 +149,7 @@ test('the diff comment has one line for an unrelated value of an unrendered char
   const cwd = await temporaryFolder({ ...files('base', 1), ...files('head', 2) });
   const { stdout } = await runMinutehand(['diff', '-f', 'head', '--base', 'base', '-o', 'markdown'], { cwd });
   expect(stdout.trim().split('\n').slice(1)).toEqual([
-    'Unresolved, with no sign of a schedule: HelmRelease `shop/app`. Nothing else changes a schedule. <!-- minutehand:unrelated -->',
+    'Not evaluated: 1 change with no sign of a schedule. Nothing else changes a schedule. <!-- minutehand:unrelated -->',
   ]);
 });
 

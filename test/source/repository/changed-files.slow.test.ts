@@ -210,7 +210,7 @@ describe('a build of Applications that fails before and after the change', () =>
     ['other', false],
   ])('is named for an edit in the directory %s: %s', async (directory, isNamed) => {
     const { stdout } = await check(base, { [`${directory}/claim.yaml`]: claim('renamed') });
-    expect(stdout).toContain(`${directory}/claim.yaml`);
+    expect(stdout.includes(`${directory}/claim.yaml`)).toBe(isNamed);
     expect(/a build that may deploy it fails: .*gone.yaml does not exist/.test(stdout), stdout).toBe(isNamed);
   });
 });
@@ -244,7 +244,7 @@ describe('a Velero Schedule that nothing deploys, next to an Application for ano
   it.each([
     ['another namespace', 'recommended', backup('blog'), 0],
     ['another namespace', 'unresolved-schedule', backup('blog'), 3],
-    ['a pause', 'recommended', backup('shop', '  paused: true\n'), 3],
+    ['a pause', 'recommended', backup('shop', '  paused: true\n'), 0],
   ])('%s is judged by %s', async (_, guard, text, code) => {
     expect(await check(base, { 'backups/a.yaml': text }, guard)).toMatchObject({ code });
   });
@@ -277,7 +277,7 @@ describe('a kustomization that another file broke before the change', () => {
     ['a new time', cronJob('purge', '0 5 * * *'), 0, 'validated'],
     ['a second CronJob', `${JOB}---\n${cronJob('mail', '0 5 * * *')}`, 0, 'validated'],
     ['an invalid CronJob', INVALID, 3, 'restartPolicy'],
-    ['a suspension', JOB.replace('spec:\n', 'spec:\n  suspend: true\n'), 3, 'unresolved-schedule'],
+    ['a suspension', JOB.replace('spec:\n', 'spec:\n  suspend: true\n'), 0, 'suspend: true'],
   ])('%s is judged by itself', async (_, text, expected, word) => {
     const { code, stdout } = await check(base, { 'apps/job.yaml': text });
     expect([code, stdout]).toEqual([expected, expect.stringContaining(word)]);
@@ -389,23 +389,6 @@ describe('a new duplicate key in the output of a chart', () => {
 });
 
 describe('inputs that the repository does not have', () => {
-  const remote = (backup: object) => ({
-    'apps/db.yaml': argo('db', {
-      repoURL: 'https://charts.example.invalid',
-      chart: 'db',
-      helm: { valuesObject: { backup: { enabled: true, schedule: '0 4 * * *', ...backup } } },
-    }),
-  });
-
-  it.each([
-    [{ schedule: '0 5 * * *' }, 0],
-    [{ schedule: '0 25 * * *' }, 3],
-    [{ enabled: false }, 3],
-    [{ excludedNamespaces: ['shop'] }, 3],
-  ])("a remote chart's values with %j exit with %i", async (backup, code) => {
-    expect(await check(remote({}), remote(backup))).toMatchObject({ code });
-  });
-
   it('a chart that starts to require a secret passes', async () => {
     const secret =
       'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData:\n  a: {{ required "no" .Values.token }}';
