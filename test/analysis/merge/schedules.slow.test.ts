@@ -348,7 +348,9 @@ it.each<readonly [string, Files, Files, findings: string[], guards: string]>([
   ['was always outside of the repository', waitsFor('outside'), MOVED, [], ''],
 ])('diff gives the expected findings when a Flux dependency %s', async (_, base, edits, findings, guards) => {
   const result = await diff(base, edits);
-  const reported = result.broken.filter(({ what }) => what.includes('Flux does not apply Kustomization flux-system/app'));
+  const reported = result.broken.filter(({ what }) =>
+    what.includes('Flux does not apply Kustomization flux-system/app'),
+  );
   expect([reported.map(({ severity }) => severity), result.guards.join()]).toEqual([findings, guards]);
 });
 

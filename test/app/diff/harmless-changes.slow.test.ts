@@ -132,7 +132,10 @@ test.each([
   'beside an old unset variable STANDBY, a new ConfigMap of a CronJob with the unset %s exits with %i',
   async (name, code) => {
     const settings = (map, variable) =>
-      manifest('v1', 'ConfigMap', map, { metadata: { name: map, namespace: 'default' }, data: { value: `\${${variable}}` } });
+      manifest('v1', 'ConfigMap', map, {
+        metadata: { name: map, namespace: 'default' },
+        data: { value: `\${${variable}}` },
+      });
     const base = {
       'cluster/app.yaml': flux('app', { postBuild: { substitute: { A: 'a' } } }),
       'app/job.yaml': JOB.replace('{name: main', '{envFrom: [{configMapRef: {name: new}}], name: main'),
