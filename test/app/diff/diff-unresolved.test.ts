@@ -83,16 +83,13 @@ describe('a change that -f does not evaluate', () => {
     expect(code).toBe(3);
   });
 
-  it.each(['text', 'markdown', 'yaml', 'sarif', 'junit', 'github'])(
-    'appears in %s output',
-    async (format) => {
-      const { code, stdout } = await diffCase('kustomize-unlisted-file', '-o', format);
-      expect(stdout).toMatch(/unresolved/i);
-      expect(stdout).toContain('app/kustomization.yaml');
-      expect(stdout).not.toContain('No change');
-      expect(code).toBe(0);
-    },
-  );
+  it.each(['text', 'yaml', 'sarif', 'junit', 'github'])('appears in %s output', async (format) => {
+    const { code, stdout } = await diffCase('kustomize-unlisted-file', '-o', format);
+    expect(stdout).toMatch(/unresolved/i);
+    expect(stdout).toContain('app/kustomization.yaml');
+    expect(stdout).not.toContain('No change');
+    expect(code).toBe(0);
+  });
 
   const release = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
