@@ -11,9 +11,11 @@ import { healthSection } from './health.section.ts';
 import { historySections } from './history.section.ts';
 import { inClusterSection } from './in-cluster.section.ts';
 import { jobsSection } from './jobs.section.ts';
+import { mariadbSection } from './mariadb.section.ts';
 import { NETWORK_ROWS, networkSection } from './network.section.ts';
 import { postgresSection } from './postgres.section.ts';
 import { postgresPodsSection } from './postgres-pods.section.ts';
+import { postgresRestoreSection } from './postgres-restore.section.ts';
 import { reconcileSection } from './reconcile.section.ts';
 import { repositorySection } from './repository.section.ts';
 import { HELM_RELEASES, KUSTOMIZE_APPS } from './repository-worlds.ts';
@@ -27,7 +29,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, postgres-pods, postgres, health and the history sections. --rounds applies to action and the last three, and --namespaces
+ * --size scales cron-jobs, the sections of databases, health and the history sections. --rounds applies to action and the last three, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
@@ -75,7 +77,9 @@ const SECTIONS: readonly Section[] = [
   repositorySection('repository-large', KUSTOMIZE_APPS, 2000, rounds, baseline),
   repositorySection('repository-helm', HELM_RELEASES, Math.ceil(500 * size), rounds, baseline),
   postgresSection(size, rounds, baseline),
+  postgresRestoreSection(size, rounds, baseline),
   postgresPodsSection(size),
+  mariadbSection(size, rounds, baseline),
   scaleSection(baseline),
   healthSection({ schedules: Math.ceil(10_000 * size), rounds, baseline }),
 ];

@@ -1,14 +1,7 @@
 import { mebibytes, podUsage } from './pod-usage.ts';
-import {
-  podsOf,
-  type StrategyPods,
-  sample,
-  TABLES,
-  type Template,
-  type World,
-  withPostgres,
-} from './postgres-world.ts';
+import { applicationOf, sample, TABLES, type World, withPostgres } from './postgres-world.ts';
 import { BUNDLE, type Measurement, type Section } from './section.ts';
+import { podsOf, type StrategyPods, type Template } from './strategy-pods.ts';
 
 const STEPS: Readonly<Record<string, Template>> = {
   backup: 'template',
@@ -47,7 +40,7 @@ async function measureStep(
 }
 
 async function measure(world: World, say: (line: string) => void): Promise<readonly Measurement[]> {
-  const pods = await podsOf(world.server, { bundle: BUNDLE, suffix: '' });
+  const pods = await podsOf(applicationOf(world.server), { bundle: BUNDLE, suffix: '' });
   const counts = Array.from({ length: TABLES }, (_, table) => `(SELECT count(*) FROM t${table})`);
   const check = `SELECT ${counts.join(' + ')} = ${TABLES * world.rows}`;
   const measurements: Measurement[] = [];

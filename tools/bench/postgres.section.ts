@@ -2,15 +2,9 @@ import { execa } from 'execa';
 import { locate } from '#test/cluster/backups/services.ts';
 import type { Postgres } from '#test/system/strategies/postgres-server.ts';
 import { mebibytes, podUsage } from './pod-usage.ts';
-import {
-  podsOf,
-  type Sample,
-  type StrategyPods,
-  sample,
-  type World,
-  withPostgres,
-} from './postgres-world.ts';
-import { buildsWith, type Measurement, median, type NamedBuild, type Section } from './section.ts';
+import { applicationOf, type Sample, sample, type World, withPostgres } from './postgres-world.ts';
+import { BUNDLE, buildsWith, type Measurement, median, type NamedBuild, type Section } from './section.ts';
+import { podsOf, type StrategyPods, subjectsOf } from './strategy-pods.ts';
 import { takeTurns } from './turns.ts';
 
 type Subjects = Readonly<Record<string, () => Promise<unknown>>>;
@@ -58,10 +52,8 @@ async function measure(
   rounds: number,
   say: (line: string) => void,
 ): Promise<readonly Measurement[]> {
-  const strategies = await Promise.all(builds.map((build) => podsOf(server, build)));
-  const encrypted = await Promise.all(builds.slice(0, 1).map((build) => podsOf(server, build, true)));
-  const each = (all: readonly StrategyPods[], ...args: Parameters<StrategyPods['run']>): Subjects =>
-    Object.fromEntries(all.map(({ subject, run }) => [subject, () => run(...args)]));
+  const strategies = await Promise.all(builds.map((build) => podsOf(applicationOf(server), build)));
+  const encrypted = await podsOf(applicationOf(server, true), { bundle: BUNDLE, suffix: ', encrypted' });
   const copy = (from: string, to: string) =>
     execa(locate('rclone') ?? '', ['copyto', '--no-check-dest', '--config=/dev/null', from, to], {
       cwd: server.root,
@@ -78,24 +70,17 @@ async function measure(
     'pg_dump and rclone': () => plainBackup('plain'),
     'pg_dump with zstd and rclone': () => plainBackup('zstd', '--compress=zstd'),
   };
-  for (const pods of [...strategies, ...encrypted]) say(await describeDisk(pods));
+  for (const pods of [...strategies, encrypted]) say(await describeDisk(pods));
   const backups = await compare(server, `backup of ${size}`, rounds, {
     ...plainBackups,
-    ...each([...strategies, ...encrypted], 'template'),
+    ...subjectsOf([...strategies, encrypted], 'template'),
   });
   say(describeRatios(backups, Object.keys(plainBackups)));
   return [
     ...backups,
-    ...(await compare(server, 'restore into a new database', rounds, {
-      'rclone and pg_restore': async () => {
-        await server.sql('CREATE DATABASE plain');
-        await plainRestore('postgres', '-d', 'plain');
-      },
-      ...each(strategies, 'restoreTemplate'),
-    })),
     ...(await compare(server, 'restore in place', rounds, {
       'rclone and pg_restore': () => plainRestore('app', '--clean', '--single-transaction', '-d', 'shop'),
-      ...each(strategies, 'restoreTemplate', { user: 'app' }),
+      ...subjectsOf(strategies, 'restoreTemplate', { user: 'app' }),
     })),
   ];
 }

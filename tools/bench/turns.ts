@@ -1,4 +1,5 @@
 import { type SeededRandom, seededRandom } from '#test/cluster/soak/dice.ts';
+import type { Measurement } from './section.ts';
 
 const SEED = 1;
 
@@ -29,4 +30,27 @@ export async function takeTurns<Subject, Sample>(
     for (const [subject, samples] of order) samples.push(await take(subject, round));
   }
   return results;
+}
+
+/** Each subject's work by its name. The work returns its elapsed milliseconds. */
+export type TimedSubjects = Readonly<Record<string, () => Promise<number>>>;
+
+export async function elapsed(work: () => Promise<unknown>): Promise<number> {
+  const start = performance.now();
+  await work();
+  return performance.now() - start;
+}
+
+/** @param prepare runs before each sample, and is not timed */
+export async function compareInTurns(
+  scenario: string,
+  rounds: number,
+  subjects: TimedSubjects,
+  prepare?: () => Promise<unknown>,
+): Promise<Measurement[]> {
+  const results = await takeTurns(Object.entries(subjects), rounds, async ([, work]) => {
+    await prepare?.();
+    return work();
+  });
+  return results.map(([[subject], runs]) => ({ scenario, subject, items: 1, runs }));
 }

@@ -1,0 +1,126 @@
+/** Runs the pods of a shipped strategy as processes, with a directory as the storage. */
+
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { chmod, mkdtemp, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import { type PodSpec, runContainers, type Secrets } from '#test/cluster/backups/container.ts';
+import { podOf } from '#test/system/strategies/pod-of.ts';
+import type { NamedBuild } from './section.ts';
+import type { TimedSubjects } from './turns.ts';
+
+/** The tests start rclone with less garbage collection than a real pod has. */
+const DEFAULT_GC = { name: 'GOGC', value: '100' };
+
+/** The application "db" in the namespace "shop". */
+export interface BenchApplication {
+  readonly strategy: string;
+  readonly extension: string;
+  /** The shipped format of a command class. */
+  readonly format?: string;
+  /** A directory for the pods' files. */
+  readonly root: string;
+  /** The PATH of the database's image. */
+  readonly path: string;
+  readonly secrets: (user: string | undefined) => Secrets;
+}
+
+export type Template = 'template' | 'verifyTemplate' | 'restoreTemplate';
+
+interface PodRun {
+  readonly user?: string;
+  readonly check?: string;
+  /** Gets the pod's working directory before the pod starts. Returns a function that is called after its end. */
+  readonly watch?: (directory: string) => () => void;
+}
+
+/** The pods of one build's strategy. A test or a restore reads that build's latest backup. */
+export interface StrategyPods {
+  readonly subject: string;
+  /** Returns the elapsed milliseconds of the database's container, which leave out the storage. */
+  readonly run: (template: Template, options?: PodRun) => Promise<number>;
+  /** The pod that would follow the latest backup. */
+  readonly render: (template: Template) => PodSpec;
+  readonly artifactBytes: () => number;
+}
+
+export async function writableDirectory(prefix: string): Promise<string> {
+  const directory = await mkdtemp(prefix);
+  await chmod(directory, 0o777);
+  return directory;
+}
+
+/** Reads the strategy from the checkout that has the bundle, and gives it a volume of its own. */
+export async function podsOf(
+  { strategy, extension, format, root, path, secrets }: BenchApplication,
+  { bundle, suffix }: NamedBuild,
+): Promise<StrategyPods> {
+  const manifest = join(bundle, '../../examples/strategies', `${strategy}.yaml`);
+  const { spec } = parse(readFileSync(manifest, 'utf8'));
+  const claims = { backups: await writableDirectory(join(root, 'volume-')) };
+  const names = { Name: 'db', Namespace: 'shop', Record: '{}' };
+  let uid = '';
+  let sizes = { SizeBytes: 0, DataBytes: 0 };
+
+  function render(template: Template, check = ''): PodSpec {
+    const Artifact = { URI: `pvc://backups/shop/db.${uid.slice(0, 8)}.${extension}`, ...sizes };
+    const variables = {
+      Parameters: { claim: 'backups', restoreMode: 'exact', ...(format && { format, image: format }) },
+      ...(format && { Format: format }),
+      Release: names,
+      BackupJob: { ...names, UID: uid },
+      Backup: { ...names, Artifact, ApplicationRef: { Name: 'db', Kind: 'StatefulSet' } },
+      Previous: { Artifact },
+      Verify: { Check: check },
+    };
+    const pod = podOf(strategy, template, variables, {}, spec);
+    for (const { env } of pod.containers) env?.push(DEFAULT_GC);
+    return pod;
+  }
+
+  async function runPod(
+    pod: PodSpec,
+    work: string,
+    user: string | undefined,
+  ): Promise<{ readonly milliseconds: number; readonly message: string }> {
+    // With a signal, a container has its own process 1, which also collects the CPU time of a test's server.
+    const image = { path, work, signal: new AbortController().signal };
+    let milliseconds = 0;
+    let message = '';
+    for (const container of pod.containers) {
+      const start = performance.now();
+      const [result] = await runContainers({ ...pod, containers: [container] }, secrets(user), claims, image);
+      if (result?.exitCode !== 0) throw new Error(JSON.stringify(result));
+      if (!container.image.includes('rclone')) milliseconds += performance.now() - start;
+      message = result.message;
+    }
+    return { milliseconds, message };
+  }
+
+  async function run(template: Template, { user, check, watch }: PodRun = {}): Promise<number> {
+    if (template === 'template') {
+      await rm(join(claims.backups, 'shop'), { recursive: true, force: true });
+      uid = randomUUID();
+    }
+    const work = await writableDirectory(join(root, 'work-'));
+    const stop = watch?.(work);
+    const { milliseconds, message } = await runPod(render(template, check), work, user).finally(stop);
+    await rm(work, { recursive: true });
+    if (template === 'template') {
+      const report = JSON.parse(message);
+      sizes = { SizeBytes: report.sizeBytes, DataBytes: report.dataBytes };
+    }
+    return milliseconds;
+  }
+
+  return { subject: `strategy${suffix}`, run, render, artifactBytes: () => sizes.SizeBytes };
+}
+
+export function subjectsOf(
+  all: readonly StrategyPods[],
+  template: Template,
+  options?: PodRun,
+): TimedSubjects {
+  return Object.fromEntries(all.map(({ subject, run }) => [subject, () => run(template, options)]));
+}
