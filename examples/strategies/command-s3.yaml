@@ -799,6 +799,7 @@ spec:
         local otherwise=${1:-}
         case $(cause) in
           'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
+          'ERROR 1118'*) echo 'Set innodb_strict_mode=0 on the server and its replicas.' ;;
           'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
           'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;
           'ERROR 1062'* | 'ERROR 1050'*) echo 'Stop the application during the restore.' ;;
@@ -1191,7 +1192,7 @@ spec:
         [[ $errors == *'(1242)'* ]]
       }
 
-      dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip >dump.gz; }
+      dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
       print_dump() {
         local options=("${server[@]}" "${COMMON_OPTIONS[@]}")
@@ -1947,7 +1948,7 @@ spec:
       export LC_ALL=C
       shopt -s inherit_errexit
 
-      ALLOW_ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
+      relaxed_checks='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
 
       cause() {
         { grep -a ^ERROR error || tail -n 1 error; } |
@@ -1967,7 +1968,7 @@ spec:
         local db=$1
         echo "SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
         lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */
-        $ALLOW_ANY_KEY;"
+        $relaxed_checks;"
         if [ "${engine:-}" = mysql ]; then echo '/*!80003 SET information_schema_stats_expiry = 0 */;'; fi
         if [ -n "$db" ]; then echo "USE $(identifier "$db");"; fi
       }
@@ -2036,7 +2037,16 @@ spec:
         clean_up "$db"
       }
 
+      allow_wide_tables() {
+        local replicas
+        replicas=$(sql "SET innodb_strict_mode = 0;
+          SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%';
+          SHOW GLOBAL STATUS WHERE variable_name IN ('Slaves_connected', 'wsrep_cluster_size')" 2>error) || return 0
+        if [[ $replicas != *[1-9]* ]]; then relaxed_checks+=', innodb_strict_mode = 0'; fi
+      }
+
       claim_databases() {
+        allow_wide_tables
         lock_databases
         uninterrupted each_database claim
         if [ ${#resumed[@]} != 0 ]; then remark warning "$(describe_resumed)"; fi
@@ -2051,18 +2061,20 @@ spec:
         print_for_sequences 'DROP SEQUENCE &' | sql
       }
 
+      read_ahead() { dd bs=1M iflag=fullblock status=none | dd bs=1M iflag=fullblock status=none; }
+
       send_statements() {
         local imitated=$1 needed limit
         needed=$(packet_needed)
         limit=$(sql 'SELECT @@global.max_allowed_packet') || return
-        local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ALLOW_ANY_KEY;"
+        local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $relaxed_checks;"
         if [ "$needed" -gt "$limit" ]; then
           sql "SET GLOBAL max_allowed_packet = $needed" || return
           setup="SET GLOBAL max_allowed_packet = $limit; $setup"
         fi
         {
           echo "$setup"
-          print_statements "$imitated"
+          print_statements "$imitated" | read_ahead
         } | client
       }
 

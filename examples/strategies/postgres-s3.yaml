@@ -19,6 +19,7 @@ spec:
     - excludeDatabases
     - excludeTables
     - excludeRows
+    - indexMemoryMB
   overridableParameters:
     - encryptionSecret
     - capacity
@@ -225,6 +226,8 @@ spec:
             - name: DATABASE
               value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
             - { name: INTO, value: '{{ Parameters.into | default: "" | replace: "$", "$$" }}' }
+            - name: INDEX_MEMORY_MB
+              value: '{{ Parameters.indexMemoryMB | default: "" | replace: "$", "$$" }}'
             - name: DISCARD_EXCLUDED
               value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
   verifyTemplate:
@@ -270,6 +273,8 @@ spec:
           resources:
             requests:
               ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ Backup.Artifact.DataBytes | default: stored | times: 2 | plus: stored | divided_by: 1048576 | ceil | plus: 384 }}Mi"
+            limits:
+              memory: "{% if Parameters.indexMemoryMB > 0 %}{{ Parameters.indexMemoryMB | plus: 1024 }}Mi{% else %}1Gi{% endif %}"
           volumeMounts: [ { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true } ]
           env:
             - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
@@ -278,6 +283,8 @@ spec:
               value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
             - name: PRELOAD_LIBRARIES
               value: '{{ Parameters.preloadLibraries | default: "" | replace: "$", "$$" }}'
+            - name: INDEX_MEMORY_MB
+              value: '{{ Parameters.indexMemoryMB | default: "" | replace: "$", "$$" }}'
   checkTemplate:
     spec:
       containers:
@@ -468,6 +475,10 @@ spec:
             version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
             fix=$(image_advice "$version")
             ;;
+          'memory required is '*)
+            fix="Set the Plan's annotation minutehand.dev/parameter.indexMemoryMB to more than that, for tests and restores"
+            fix+='. For one run, pass --parameter indexMemoryMB=NUMBER'
+            ;;
           *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
           *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
           *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
@@ -482,6 +493,7 @@ spec:
     postgres/checks.sh: |
       
       check_restore() {
+        check_index_memory
         if $target_exists; then check_replication; fi
         if $target_exists; then list_readers; fi >"$tmp/readers"
         if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then
@@ -1183,6 +1195,23 @@ spec:
           warn "The database was restored in place, without a copy for undo: $swap_obstacle."
         fi
       }
+    postgres/index-memory.sh: |
+      
+      INDEX_MEMORY=${INDEX_MEMORY_MB:-256}
+
+      check_index_memory() {
+        if [[ ! $INDEX_MEMORY =~ ^[1-9][0-9]{0,5}$ ]]; then
+          fail "The parameter indexMemoryMB is \"$INDEX_MEMORY\". Set it to a number of megabytes, such as 512."
+        fi
+      }
+
+      with_index_memory() {
+        local raise="SELECT set_config(name, greatest(setting::bigint, $INDEX_MEMORY * 1024)::text, false)"
+        raise+=" FROM pg_settings WHERE name = 'maintenance_work_mem';"
+        awk -v raise="$raise" '
+          /^CREATE INDEX .* USING ivfflat / { print raise; print; print "RESET maintenance_work_mem;"; next }
+          { print }'
+      }
     postgres/kept.sh: |
       
       check_exclusions() {
@@ -1444,6 +1473,63 @@ spec:
           if [ "$tables" != 0 ]; then return 0; fi
         done
         record uncertain "The Backup has no table. Check the server and the Secret. $advice"
+      }
+    postgres/parallel.sh: |
+      
+      can_load_directly() { # DATABASE
+        local database=$1 client server
+        if [ -e "$tmp/balanced" ]; then return 1; fi
+        client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+        server=$(sql "$database" <<<'SHOW server_version_num') || return
+        [ "$client" -le $((server / 10000)) ]
+      }
+
+      load_directly() { # DATABASE COMMAND that tells whether the server has room for a number of sorts
+        local database=$1 has_room=$2 jobs last_types=(ROWS) types
+        jobs=$(count_jobs)
+        if has_hypertables; then jobs=1; fi
+        if [ "$jobs" != 1 ] && ! has_extension_indexes && "$has_room" "$jobs"; then last_types+=('INDEX|(FK )?CONSTRAINT'); fi
+        for types in "${last_types[@]}"; do load_up_to "$database" "$jobs" "$types"; done
+      }
+
+      count_jobs() {
+        local bytes
+        bytes=$(stat -c %s dump)
+        sql "$home_db" -v most="${RESTORE_JOBS:-}" -v bytes="$bytes" <<'SQL'
+      SELECT greatest(1, least(coalesce(nullif(:'most', '')::int, CASE WHEN :bytes < 16e6 THEN 1 ELSE 4 END),
+        current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
+        nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5))
+      FROM pg_roles WHERE rolname = session_user
+      SQL
+      }
+
+      has_extension_indexes() {
+        only_types INDEX <"$tmp/remaining" | definitions dump | grep -a '^CREATE ' |
+          grep -avE ' USING (btree|hash|gin|gist|spgist|brin) ' >/dev/null
+      }
+
+      load_up_to() { # DATABASE JOBS PATTERN
+        local database=$1 jobs=$2 types=$3 last settings
+        last=$(only_types "$types" <"$tmp/remaining" | tail -n1)
+        if [ -z "$last" ]; then return 0; fi
+        sed "/^${last%%;*};/q" "$tmp/remaining" | without_types 'ACL|DEFAULT ACL' >"$tmp/direct"
+        settings=$(print_job_settings "$jobs")
+        PGAPPNAME="$PGAPPNAME load" PGOPTIONS="${PGOPTIONS:-} $settings" \
+          pg_restore -w --exit-on-error --jobs="$jobs" ${restore_options:-} -L "$tmp/direct" -d "$database" dump
+        without_lines "$tmp/direct" <"$tmp/remaining" >"$tmp/list"
+        mv "$tmp/list" "$tmp/remaining"
+      }
+
+      print_job_settings() { # JOBS
+        local jobs=$1
+        sql "$home_db" -v jobs="$jobs" <<'SQL'
+      SELECT string_agg(format('-c %s=%s', name, value), ' ') FROM pg_settings JOIN (VALUES
+        ('synchronous_commit', 'off'),
+        ('default_transaction_read_only', 'off'),
+        ('client_connection_check_interval', '1s'),
+        ('maintenance_work_mem', greatest(1024, pg_size_bytes(current_setting('maintenance_work_mem')) / 1024 / :jobs)::text)
+      ) wanted(name, value) USING (name)
+      SQL
       }
     postgres/progress.sh: |
       
@@ -1765,7 +1851,7 @@ spec:
         split_list "$parts" || return
         for part in "$parts"/*; do
           case $part:$place in
-            *.SQL:*) definitions dump | as_psql_input ;;
+            *.SQL:*) definitions dump | with_index_memory | as_psql_input ;;
             *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
             *) archive_sql dump ;;
           esac <"$part" || return
@@ -1853,6 +1939,8 @@ spec:
       . "${0%/*}/../postgres/roles.sh"
       . "${0%/*}/../postgres/foreign.sh"
       . "${0%/*}/../postgres/method.sh"
+      . "${0%/*}/../postgres/index-memory.sh"
+      . "${0%/*}/../postgres/parallel.sh"
       . "${0%/*}/../postgres/scratch.sh"
       . "${0%/*}/../postgres/swap.sh"
       . "${0%/*}/../postgres/in-place.sh"
@@ -1917,17 +2005,17 @@ spec:
         each_database report_database
       }
 
-      run_load() { # FUNCTION
+      run_load() { # COMMAND...
         start_watching
         (
           if [ "$current" != 0 ]; then lock_target; fi
-          "$1"
+          "$@"
         )
         stop_watching
       }
 
       load_beside_target() {
-        run_load fill_scratch
+        run_load fill_scratch has_room_for_sorts
         analyze "$(sibling "$scratch")"
         undo=$(name_undo_copy)
         add_to_swap "$undo"
@@ -2106,6 +2194,14 @@ spec:
         forget_errors
       }
 
+      has_room_for_sorts() { # COUNT
+        local count=$1 size answer
+        size=$(sql "$home_db" -v size="$loaded_size" -v count="$count" <<<"
+          SELECT :'size'::jsonb || jsonb_build_object('sort', (:'size'::jsonb->>'sort')::numeric * :count)") || return
+        answer=$(measure_room "$size" true 2>&3) || return
+        [[ $answer = t* ]]
+      }
+
       reserve_space() {
         if [ ${#destinations[@]} != 1 ]; then reserved_size=$(add_reserved_size); fi
       }
@@ -2272,56 +2368,17 @@ spec:
         } | load "$(sibling "$scratch")"
       }
 
-      fill_scratch() {
-        local database
+      fill_scratch() { # COMMAND that tells whether the server has room for a number of sorts
+        local has_room=$1 database
         database=$(sibling "$scratch")
         without_types "$FOUNDATION" <"$tmp/all" >"$tmp/remaining"
-        if can_load_directly "$database"; then load_tables_directly "$database"; fi
+        if can_load_directly "$database"; then load_directly "$database" "$has_room"; fi
         {
           echo 'SET synchronous_commit = off;'
           render <"$tmp/remaining"
           properties_sql /dev/null
           end_restoring_sql
         } | load "$database"
-      }
-
-      can_load_directly() { # DATABASE
-        local database=$1 client server
-        if [ -e "$tmp/balanced" ]; then return 1; fi
-        client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-        server=$(sql "$database" <<<'SHOW server_version_num') || return
-        [ "$client" -le $((server / 10000)) ]
-      }
-
-      load_tables_directly() { # DATABASE
-        local database=$1 jobs
-        only_types ROWS <"$tmp/remaining" >"$tmp/rows"
-        awk '
-          NR == FNR { if ($4 == "ROWS") last_rows = FNR; next }
-          FNR < last_rows' "$tmp/remaining" "$tmp/remaining" | without_types 'ROWS|ACL|DEFAULT ACL' >"$tmp/before-rows"
-        {
-          echo 'SET synchronous_commit = off;'
-          render <"$tmp/before-rows"
-        } | load "$database"
-        jobs=$(count_jobs)
-        if has_hypertables; then jobs=1; fi
-        if [ -s "$tmp/rows" ]; then
-          PGAPPNAME="$PGAPPNAME load" \
-            PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
-            pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$database" dump
-        fi
-        without_types "$FOUNDATION|ROWS" <"$tmp/all" | without_lines "$tmp/before-rows" >"$tmp/remaining"
-      }
-
-      count_jobs() {
-        local bytes
-        bytes=$(stat -c %s dump)
-        sql "$home_db" -v most="${RESTORE_JOBS:-4}" -v bytes="$bytes" <<'SQL'
-      SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
-        current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
-        nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
-      FROM pg_roles WHERE rolname = session_user
-      SQL
       }
     postgres/selection.sh: |
       
@@ -3073,6 +3130,8 @@ spec:
       dynamic_shared_memory_type = mmap
       huge_pages = off
       fsync = off
+      wal_level = minimal
+      max_wal_senders = 0
       full_page_writes = off
       autovacuum = off
       max_wal_size = 256MB
@@ -3235,7 +3294,7 @@ spec:
           try_scratch
         fi
         if [ "$method" = swap ]; then
-          fill_scratch
+          fill_scratch true
           analyze "$scratch"
           add_to_swap replaced
           swap_databases

@@ -116,6 +116,10 @@ const REDIS_MEMORY = {
   resources: { ...disk(64), limits: { memory: sized('Backup', 1024, 4, 4) } },
 };
 
+/** A test builds the indexes in its own pod. */
+const POSTGRES_TEST_MEMORY =
+  '{% if Parameters.indexMemoryMB > 0 %}{{ Parameters.indexMemoryMB | plus: 1024 }}Mi{% else %}1Gi{% endif %}';
+
 const DATABASES: readonly Database[] = [
   {
     name: 'postgres',
@@ -124,7 +128,7 @@ const DATABASES: readonly Database[] = [
     extension: 'pgdump',
     command: (step) => ['bash', entry('postgres', step)],
     overridable: ['restoreMode', 'preloadLibraries', 'database', 'into', 'discardExcluded'],
-    planParameters: ['databases', 'excludeDatabases', 'excludeTables', 'excludeRows'],
+    planParameters: ['databases', 'excludeDatabases', 'excludeTables', 'excludeRows', 'indexMemoryMB'],
     steps: {
       dump: joined(MODE, {
         env: {
@@ -141,12 +145,17 @@ const DATABASES: readonly Database[] = [
         env: {
           DATABASE: parameter('database'),
           INTO: parameter('into'),
+          INDEX_MEMORY_MB: parameter('indexMemoryMB'),
           DISCARD_EXCLUDED: parameter('discardExcluded'),
         },
       }),
       verify: joined(MODE, PASSWD_FILE, {
-        env: { DATABASE: parameter('database'), PRELOAD_LIBRARIES: parameter('preloadLibraries') },
-        resources: disk(384, 2),
+        env: {
+          DATABASE: parameter('database'),
+          PRELOAD_LIBRARIES: parameter('preloadLibraries'),
+          INDEX_MEMORY_MB: parameter('indexMemoryMB'),
+        },
+        resources: { ...disk(384, 2), limits: { memory: POSTGRES_TEST_MEMORY } },
       }),
     },
   },

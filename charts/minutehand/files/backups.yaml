@@ -63,6 +63,7 @@ strategies:
       - excludeDatabases
       - excludeTables
       - excludeRows
+      - indexMemoryMB
     overridableParameters:
       - encryptionSecret
       - capacity
@@ -269,6 +270,8 @@ strategies:
               - name: DATABASE
                 value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
               - { name: INTO, value: '{{ Parameters.into | default: "" | replace: "$", "$$" }}' }
+              - name: INDEX_MEMORY_MB
+                value: '{{ Parameters.indexMemoryMB | default: "" | replace: "$", "$$" }}'
               - name: DISCARD_EXCLUDED
                 value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
@@ -314,6 +317,8 @@ strategies:
             resources:
               requests:
                 ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ Backup.Artifact.DataBytes | default: stored | times: 2 | plus: stored | divided_by: 1048576 | ceil | plus: 384 }}Mi"
+              limits:
+                memory: "{% if Parameters.indexMemoryMB > 0 %}{{ Parameters.indexMemoryMB | plus: 1024 }}Mi{% else %}1Gi{% endif %}"
             volumeMounts: [ { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true } ]
             env:
               - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
@@ -322,6 +327,8 @@ strategies:
                 value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
               - name: PRELOAD_LIBRARIES
                 value: '{{ Parameters.preloadLibraries | default: "" | replace: "$", "$$" }}'
+              - name: INDEX_MEMORY_MB
+                value: '{{ Parameters.indexMemoryMB | default: "" | replace: "$", "$$" }}'
     checkTemplate:
       spec:
         containers:
@@ -384,10 +391,12 @@ strategies:
       - postgres/foreign.sh
       - postgres/foundation.sh
       - postgres/in-place.sh
+      - postgres/index-memory.sh
       - postgres/kept.sh
       - postgres/login.sh
       - postgres/method.sh
       - postgres/pack.sh
+      - postgres/parallel.sh
       - postgres/progress.sh
       - postgres/properties.sh
       - postgres/queries.sh
@@ -455,6 +464,7 @@ strategies:
       - excludeDatabases
       - excludeTables
       - excludeRows
+      - indexMemoryMB
     overridableParameters:
       - encryptionSecret
       - capacity
@@ -665,6 +675,8 @@ strategies:
               - name: DATABASE
                 value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
               - { name: INTO, value: '{{ Parameters.into | default: "" | replace: "$", "$$" }}' }
+              - name: INDEX_MEMORY_MB
+                value: '{{ Parameters.indexMemoryMB | default: "" | replace: "$", "$$" }}'
               - name: DISCARD_EXCLUDED
                 value: '{{ Parameters.discardExcluded | default: "" | replace: "$", "$$" }}'
     verifyTemplate:
@@ -710,6 +722,8 @@ strategies:
             resources:
               requests:
                 ephemeral-storage: "{% assign stored = Backup.Artifact.SizeBytes | default: 0 | times: 2 %}{{ Backup.Artifact.DataBytes | default: stored | times: 2 | plus: stored | divided_by: 1048576 | ceil | plus: 384 }}Mi"
+              limits:
+                memory: "{% if Parameters.indexMemoryMB > 0 %}{{ Parameters.indexMemoryMB | plus: 1024 }}Mi{% else %}1Gi{% endif %}"
             volumeMounts: [ { name: passwd, mountPath: /etc/passwd, subPath: passwd, readOnly: true } ]
             env:
               - { name: CHECK, value: '{{ Verify.Check | replace: "$", "$$" }}' }
@@ -718,6 +732,8 @@ strategies:
                 value: '{{ Parameters.database | default: "" | replace: "$", "$$" }}'
               - name: PRELOAD_LIBRARIES
                 value: '{{ Parameters.preloadLibraries | default: "" | replace: "$", "$$" }}'
+              - name: INDEX_MEMORY_MB
+                value: '{{ Parameters.indexMemoryMB | default: "" | replace: "$", "$$" }}'
     checkTemplate:
       spec:
         containers:
@@ -781,10 +797,12 @@ strategies:
       - postgres/foreign.sh
       - postgres/foundation.sh
       - postgres/in-place.sh
+      - postgres/index-memory.sh
       - postgres/kept.sh
       - postgres/login.sh
       - postgres/method.sh
       - postgres/pack.sh
+      - postgres/parallel.sh
       - postgres/progress.sh
       - postgres/properties.sh
       - postgres/queries.sh

@@ -382,6 +382,7 @@ mysql/advice.sh: |
     local otherwise=${1:-}
     case $(cause) in
       'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
+      'ERROR 1118'*) echo 'Set innodb_strict_mode=0 on the server and its replicas.' ;;
       'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
       'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;
       'ERROR 1062'* | 'ERROR 1050'*) echo 'Stop the application during the restore.' ;;
@@ -774,7 +775,7 @@ mysql/export.sh: |
     [[ $errors == *'(1242)'* ]]
   }
 
-  dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip >dump.gz; }
+  dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
   print_dump() {
     local options=("${server[@]}" "${COMMON_OPTIONS[@]}")
@@ -1530,7 +1531,7 @@ mysql/sql.sh: |
   export LC_ALL=C
   shopt -s inherit_errexit
 
-  ALLOW_ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
+  relaxed_checks='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
 
   cause() {
     { grep -a ^ERROR error || tail -n 1 error; } |
@@ -1550,7 +1551,7 @@ mysql/sql.sh: |
     local db=$1
     echo "SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
     lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */
-    $ALLOW_ANY_KEY;"
+    $relaxed_checks;"
     if [ "${engine:-}" = mysql ]; then echo '/*!80003 SET information_schema_stats_expiry = 0 */;'; fi
     if [ -n "$db" ]; then echo "USE $(identifier "$db");"; fi
   }
@@ -1619,7 +1620,16 @@ mysql/stages.sh: |
     clean_up "$db"
   }
 
+  allow_wide_tables() {
+    local replicas
+    replicas=$(sql "SET innodb_strict_mode = 0;
+      SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%';
+      SHOW GLOBAL STATUS WHERE variable_name IN ('Slaves_connected', 'wsrep_cluster_size')" 2>error) || return 0
+    if [[ $replicas != *[1-9]* ]]; then relaxed_checks+=', innodb_strict_mode = 0'; fi
+  }
+
   claim_databases() {
+    allow_wide_tables
     lock_databases
     uninterrupted each_database claim
     if [ ${#resumed[@]} != 0 ]; then remark warning "$(describe_resumed)"; fi
@@ -1634,18 +1644,20 @@ mysql/stages.sh: |
     print_for_sequences 'DROP SEQUENCE &' | sql
   }
 
+  read_ahead() { dd bs=1M iflag=fullblock status=none | dd bs=1M iflag=fullblock status=none; }
+
   send_statements() {
     local imitated=$1 needed limit
     needed=$(packet_needed)
     limit=$(sql 'SELECT @@global.max_allowed_packet') || return
-    local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ALLOW_ANY_KEY;"
+    local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $relaxed_checks;"
     if [ "$needed" -gt "$limit" ]; then
       sql "SET GLOBAL max_allowed_packet = $needed" || return
       setup="SET GLOBAL max_allowed_packet = $limit; $setup"
     fi
     {
       echo "$setup"
-      print_statements "$imitated"
+      print_statements "$imitated" | read_ahead
     } | client
   }
 
@@ -2040,6 +2052,10 @@ postgres/cause.sh: |
         version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
         fix=$(image_advice "$version")
         ;;
+      'memory required is '*)
+        fix="Set the Plan's annotation minutehand.dev/parameter.indexMemoryMB to more than that, for tests and restores"
+        fix+='. For one run, pass --parameter indexMemoryMB=NUMBER'
+        ;;
       *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
       *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
       *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
@@ -2054,6 +2070,7 @@ postgres/cause.sh: |
 postgres/checks.sh: |
   
   check_restore() {
+    check_index_memory
     if $target_exists; then check_replication; fi
     if $target_exists; then list_readers; fi >"$tmp/readers"
     if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then
@@ -2755,6 +2772,23 @@ postgres/in-place.sh: |
       warn "The database was restored in place, without a copy for undo: $swap_obstacle."
     fi
   }
+postgres/index-memory.sh: |
+  
+  INDEX_MEMORY=${INDEX_MEMORY_MB:-256}
+
+  check_index_memory() {
+    if [[ ! $INDEX_MEMORY =~ ^[1-9][0-9]{0,5}$ ]]; then
+      fail "The parameter indexMemoryMB is \"$INDEX_MEMORY\". Set it to a number of megabytes, such as 512."
+    fi
+  }
+
+  with_index_memory() {
+    local raise="SELECT set_config(name, greatest(setting::bigint, $INDEX_MEMORY * 1024)::text, false)"
+    raise+=" FROM pg_settings WHERE name = 'maintenance_work_mem';"
+    awk -v raise="$raise" '
+      /^CREATE INDEX .* USING ivfflat / { print raise; print; print "RESET maintenance_work_mem;"; next }
+      { print }'
+  }
 postgres/kept.sh: |
   
   check_exclusions() {
@@ -3016,6 +3050,63 @@ postgres/pack.sh: |
       if [ "$tables" != 0 ]; then return 0; fi
     done
     record uncertain "The Backup has no table. Check the server and the Secret. $advice"
+  }
+postgres/parallel.sh: |
+  
+  can_load_directly() { # DATABASE
+    local database=$1 client server
+    if [ -e "$tmp/balanced" ]; then return 1; fi
+    client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
+    server=$(sql "$database" <<<'SHOW server_version_num') || return
+    [ "$client" -le $((server / 10000)) ]
+  }
+
+  load_directly() { # DATABASE COMMAND that tells whether the server has room for a number of sorts
+    local database=$1 has_room=$2 jobs last_types=(ROWS) types
+    jobs=$(count_jobs)
+    if has_hypertables; then jobs=1; fi
+    if [ "$jobs" != 1 ] && ! has_extension_indexes && "$has_room" "$jobs"; then last_types+=('INDEX|(FK )?CONSTRAINT'); fi
+    for types in "${last_types[@]}"; do load_up_to "$database" "$jobs" "$types"; done
+  }
+
+  count_jobs() {
+    local bytes
+    bytes=$(stat -c %s dump)
+    sql "$home_db" -v most="${RESTORE_JOBS:-}" -v bytes="$bytes" <<'SQL'
+  SELECT greatest(1, least(coalesce(nullif(:'most', '')::int, CASE WHEN :bytes < 16e6 THEN 1 ELSE 4 END),
+    current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
+    nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5))
+  FROM pg_roles WHERE rolname = session_user
+  SQL
+  }
+
+  has_extension_indexes() {
+    only_types INDEX <"$tmp/remaining" | definitions dump | grep -a '^CREATE ' |
+      grep -avE ' USING (btree|hash|gin|gist|spgist|brin) ' >/dev/null
+  }
+
+  load_up_to() { # DATABASE JOBS PATTERN
+    local database=$1 jobs=$2 types=$3 last settings
+    last=$(only_types "$types" <"$tmp/remaining" | tail -n1)
+    if [ -z "$last" ]; then return 0; fi
+    sed "/^${last%%;*};/q" "$tmp/remaining" | without_types 'ACL|DEFAULT ACL' >"$tmp/direct"
+    settings=$(print_job_settings "$jobs")
+    PGAPPNAME="$PGAPPNAME load" PGOPTIONS="${PGOPTIONS:-} $settings" \
+      pg_restore -w --exit-on-error --jobs="$jobs" ${restore_options:-} -L "$tmp/direct" -d "$database" dump
+    without_lines "$tmp/direct" <"$tmp/remaining" >"$tmp/list"
+    mv "$tmp/list" "$tmp/remaining"
+  }
+
+  print_job_settings() { # JOBS
+    local jobs=$1
+    sql "$home_db" -v jobs="$jobs" <<'SQL'
+  SELECT string_agg(format('-c %s=%s', name, value), ' ') FROM pg_settings JOIN (VALUES
+    ('synchronous_commit', 'off'),
+    ('default_transaction_read_only', 'off'),
+    ('client_connection_check_interval', '1s'),
+    ('maintenance_work_mem', greatest(1024, pg_size_bytes(current_setting('maintenance_work_mem')) / 1024 / :jobs)::text)
+  ) wanted(name, value) USING (name)
+  SQL
   }
 postgres/progress.sh: |
   
@@ -3337,7 +3428,7 @@ postgres/render.sh: |
     split_list "$parts" || return
     for part in "$parts"/*; do
       case $part:$place in
-        *.SQL:*) definitions dump | as_psql_input ;;
+        *.SQL:*) definitions dump | with_index_memory | as_psql_input ;;
         *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
         *) archive_sql dump ;;
       esac <"$part" || return
@@ -3425,6 +3516,8 @@ postgres/restore-parts.sh: |
   . "${0%/*}/../postgres/roles.sh"
   . "${0%/*}/../postgres/foreign.sh"
   . "${0%/*}/../postgres/method.sh"
+  . "${0%/*}/../postgres/index-memory.sh"
+  . "${0%/*}/../postgres/parallel.sh"
   . "${0%/*}/../postgres/scratch.sh"
   . "${0%/*}/../postgres/swap.sh"
   . "${0%/*}/../postgres/in-place.sh"
@@ -3489,17 +3582,17 @@ postgres/restore.sh: |
     each_database report_database
   }
 
-  run_load() { # FUNCTION
+  run_load() { # COMMAND...
     start_watching
     (
       if [ "$current" != 0 ]; then lock_target; fi
-      "$1"
+      "$@"
     )
     stop_watching
   }
 
   load_beside_target() {
-    run_load fill_scratch
+    run_load fill_scratch has_room_for_sorts
     analyze "$(sibling "$scratch")"
     undo=$(name_undo_copy)
     add_to_swap "$undo"
@@ -3678,6 +3771,14 @@ postgres/room.sh: |
     forget_errors
   }
 
+  has_room_for_sorts() { # COUNT
+    local count=$1 size answer
+    size=$(sql "$home_db" -v size="$loaded_size" -v count="$count" <<<"
+      SELECT :'size'::jsonb || jsonb_build_object('sort', (:'size'::jsonb->>'sort')::numeric * :count)") || return
+    answer=$(measure_room "$size" true 2>&3) || return
+    [[ $answer = t* ]]
+  }
+
   reserve_space() {
     if [ ${#destinations[@]} != 1 ]; then reserved_size=$(add_reserved_size); fi
   }
@@ -3844,56 +3945,17 @@ postgres/scratch.sh: |
     } | load "$(sibling "$scratch")"
   }
 
-  fill_scratch() {
-    local database
+  fill_scratch() { # COMMAND that tells whether the server has room for a number of sorts
+    local has_room=$1 database
     database=$(sibling "$scratch")
     without_types "$FOUNDATION" <"$tmp/all" >"$tmp/remaining"
-    if can_load_directly "$database"; then load_tables_directly "$database"; fi
+    if can_load_directly "$database"; then load_directly "$database" "$has_room"; fi
     {
       echo 'SET synchronous_commit = off;'
       render <"$tmp/remaining"
       properties_sql /dev/null
       end_restoring_sql
     } | load "$database"
-  }
-
-  can_load_directly() { # DATABASE
-    local database=$1 client server
-    if [ -e "$tmp/balanced" ]; then return 1; fi
-    client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-    server=$(sql "$database" <<<'SHOW server_version_num') || return
-    [ "$client" -le $((server / 10000)) ]
-  }
-
-  load_tables_directly() { # DATABASE
-    local database=$1 jobs
-    only_types ROWS <"$tmp/remaining" >"$tmp/rows"
-    awk '
-      NR == FNR { if ($4 == "ROWS") last_rows = FNR; next }
-      FNR < last_rows' "$tmp/remaining" "$tmp/remaining" | without_types 'ROWS|ACL|DEFAULT ACL' >"$tmp/before-rows"
-    {
-      echo 'SET synchronous_commit = off;'
-      render <"$tmp/before-rows"
-    } | load "$database"
-    jobs=$(count_jobs)
-    if has_hypertables; then jobs=1; fi
-    if [ -s "$tmp/rows" ]; then
-      PGAPPNAME="$PGAPPNAME load" \
-        PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
-        pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$database" dump
-    fi
-    without_types "$FOUNDATION|ROWS" <"$tmp/all" | without_lines "$tmp/before-rows" >"$tmp/remaining"
-  }
-
-  count_jobs() {
-    local bytes
-    bytes=$(stat -c %s dump)
-    sql "$home_db" -v most="${RESTORE_JOBS:-4}" -v bytes="$bytes" <<'SQL'
-  SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
-    current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
-    nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
-  FROM pg_roles WHERE rolname = session_user
-  SQL
   }
 postgres/selection.sh: |
   
@@ -4645,6 +4707,8 @@ postgres/test-server.sh: |
   dynamic_shared_memory_type = mmap
   huge_pages = off
   fsync = off
+  wal_level = minimal
+  max_wal_senders = 0
   full_page_writes = off
   autovacuum = off
   max_wal_size = 256MB
@@ -4807,7 +4871,7 @@ postgres/trial.sh: |
       try_scratch
     fi
     if [ "$method" = swap ]; then
-      fill_scratch
+      fill_scratch true
       analyze "$scratch"
       add_to_swap replaced
       swap_databases

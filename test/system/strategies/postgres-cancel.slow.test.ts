@@ -9,6 +9,23 @@ import { useServer } from './postgres-backup.ts';
 import { GATED, SMALL } from './postgres-cases.ts';
 import { findPostgres } from './postgres-server.ts';
 
+/** Their builds wait while the role "gate" exists. */
+const GATED_INDEXES = `
+  CREATE FUNCTION gated(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN
+    IF to_regrole('gate') IS NOT NULL THEN PERFORM pg_sleep(600); END IF;
+    RETURN n; END $$;
+  CREATE INDEX ON item (gated(id));
+  CREATE INDEX ON item (gated(-id));`;
+
+/** The first index sorts 40 MB. The second fails in a session that shares its memory with another. */
+const SORTED = `
+  CREATE TABLE big AS SELECT repeat('x', 999) AS text FROM generate_series(1, 40000);
+  CREATE INDEX ON big (text);
+  CREATE FUNCTION alone(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$
+    DECLARE memory text = current_setting('maintenance_work_mem');
+    BEGIN ASSERT memory = '64MB', 'built with ' || memory; RETURN n; END $$;
+  CREATE INDEX ON item (alone(id));`;
+
 describeWith(['helm', 'rclone', 'busybox'], 'a restore of two PostgreSQL databases', async () => {
   const { directory } = await suiteResources();
 
@@ -63,11 +80,34 @@ describeWith(['helm', 'rclone', 'busybox'], 'a restore of two PostgreSQL databas
       },
     );
 
+    test('a cancellation while two indexes are built leaves both unchanged, and the next restore builds them', async () => {
+      const site = await backedUp(undefined, GATED_INDEXES);
+      await server.sql('CREATE ROLE gate');
+      const building =
+        "SELECT count(*) FROM pg_stat_activity WHERE query ~ '^CREATE INDEX' AND state = 'active'";
+      const both = () => until('two builds', async () => (await server.sql(building)) === '2' || undefined);
+      expect(await cancelAtEvent(site, 'PgSleep', both)).toMatchObject({ outcome: 'unchanged' });
+      expect(await rows()).toEqual(['2', '2']);
+      expect([await server.sql(building), await server.sql('\\l minutehand_new*')]).toEqual(['0', '']);
+      await server.sql('DROP ROLE gate');
+      succeeds(await site.restoreNewest());
+      expect(await inBoth("SELECT count(*) FROM pg_indexes WHERE indexdef ~ 'gated'")).toEqual(['2', '2']);
+    });
+
     test('a cancellation while the swap of the second one waits for a lock leaves both unchanged', async () => {
       const site = await backedUp();
       const end = await server.session("BEGIN; COMMENT ON DATABASE wiki IS 'locked'", 'postgres');
       expect(await cancelAtEvent(site, 'object').finally(end)).toMatchObject({ outcome: 'unchanged' });
       expect(await rows()).toEqual(['2', '2']);
+    });
+
+    test('a capacity with room for only one sort builds the indexes one by one', async () => {
+      const site = await backedUp(undefined, SORTED);
+      const only = { database: 'app' };
+      const { message } = await site.restoreNewest({ ...only, capacity: '1Mi' });
+      const capacity = `${Number(/can hold (\d+)Mi/.exec(message)[1]) + 16}Mi`;
+      succeeds(await site.restoreNewest({ ...only, capacity }));
+      expect((await site.restoreNewest(only)).message).toContain('built with 32MB');
     });
 
     test('a capacity that has room for only one of them is rejected before any change', async () => {

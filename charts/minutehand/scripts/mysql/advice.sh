@@ -18,6 +18,7 @@ advice() {
   local otherwise=${1:-}
   case $(cause) in
     'ERROR 141'[89]*) echo 'Set log_bin_trust_function_creators=1 on the server.' ;;
+    'ERROR 1118'*) echo 'Set innodb_strict_mode=0 on the server and its replicas.' ;;
     # Access is denied.
     'ERROR 1044'* | 'ERROR 114'[23]* | 'ERROR 1227'* | 'ERROR 1370'*) echo "$AS_ROOT" ;;
     'ERROR 1205'*) echo 'Another session holds a lock. Stop the application, or end its open transactions.' ;;

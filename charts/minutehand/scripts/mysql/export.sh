@@ -53,7 +53,8 @@ dump_missed() {
 }
 
 # An attempt that reaches another server has written the start of a dump, so each attempt starts the file again.
-dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip >dump.gz; }
+# The default level of gzip would be slower than the server, for about 5% fewer bytes.
+dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
 # Prints the artifact for these databases.
 print_dump() {

@@ -15,7 +15,8 @@ shopt -s inherit_errexit
 
 # Only MySQL 8.4 and later run a comment that starts with /*!80400, and only MariaDB one that starts with /*M!.
 # A server that was upgraded to MySQL 8.4 can have foreign keys that it would reject as new ones.
-ALLOW_ANY_KEY='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
+# allow_wide_tables can add a setting.
+relaxed_checks='/*!80400 , restrict_fk_on_non_standard_key = 0 */'
 
 # Prints the first error in ./error, without its SQL state and line number.
 cause() {
@@ -38,7 +39,7 @@ session_start() {
   local db=$1
   echo "SET NAMES utf8mb4, sql_mode = '', autocommit = 1, foreign_key_checks = 0, group_concat_max_len = 1073741824,
   lock_wait_timeout = ${LOCK_TIMEOUT_SECONDS:-30} /*M!100304 , system_versioning_alter_history = KEEP */
-  $ALLOW_ANY_KEY;"
+  $relaxed_checks;"
   # MySQL would report sizes that are up to a day old.
   if [ "${engine:-}" = mysql ]; then echo '/*!80003 SET information_schema_stats_expiry = 0 */;'; fi
   # The option --database would fail before the check of the server, on a replica that lacks the database.

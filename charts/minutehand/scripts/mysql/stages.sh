@@ -54,7 +54,19 @@ claim() {
   clean_up "$db"
 }
 
+# A server can hold a table whose rows may exceed a page, although its strict mode rejects that table as a new one.
+# The session's mode does not reach a replica or another Galera node, which would stop at that table.
+# MySQL lets only an administrator change the mode.
+allow_wide_tables() {
+  local replicas
+  replicas=$(sql "SET innodb_strict_mode = 0;
+    SELECT count(*) FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%';
+    SHOW GLOBAL STATUS WHERE variable_name IN ('Slaves_connected', 'wsrep_cluster_size')" 2>error) || return 0
+  if [[ $replicas != *[1-9]* ]]; then relaxed_checks+=', innodb_strict_mode = 0'; fi
+}
+
 claim_databases() {
+  allow_wide_tables
   lock_databases
   uninterrupted each_database claim
   if [ ${#resumed[@]} != 0 ]; then remark warning "$(describe_resumed)"; fi
@@ -71,12 +83,16 @@ set_aside() {
   print_for_sequences 'DROP SEQUENCE &' | sql
 }
 
+# The client reads nothing while the server runs an INSERT of about 1 MB, and a pipe holds only 64 kB. With two buffers,
+# the next statement is unpacked meanwhile.
+read_ahead() { dd bs=1M iflag=fullblock status=none | dd bs=1M iflag=fullblock status=none; }
+
 # Runs without errexit, so it checks each status itself.
 send_statements() {
   local imitated=$1 needed limit
   needed=$(packet_needed)
   limit=$(sql 'SELECT @@global.max_allowed_packet') || return
-  local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $ALLOW_ANY_KEY;"
+  local setup="SET autocommit = 1, lock_wait_timeout = 600 /*M!100101 , max_statement_time = 0 */ $relaxed_checks;"
   # A session keeps the limit that it started with, so the load's first statement can reset the server's.
   # A kill between the two leaves the limit raised until the server restarts.
   if [ "$needed" -gt "$limit" ]; then
@@ -85,7 +101,7 @@ send_statements() {
   fi
   {
     echo "$setup"
-    print_statements "$imitated"
+    print_statements "$imitated" | read_ahead
   } | client
 }
 

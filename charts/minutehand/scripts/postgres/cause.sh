@@ -60,6 +60,10 @@ cause() { # [SPACE that the restore needs]
       version=$(head -c 400 dump | tr -c ' -~' '\n' | sed -nE 's/^([0-9]{2})(\.[0-9]|beta|rc).*/\1/p' | tail -n1)
       fix=$(image_advice "$version")
       ;;
+    'memory required is '*)
+      fix="Set the Plan's annotation minutehand.dev/parameter.indexMemoryMB to more than that, for tests and restores"
+      fix+='. For one run, pass --parameter indexMemoryMB=NUMBER'
+      ;;
     *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
     *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
     *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;

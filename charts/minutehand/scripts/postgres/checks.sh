@@ -4,6 +4,7 @@
 # Reads what read_dump and connect leave. Leaves warnings, and $tmp/readers. It changes nothing on the server.
 
 check_restore() {
+  check_index_memory
   if $target_exists; then check_replication; fi
   if $target_exists; then list_readers; fi >"$tmp/readers"
   if [ -n "$(only_types SUBSCRIPTION <"$tmp/all")" ]; then

@@ -54,7 +54,7 @@ render() { # [in-transaction]
   split_list "$parts" || return
   for part in "$parts"/*; do
     case $part:$place in
-      *.SQL:*) definitions dump | as_psql_input ;;
+      *.SQL:*) definitions dump | with_index_memory | as_psql_input ;;
       # pg_restore gives large objects their own transaction, whose COMMIT would commit half of the restore.
       *.BLOBS:in-transaction) archive_sql dump | sed -E '/^(BEGIN|COMMIT);$/d' ;;
       *) archive_sql dump ;;

@@ -14,6 +14,8 @@
 . "${0%/*}/../postgres/roles.sh"
 . "${0%/*}/../postgres/foreign.sh"
 . "${0%/*}/../postgres/method.sh"
+. "${0%/*}/../postgres/index-memory.sh"
+. "${0%/*}/../postgres/parallel.sh"
 . "${0%/*}/../postgres/scratch.sh"
 . "${0%/*}/../postgres/swap.sh"
 . "${0%/*}/../postgres/in-place.sh"

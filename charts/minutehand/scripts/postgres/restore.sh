@@ -72,17 +72,17 @@ load_backup() {
   each_database report_database
 }
 
-run_load() { # FUNCTION
+run_load() { # COMMAND...
   start_watching
   (
     if [ "$current" != 0 ]; then lock_target; fi
-    "$1"
+    "$@"
   )
   stop_watching
 }
 
 load_beside_target() {
-  run_load fill_scratch
+  run_load fill_scratch has_room_for_sorts
   analyze "$(sibling "$scratch")"
   undo=$(name_undo_copy)
   add_to_swap "$undo"

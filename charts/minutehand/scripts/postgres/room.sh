@@ -43,6 +43,15 @@ check_space() {
   forget_errors
 }
 
+# check_space allows for one sort at a time. Several run only if they are known to fit.
+has_room_for_sorts() { # COUNT
+  local count=$1 size answer
+  size=$(sql "$home_db" -v size="$loaded_size" -v count="$count" <<<"
+    SELECT :'size'::jsonb || jsonb_build_object('sort', (:'size'::jsonb->>'sort')::numeric * :count)") || return
+  answer=$(measure_room "$size" true 2>&3) || return
+  [[ $answer = t* ]]
+}
+
 reserve_space() {
   if [ ${#destinations[@]} != 1 ]; then reserved_size=$(add_reserved_size); fi
 }

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Builds the scratch database, which a swap then puts in the target's place. Nothing here changes the target.
 #
-# Reads RESTORE_JOBS, and what read_dump and connect leave.
+# Reads what read_dump and connect leave.
 # Leaves the database minutehand_new_KEY_NUMBER on the server, and its name in scratch. A failed restore drops the
 # database that scratch names, so only set_scratch changes it.
 
@@ -53,60 +53,15 @@ create_scratch() {
 }
 
 # No commit needs to wait for the disk, because the swap's own commit flushes all earlier ones.
-fill_scratch() {
-  local database
+fill_scratch() { # COMMAND that tells whether the server has room for a number of sorts
+  local has_room=$1 database
   database=$(sibling "$scratch")
   without_types "$FOUNDATION" <"$tmp/all" >"$tmp/remaining"
-  if can_load_directly "$database"; then load_tables_directly "$database"; fi
+  if can_load_directly "$database"; then load_directly "$database" "$has_room"; fi
   {
     echo 'SET synchronous_commit = off;'
     render <"$tmp/remaining"
     properties_sql /dev/null
     end_restoring_sql
   } | load "$database"
-}
-
-# pg_restore cannot check its server, but only the recorded one and its read-only standbys have the scratch database.
-# It would fail on a standby, and on a server that is older than itself.
-can_load_directly() { # DATABASE
-  local database=$1 client server
-  if [ -e "$tmp/balanced" ]; then return 1; fi
-  client=$(pg_restore -V | sed -E 's/[^0-9]*([0-9]+).*/\1/')
-  server=$(sql "$database" <<<'SHOW server_version_num') || return
-  [ "$client" -le $((server / 10000)) ]
-}
-
-# Creates the tables, and lets pg_restore copy the rows itself, several tables at a time. It takes both off
-# $tmp/remaining. The indexes stay there and are built one by one, because the space was checked for that.
-load_tables_directly() { # DATABASE
-  local database=$1 jobs
-  only_types ROWS <"$tmp/remaining" >"$tmp/rows"
-  awk '
-    NR == FNR { if ($4 == "ROWS") last_rows = FNR; next }
-    FNR < last_rows' "$tmp/remaining" "$tmp/remaining" | without_types 'ROWS|ACL|DEFAULT ACL' >"$tmp/before-rows"
-  {
-    echo 'SET synchronous_commit = off;'
-    render <"$tmp/before-rows"
-  } | load "$database"
-  jobs=$(count_jobs)
-  # TimescaleDB does not support a parallel load of its catalog.
-  if has_hypertables; then jobs=1; fi
-  if [ -s "$tmp/rows" ]; then
-    PGAPPNAME="$PGAPPNAME load" \
-      PGOPTIONS="${PGOPTIONS:-} -c synchronous_commit=off -c default_transaction_read_only=off" \
-      pg_restore -w --exit-on-error --jobs="$jobs" -L "$tmp/rows" -d "$database" dump
-  fi
-  without_types "$FOUNDATION|ROWS" <"$tmp/all" | without_lines "$tmp/before-rows" >"$tmp/remaining"
-}
-
-# Prints the number of connections for the rows of a large dump. It leaves some to the application.
-count_jobs() {
-  local bytes
-  bytes=$(stat -c %s dump)
-  sql "$home_db" -v most="${RESTORE_JOBS:-4}" -v bytes="$bytes" <<'SQL'
-SELECT CASE WHEN :bytes < 16e6 THEN 1 ELSE greatest(1, least(:'most'::int,
-  current_setting('max_connections')::int - (SELECT count(*) FROM pg_stat_activity) - 10,
-  nullif(rolconnlimit, -1) - (SELECT count(*) FROM pg_stat_activity WHERE usename = session_user) - 5)) END
-FROM pg_roles WHERE rolname = session_user
-SQL
 }

@@ -8,7 +8,7 @@
 #   28 bytes of overhead. The stored size counts if it is at most 20% larger than that.
 # - An entry of a B-tree has 12 bytes and its key, and the pages have 15% of slack. Any other index shrinks with its
 #   table, with a margin of 2.
-# - Building a B-tree sorts its entries in temporary files. Only the largest counts, as indexes are built one by one.
+# - Building a B-tree sorts its entries in temporary files. The size has only the largest sort.
 measure_database() {
   sql "$PGDATABASE" <<'SQL'
 DO $do$

@@ -63,6 +63,7 @@ compile_locales() {
 
 # The lock table is about as large as the real server's, so a restore that would overflow it there fails here.
 # Shared memory is in files, because /dev/shm has 64 MB in a pod.
+# With the minimal level, new tables and indexes are not written to the log too.
 configure_test_server() {
   local locks
   locks=$(sed -nE 's/.*"locks": ([0-9]+).*/\1/p' "$tmp/record")
@@ -76,6 +77,8 @@ max_locks_per_transaction = $((locks / 100))
 dynamic_shared_memory_type = mmap
 huge_pages = off
 fsync = off
+wal_level = minimal
+max_wal_senders = 0
 full_page_writes = off
 autovacuum = off
 max_wal_size = 256MB

@@ -38,7 +38,8 @@ restore_once() ( # MODE
     try_scratch
   fi
   if [ "$method" = swap ]; then
-    fill_scratch
+    # The pod requests twice the size of the data, which leaves room for several sorts.
+    fill_scratch true
     analyze "$scratch"
     add_to_swap replaced
     swap_databases

@@ -4,7 +4,7 @@ import { IS_LONG } from '#test/support/test-length.ts';
 import { suiteResources } from '#test/system/strategies/pods.ts';
 import { describeContract, documentedCommands, type Role } from './contract.ts';
 import { asCancellation } from './gate.ts';
-import { mysqlEngine, prepareShop, putBack, requireKeys } from './mysql-engine.ts';
+import { mysqlEngine, prepareShop, putBack, requireKeys, WIDE_TABLE } from './mysql-engine.ts';
 import { type Format, imagePath, PASSWORD, type Server, startServer } from './mysql-server.ts';
 import { rolesOf } from './role-turns.ts';
 import { ChartSite, type Setup } from './site.ts';
@@ -56,6 +56,19 @@ export async function describeMysql(format: Format) {
       },
     };
   }
+
+  testOn('mariadb')(
+    'a table that strict mode rejects passes its test, survives a failed restore and restores exactly',
+    async () => {
+      const shop = await given(WIDE_TABLE, format === 'mariadb' ? APP : undefined);
+      await shop.backUp();
+      succeeds(await shop.site.verify());
+      await shop.change();
+      await shop.restoresExactly();
+      await requireKeys(shop);
+      await shop.refuses('primary key');
+    },
+  );
 
   testOn('mysql')(
     'after a kill, a backup fails, another user cannot resume, and a failing restore puts the old data back',
@@ -330,6 +343,12 @@ export async function describeMysql(format: Format) {
       await primary.sql('DELETE FROM orders', 'shop');
       succeeds(await shop.site.restoreNewest());
       expect(await primary.state()).toEqual(await shop.state());
+      // The replica would stop at a wide table.
+      await shop.sql(WIDE_TABLE);
+      await aim(server);
+      await recorded();
+      await aim(primary);
+      expect(await shop.site.restoreNewest()).toMatchObject(failure('on the server and its replicas'));
       await primary.sql('USE shop; CREATE TABLE shop.last (id int PRIMARY KEY)');
       await until('the replica catches up', () =>
         replica.sql('INSERT INTO shop.last VALUES (1)').catch(() => undefined),

@@ -38,6 +38,12 @@ export const PROGRAMS = `
 export const ATTACHMENT = `CREATE TABLE attachments (id int PRIMARY KEY, body longblob);
   INSERT INTO attachments VALUES (1, repeat('%PDF-1.7 x', 900000))`;
 
+/** The server's strict mode rejects this table, because its rows could exceed a page. */
+export const WIDE_TABLE = `SET innodb_strict_mode = 0;
+  CREATE TABLE answers (id int PRIMARY KEY, who int, ${Array.from({ length: 12 }, (_, at) => `q${at} text`)},
+    FOREIGN KEY (who) REFERENCES customers (id)) ROW_FORMAT = COMPACT;
+  INSERT INTO answers (id, who, q0) VALUES (1, 1, 'yes')`;
+
 export type Shop = Awaited<ReturnType<typeof prepareShop>>;
 
 /** Leaves the database shop, and its user app, as the only ones of the server. */

@@ -26,6 +26,14 @@ const PGVECTOR = {
   check: "SELECT id = 7 FROM notes ORDER BY dense <-> '[1,0,-7]' LIMIT 1",
 };
 
+/** It needs more than the default of 64 MB. The view fails if a later statement still has the larger setting. */
+const LARGE_INDEX = `
+  CREATE TABLE passage(id int, embedding vector(1536));
+  INSERT INTO passage SELECT n, ARRAY[n % 97, n % 89, n] || array_fill(1, ARRAY[1533]) FROM generate_series(1, 300) n;
+  CREATE MATERIALIZED VIEW memory AS SELECT 1 / (current_setting('maintenance_work_mem') = '64MB')::int;
+  SET maintenance_work_mem = '256MB';
+  CREATE INDEX ON passage USING ivfflat (embedding vector_l2_ops) WITH (lists = 250);`;
+
 const POSTGIS = {
   className: 'postgis',
   role: ROLES[0],
@@ -105,6 +113,24 @@ describeWith(
         expect(await db.state()).toEqual(original);
         expect(await db.sql(extension.check)).toBe('t');
       });
+
+      if (extension === PGVECTOR)
+        test("an IVFFlat index that exceeds the server's memory restores, and a larger one names indexMemoryMB", async () => {
+          const { db, site } = await given('the administrator');
+          await db.sql(LARGE_INDEX);
+          await site.takeAndTest(extension.check);
+          const original = await db.state();
+          succeeds(await site.restoreNewest());
+          expect(await db.state()).toEqual(original);
+
+          await site.use({ ...site.setup, parameters: { indexMemoryMB: '65' } });
+          const advice = { ok: false, message: expect.stringMatching(/is 65 MB.*parameter\.indexMemoryMB/) };
+          expect(await site.verify()).toEqual(advice);
+          expect(site.last.job.spec.template.spec.containers[0].resources.limits.memory).toBe('1089Mi');
+          expect(await site.restoreNewest()).toMatchObject({ ...advice, outcome: 'unchanged' });
+          expect((await site.restoreNewest({ indexMemoryMB: '1GB' })).message).toContain('such as 512');
+          succeeds(await site.restoreNewest({ indexMemoryMB: '300', restoreMode: 'merge' }));
+        });
 
       if (extension === POSTGIS && !IS_LONG) return;
 

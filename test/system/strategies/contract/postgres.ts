@@ -29,6 +29,9 @@ export const CLOUDNATIVE_PG = [
 ];
 export const OWNER: Role = "the application's user";
 
+/** A small dump would be loaded in one session. */
+const PARALLEL = { RESTORE_JOBS: '2' };
+
 const SHOP = `${GATED}
   CREATE TYPE mood AS ENUM ('ok', 'é');
   CREATE SCHEMA sales;
@@ -75,7 +78,7 @@ export class Database {
     const address = { host: env.PGHOST, port: env.PGPORT };
     const secrets = this.isOwner
       ? { 'db-app': { ...address, username: 'app', user: 'app', password, dbname: 'app' } }
-      : { db: { ...address, 'postgres-password': password } };
+      : { db: { ...address, 'postgres-password': password }, 'db-restore': PARALLEL };
     this.set({ secrets });
   }
 
