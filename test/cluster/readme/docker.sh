@@ -3,10 +3,14 @@
 # a push puts it where the node finds it. $IMAGES is that registry.
 set -eu
 case "$*" in
-"build --platform linux/amd64 --push -t ${6-} .")
+"build --platform linux/amd64 -t ${5-} .")
   npm run build >&2
-  mkdir -p "$IMAGES/pushed/$6"
-  cp -R dist/. "$IMAGES/pushed/$6/"
+  mkdir -p "$IMAGES/built/$5"
+  cp -R dist/. "$IMAGES/built/$5/"
+  ;;
+"push ${2-}")
+  mkdir -p "$IMAGES/pushed/$2"
+  cp -R "$IMAGES/built/$2/." "$IMAGES/pushed/$2/"
   ;;
 *)
   echo "this stand-in cannot: docker $*" >&2
