@@ -28,3 +28,14 @@
 {{- end }}
 {{- merge (pick . "activeDeadlineSeconds" "workStorageClass") (dict "metadata" $metadata "pod" $pod) | merge (dict "container" $container) | toJson }}
 {{- end }}
+
+{{/* Changes a strategy's spec. OpenShift's runtime adds a pod's user to /etc/passwd only if the pod does not mount that file. */}}
+{{- define "minutehand.removePasswd" -}}
+{{- range $container := .verifyTemplate.spec.containers }}
+{{- range $mount := $container.volumeMounts }}
+{{- if eq (get $mount "mountPath") "/etc/passwd" }}
+{{- $_ := set $container "volumeMounts" (without $container.volumeMounts $mount) }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- end }}

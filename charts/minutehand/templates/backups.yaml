@@ -53,6 +53,7 @@
 {{- range $spec.scripts }}
 {{- $_ := set $scripts . (get $allScripts .) }}
 {{- end }}
+{{- if include "minutehand.assignsUsers" $ }}{{ include "minutehand.removePasswd" $spec }}{{ end }}
 {{- /* The strategies have default images for a class that names none. */}}
 {{- $text := toYaml $spec | replace "docker.io/library/" $officialImages | replace $source.defaults.storageImage $storageImage }}
 {{- $_ := set $strategies $name (set (fromYaml $text) "scripts" $scripts) }}

@@ -50,7 +50,7 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
     ]);
   });
 
-  test('on OpenShift, pods name no user unless their class sets one', async () => {
+  test('on OpenShift, pods name no user unless their class sets one, and leave /etc/passwd to the runtime', async () => {
     const objects = await objectsOf(
       'backups: { bucket: b, classes: { sqlite: { pods: { securityContext: { runAsUser: 7 } } } } }',
       '--api-versions=security.openshift.io/v1',
@@ -64,6 +64,8 @@ describeWith(['helm', 'kustomize'], 'the shipped strategies and classes', () => 
       { runAsUser: 7 },
     ]);
     expect(JSON.stringify(objects.find((one) => one?.kind === 'CronJob'))).not.toMatch(/runAs(User|Group)/);
+    const { verifyTemplate } = objects.find((one) => one?.metadata.name === 'postgres-s3').spec;
+    expect(JSON.stringify(verifyTemplate)).not.toContain('/etc/passwd');
   });
 
   test('a claim and a work volume give a class for the volume strategy, whose pods request no disk', async () => {
