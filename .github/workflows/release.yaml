@@ -11,8 +11,49 @@ jobs:
   check:
     uses: ./.github/workflows/ci.yaml
 
+  long:
+    runs-on: ubuntu-24.04
+    # The same machine as for the slow tests in ci.yaml.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - uses: mamba-org/setup-micromamba@v3
+      - run: .ci/run long
+
+  # The job node in ci.yaml runs the other classes' images.
+  class-images:
+    runs-on: ubuntu-24.04
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { class: mysql, check: "hash mysql mysqld mysqldump awk dd fold gzip sed" }
+          - { class: valkey, check: "hash valkey-cli valkey-server awk sed" }
+          - { class: mongodb, check: "hash mongod mongodump mongorestore" }
+          - { class: pgvector, check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/vector.control" }
+          - { class: postgis, check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/{postgis,vector}.control" }
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - env:
+          CLASS: ${{ matrix.class }}
+          CHECK: ${{ matrix.check }}
+        run: |
+          helm template charts/minutehand --set image.repository=minutehand,backups.bucket=backups > chart.yaml
+          image=$(yq 'select(.kind == "BackupClass" and .metadata.name == env(CLASS)) | .spec.strategies[0].parameters.image' chart.yaml)
+          docker run --rm --user 999 --read-only --entrypoint bash "$image" -ec "$CHECK"
+
   publish:
-    needs: check
+    needs: [check, long, class-images]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
