@@ -2057,6 +2057,10 @@ postgres/cause.sh: |
         fix+='. For one run, pass --parameter indexMemoryMB=NUMBER'
         ;;
       *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
+      'invalid '*'locale name'*)
+        fix='Use a server and an image that have it'
+        if [ "$step" = restore ]; then fix+=", or keep an existing database's locale with --parameter restoreMode=merge"; fi
+        ;;
       *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
       *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
       'The TLS handshake'* | *'does not support SSL'*)
@@ -2126,7 +2130,9 @@ postgres/checks.sh: |
     list_readers >"$tmp/readers.now" || return 0
     lost=$(without_lines "$tmp/readers.now" <"$tmp/readers" | enumerate) || return 0
     if [ -n "$lost" ]; then
-      warn "These roles can no longer read any table, because the backup grants them none: $lost."
+      warn "These roles can no longer read any table, because the backup grants them none: $lost." \
+        'To give the tables to one of them, restore as that role into a new database that it owns,' \
+        'with --parameter restoreMode=merge.'
     fi
   }
 postgres/child.sh: |

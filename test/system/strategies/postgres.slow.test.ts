@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readFile, rm, stat, truncate } from 'node:fs/promises';
+import { readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
@@ -210,7 +210,9 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     await server.sql('CREATE DATABASE staging OWNER staging');
     expect(succeeded(await db.restore({ PGDATABASE: 'staging', PGUSER: 'staging' }))).toMatch(/now owns/);
     expect(await server.sql('TABLE item', 'staging', 'staging')).toBe('1');
-    expect(succeeded(await db.restore({ PGDATABASE: 'staging' }))).toMatch(/no longer read.*staging/);
+    expect(succeeded(await db.restore({ PGDATABASE: 'staging' }))).toMatch(
+      /no longer read.*staging.*restoreMode=merge/,
+    );
   });
 
   test('restores keep the latest undo copy, the first for the same Backup and the first of the last day', async () => {
@@ -317,6 +319,21 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
     const db = await backUp(server, SMALL);
     expect(failed(await db.verify({ CHECK }))).toMatch(message);
   });
+
+  test.skipIf(DEFAULT_IMAGE === 'alpine')(
+    'a restore into a server without the locale names the merge that works',
+    async () => {
+      const db = await backUp(server, SMALL, { PGDATABASE: 'localized' });
+      const dump = `${db.directory}/dump`;
+      await writeFile(
+        dump,
+        (await readFile(dump, 'latin1')).replace("LOCALE = 'C'", "LOCALE = 'X'"),
+        'latin1',
+      );
+      expect(failed(await db.restore())).toMatch(/locale name.*restoreMode=merge/);
+      succeeded(await db.restore({ REQUESTED_RESTORE_MODE: 'merge' }));
+    },
+  );
 
   // Alpine's C library accepts every locale name, which the host's cannot imitate.
   test.skipIf(!existsSync('/usr/share/i18n/locales/de_DE') || DEFAULT_IMAGE === 'alpine')(

@@ -63,6 +63,8 @@ warn_about_lost_readers() {
   list_readers >"$tmp/readers.now" || return 0
   lost=$(without_lines "$tmp/readers.now" <"$tmp/readers" | enumerate) || return 0
   if [ -n "$lost" ]; then
-    warn "These roles can no longer read any table, because the backup grants them none: $lost."
+    warn "These roles can no longer read any table, because the backup grants them none: $lost." \
+      'To give the tables to one of them, restore as that role into a new database that it owns,' \
+      'with --parameter restoreMode=merge.'
   fi
 }
