@@ -75,7 +75,7 @@ backups:
   # A PersistentVolumeClaim of this name in each namespace, instead of a bucket.
   claim: ""
   # The image with rclone.
-  storageImage: docker.io/rclone/rclone:1.73
+  storageImage: docker.io/rclone/rclone:1.75
   # Parameters of every class, such as encryptionSecret.
   parameters: {}
   # Settings of every class's pods: resources, serviceAccountName, nodeSelector, tolerations, affinity,

@@ -148,7 +148,7 @@ spec:
               value: '{{ Parameters.databases | default: "" | replace: "$", "$$" }}'
       containers:
         - name: upload
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/upload.sh ]
           envFrom:
             - secretRef:
@@ -216,7 +216,7 @@ spec:
             {% endif %}
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           envFrom:
             - secretRef:
@@ -331,7 +331,7 @@ spec:
                 fieldRef: { fieldPath: "metadata.annotations['minutehand.dev/passwd']" }
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           envFrom:
             - secretRef:
@@ -373,7 +373,7 @@ spec:
     spec:
       containers:
         - name: check
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/check.sh ]
           envFrom:
             - secretRef:
@@ -390,7 +390,7 @@ spec:
     spec:
       containers:
         - name: delete
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/delete.sh ]
           envFrom:
             - secretRef:

@@ -154,7 +154,7 @@ spec:
               value: '{{ Parameters.databases | default: "" | replace: "$", "$$" }}'
       containers:
         - name: upload
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/upload.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
@@ -222,7 +222,7 @@ spec:
             {% endif %}
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -337,7 +337,7 @@ spec:
                 fieldRef: { fieldPath: "metadata.annotations['minutehand.dev/passwd']" }
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -379,7 +379,7 @@ spec:
     spec:
       containers:
         - name: check
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/check.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -396,7 +396,7 @@ spec:
     spec:
       containers:
         - name: delete
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/delete.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:

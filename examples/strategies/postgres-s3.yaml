@@ -117,7 +117,7 @@ spec:
                 secretKeyRef: { name: "{{ Release.Name }}-restore", optional: true, key: RESTORE_MODE }
       containers:
         - name: upload
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/upload.sh ]
           envFrom:
             - secretRef:
@@ -149,7 +149,7 @@ spec:
         - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           envFrom:
             - secretRef:
@@ -245,7 +245,7 @@ spec:
                 fieldRef: { fieldPath: "metadata.annotations['minutehand.dev/passwd']" }
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           envFrom:
             - secretRef:
@@ -289,7 +289,7 @@ spec:
     spec:
       containers:
         - name: check
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/check.sh ]
           envFrom:
             - secretRef:
@@ -306,7 +306,7 @@ spec:
     spec:
       containers:
         - name: delete
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/delete.sh ]
           envFrom:
             - secretRef:

@@ -121,7 +121,7 @@ spec:
                 secretKeyRef: { name: "{{ Release.Name }}-restore", optional: true, key: RESTORE_MODE }
       containers:
         - name: upload
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/upload.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
@@ -153,7 +153,7 @@ spec:
         - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -249,7 +249,7 @@ spec:
                 fieldRef: { fieldPath: "metadata.annotations['minutehand.dev/passwd']" }
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -293,7 +293,7 @@ spec:
     spec:
       containers:
         - name: check
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/check.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -310,7 +310,7 @@ spec:
     spec:
       containers:
         - name: delete
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/delete.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:

@@ -88,7 +88,7 @@ spec:
             - { name: DEFAULT_RESTORE_MODE, value: '{{ Parameters.restoreMode | default: "" }}' }
       containers:
         - name: upload
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/upload.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:
@@ -120,7 +120,7 @@ spec:
         - $json: '{% if Target.BackupSecret %}{"name":"own","secret":{"secretName":"{{ Target.BackupSecret }}","optional":true}}{% endif %}'
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -199,7 +199,7 @@ spec:
     spec:
       initContainers:
         - name: download
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/download.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -236,7 +236,7 @@ spec:
     spec:
       containers:
         - name: check
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/check.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: true } ]
           envFrom:
@@ -253,7 +253,7 @@ spec:
     spec:
       containers:
         - name: delete
-          image: docker.io/rclone/rclone:1.73
+          image: docker.io/rclone/rclone:1.75
           command: [ sh, /scripts/storage/delete.sh ]
           volumeMounts: [ { name: backups, mountPath: /backups, readOnly: false } ]
           envFrom:

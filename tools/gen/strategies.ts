@@ -221,7 +221,7 @@ const DESTINATIONS = [
 ];
 type Destination = (typeof DESTINATIONS)[number];
 
-export const STORAGE_IMAGE = 'docker.io/rclone/rclone:1.73';
+export const STORAGE_IMAGE = 'docker.io/rclone/rclone:1.75';
 const DEFAULT_KEY_SECRET = 'backup-encryption';
 const keySecret = (parameters: string): string =>
   `{{ ${parameters}.encryptionSecret | default: "${DEFAULT_KEY_SECRET}" }}`;

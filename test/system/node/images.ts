@@ -7,5 +7,5 @@ export const IMAGES = {
   mariadb: 'docker.io/library/mariadb:11.4',
   redis: 'docker.io/library/redis:7.4',
   sqlite: 'docker.io/keinos/sqlite3:3.53.4',
-  rclone: 'docker.io/rclone/rclone:1.73',
+  rclone: 'docker.io/rclone/rclone:1.75',
 } as const;
