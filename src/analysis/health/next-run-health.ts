@@ -112,7 +112,8 @@ function withDoubts(health: Health, facts: NextRunFacts): Health {
   const open = doubts.filter(
     (one) => lastSuccess === undefined || ageOf(one, lastSuccess, facts) !== 'settled',
   );
-  if (isUnhealthyReason(health)) return withRemark(health, health.reason === 'Misconfigured' ? open : doubts);
+  const isExplained = facts.problems.some(({ effect }) => effect === 'fails');
+  if (isUnhealthyReason(health)) return withRemark(health, isExplained ? open : doubts);
   if (lastSuccess === undefined) return beforeFirstSuccess(health, doubts, facts);
   const likely = open.filter(({ isLikely }) => isLikely);
   const message = startProblemText(open);

@@ -29,7 +29,7 @@ export interface FoundSchedule {
 }
 
 function notFoundMessage(
-  { ports, tick, config, changeSet: { schedules } }: Evaluation,
+  { ports, tick, config, changeSet: { schedules, diagnostics } }: Evaluation,
   ref: ObjectRef,
 ): string {
   const unselected = tick.leftOut.filter((key) => matchesRef(key, ref)).sort(compareKeys);
@@ -38,6 +38,7 @@ function notFoundMessage(
     .map(({ key }) => key.name);
   return [
     `no ${kindNames(ref)} named ${ref.name} was found`,
+    diagnostics.some(({ code }) => code === 'ListUnreadable') ? ' in the lists that could be read' : '',
     schedules.length === 0 ? '' : ` (${plural(schedules.length, 'schedule')})`,
     unselected.length === 0
       ? didYouMean(ref.name, names)

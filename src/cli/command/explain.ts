@@ -75,7 +75,8 @@ function text(
     const line = `${objectText(key)} is ${verdict.code}${detail}. It was not evaluated.\n`;
     return [line, ...(health?.history ? history : [])].join('\n');
   }
-  const sections = orders.map((order) => `${orderText(order, style, logTail)}\n`);
+  const orderStyle = { ...style, statedCause: health?.cause };
+  const sections = orders.map((order) => `${orderText(order, orderStyle, logTail)}\n`);
   if (explanation === undefined) return sections.join('\n');
   return withHealth([explainText(explanation, style), ...sections], explanation.now);
 }

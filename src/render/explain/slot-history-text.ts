@@ -48,9 +48,11 @@ export function slotHistoryText(
   const [rate, usual] = [summary && successRateText(summary), summary?.usualSeconds];
   const lines = (isWhole ? records : abridged(records)).toReversed().flatMap((record) => {
     const series = record.series && `${escapeText(record.series)}: `;
+    // The health section says why an unfinished run is stuck.
+    const cause = isWhole || record.outcome !== 'running' ? record.cause : undefined;
     return [
       `    ${slotRangeText(record)}  ${series}${outcomeText(record)}`,
-      ...(record.cause ? [hanging('        ', maskedText(record.cause), options.width)] : []),
+      ...(cause ? [hanging('        ', maskedText(cause), options.width)] : []),
       ...quotedLogLines(record.logTail, 8, options.width),
     ];
   });

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { CLUSTER, CLUSTER_TIME } from '#examples/status/cluster.ts';
 import { list } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -310,4 +311,15 @@ describe('explain of a Plan with an invalid schedule', () => {
     expect(text).toContain('schedule        none: spec.schedule.cron is missing or empty\n');
     expect(text).toMatch(/hint +use five fields, such as 0 3 \* \* \*\n/);
   });
+});
+
+test("explain states the cause of a Plan's failed BackupJob once", async () => {
+  const list = JSON.parse(CLUSTER);
+  list.items = list.items.filter(({ kind }) => kind !== 'Backup');
+  const last = list.items.findLast(({ kind }) => kind === 'BackupJob');
+  Object.assign(last.status, { phase: 'Failed', message: 'the bucket is full' });
+  const argv = ['explain', 'plan/orders', '-f', '-', '--now', CLUSTER_TIME];
+  const { stdout } = await runMinutehand(argv, { stdin: JSON.stringify(list) });
+  expect(stdout).toContain(`BackupJob shop/${last.metadata.name}: failed`);
+  expect(stdout.match(/the bucket is full/g), stdout).toHaveLength(1);
 });

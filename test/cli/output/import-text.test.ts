@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { importText } from '#cli/output/import-text.ts';
+import { DEFAULT_TEXT } from '#render/text/palette.ts';
 
 function commandsFor(sizes: readonly number[], fields = {}): string[] {
   const application = { apiGroup: 'apps', kind: 'StatefulSet', name: 'db' };
@@ -13,7 +14,11 @@ function commandsFor(sizes: readonly number[], fields = {}): string[] {
     sizeBytes,
     ...fields,
   }));
-  const text = importText({ artifacts, writers: [], expiring: null, complete: true, dryRun: false }, {});
+  const text = importText(
+    { artifacts, writers: [], expiring: null, complete: true, dryRun: false },
+    {},
+    DEFAULT_TEXT,
+  );
   return text.match(/(# +)?minutehand restore \S+/g);
 }
 
