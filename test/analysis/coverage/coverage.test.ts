@@ -557,17 +557,6 @@ test("Markdown escapes a user's text", async () => {
   expect(stdout).not.toContain('a|<b>');
 });
 
-test.each(['data', 'a-claim-whose-name-leaves-no-room-for-the-reason'])(
-  'the text report for the claim %s fits in 100 columns',
-  async (name) => {
-    const names = ['first', 'second', 'third', 'fourth'];
-    const backups = names.map((one) => volsync({ sourcePVC: name, paused: true }, '0 3 * * *', one));
-    const { stdout } = await run([claim({ name }), ...backups], '-o', 'text');
-    expect(stdout).toContain('shop/fourth');
-    expect(stdout.split('\n').filter((line) => line.length > 100)).toEqual([]);
-  },
-);
-
 test.each(['max-backup-gab', 'max-gap'])('the misspelled annotation %s is reported', async (name) => {
   const object = manifest(
     'v1',

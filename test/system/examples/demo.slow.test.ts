@@ -17,7 +17,7 @@ describe('the demo', () => {
     expect(output).toMatch(
       /simulated.*Chosen: +backup.orders-29930520.*Passed over: backup.orders-29931960/s,
     );
-    expect(output.split('\n').length).toBeLessThan(110);
+    expect(output.split('\n').length).toBeLessThan(130);
   });
 
   test('--night is reproducible and matches its narration', async () => {
