@@ -21,15 +21,6 @@ export function isRelevantInput(one: UnresolvedChange): boolean {
 export function isRelevant(diff: Diff, tripped: readonly Tripped[]): boolean {
   const { schedules, referents, coverage = [], deletions = [], broken, incidental = [], unresolved } = diff;
   const problems = broken.filter((one) => !incidental.includes(one));
-  const findings = [
-    tripped,
-    schedules,
-    referents,
-    coverage,
-    deletions,
-    problems,
-    diff.blocked ?? [],
-    unresolved.filter(isRelevantInput),
-  ];
-  return findings.some(({ length }) => length > 0);
+  const findings = [tripped, schedules, referents, coverage, deletions, problems, diff.blocked ?? []];
+  return findings.some(({ length }) => length > 0) || unresolved.some(isRelevantInput);
 }

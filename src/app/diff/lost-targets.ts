@@ -11,14 +11,10 @@ import { isData, withOwners } from './incidental-problems.ts';
  * Whether the head has neither an entry point of the target, nor an owner that could prune its objects.
  * @param hubs the head's targets that can hold those owners
  */
-export function isLost(
-  { entryPoints = [], manifests }: Target,
-  head: Repository,
-  hubs: readonly Target[],
-): boolean {
-  if (entryPoints.some(({ name }) => head.entryNames.includes(name))) return false;
+export function isLost(target: Target, head: Repository, hubs: readonly Target[]): boolean {
+  if (target.entryPoints?.some(({ name }) => head.entryNames.includes(name))) return false;
   const rendered = new Set(hubs.flatMap((hub) => hub.manifests).map(manifestId));
-  return !manifests.flatMap(withOwners).some((one) => rendered.has(manifestId(one)));
+  return !target.manifests.flatMap(withOwners).some((one) => rendered.has(manifestId(one)));
 }
 
 /** Reports a lost target, unless it had nothing to compare. */

@@ -119,11 +119,8 @@ function comparable(target: Target, other: Target, others: readonly Target[]): T
       .filter((one) => open.has(one.id) || !isHidden(one))
       .map((one) => {
         if (open.has(one.id) || !(delivering.has(one.id) || declared().has(one.id))) return one;
-        return {
-          ...one,
-          isRenderedOnOtherSide: true,
-          ...(delivering.has(one.id) && { holdsSchedule: true }),
-        };
+        const holdsSchedule = one.holdsSchedule || delivering.has(one.id);
+        return { ...one, holdsSchedule, isRenderedOnOtherSide: true };
       }),
   };
 }

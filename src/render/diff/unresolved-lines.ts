@@ -36,38 +36,22 @@ export function unresolvedHeadline({ unresolved }: Diff): readonly string[] {
   return [`Not evaluated: ${parts.join(', and ')}.`];
 }
 
-function keysText({ keys }: UnresolvedChange): string {
-  return listed(
-    keys.map((key) => key.replace(/^spec\.values\./, '')),
-    MAX_KEYS,
-  );
+/** Names the changed keys if there are no lines or values of a schedule to show. */
+function detailsOf(one: UnresolvedChange): readonly string[] {
+  // The changed lines of a manifest show its values. Those of a template do not.
+  if (one.edit && one.reason === 'unsupported-kind') return [];
+  const values = showsSchedule(one) ? one.values.map(valueChangeText) : [];
+  const rest = values.splice(MAX_VALUES).length;
+  if (rest > 0) values.push(`and ${plural(rest, 'more value')}`);
+  if (one.edit || values.length > 0 || one.keys.length === 0) return values;
+  const keys = one.keys.map((key) => key.replace(/^spec\.values\./, ''));
+  return [`changed: ${listed(keys, MAX_KEYS)}`];
 }
 
-/** Describes a change that could not be evaluated. Values are omitted unless it involves a schedule. */
 function lineOf(one: UnresolvedChange): UnresolvedLine {
   const place = maskedText(`${one.file}:${one.line}`);
-  if (one.edit) {
-    // The lines of a template do not show the edited values.
-    const values =
-      one.reason === 'unsupported-kind' ? [] : one.values.slice(0, MAX_VALUES).map(valueChangeText);
-    return {
-      place,
-      text: maskedText(unresolvedSentence(one)),
-      values: values.map(maskedText),
-      edit: one.edit,
-    };
-  }
-  if (!showsSchedule(one) && one.keys.length > 0 && !one.isBehindFailedBuild)
-    return {
-      place,
-      text: maskedText(`${unresolvedSentence({ ...one, message: keysText(one) })} (${one.reason})`),
-      values: [],
-    };
-  const values = one.values.slice(0, MAX_VALUES).map((value) => maskedText(valueChangeText(value)));
-  const rest = one.values.length - values.length;
-  if (rest > 0) values.push(`and ${plural(rest, 'more value')}`);
-  if (values.length === 0 && one.keys.length > 0) values.push(maskedText(`changed: ${keysText(one)}`));
-  return { place, text: maskedText(unresolvedSentence(one)), values };
+  const text = maskedText(unresolvedSentence(one));
+  return { place, text, values: detailsOf(one).map(maskedText), edit: one.edit };
 }
 
 /** Whether the report already lists the entry as an error or a warning. */
@@ -75,20 +59,10 @@ function isListedAsProblem({ message, values }: UnresolvedChange, { broken }: Di
   return values.length === 0 && broken.some(({ what }) => what.endsWith(message));
 }
 
-/** One line per entry, up to a limit. Version bumps with no sign of a schedule share one line. */
+/** One line per entry, up to a limit. */
 export function unresolvedLines(diff: Diff, limit: number): readonly UnresolvedLine[] {
   const unresolved = diff.unresolved.filter((one) => !isListedAsProblem(one, diff));
-  const { bumps = [], edits = [] } = Object.groupBy(unresolved, (one) =>
-    one.versionOnly && !one.touchesSchedule ? 'bumps' : 'edits',
-  );
-  const lines = edits.slice(0, limit).map(lineOf);
-  if (edits.length > limit)
-    lines.push({ text: `${edits.length - limit} more; -o json lists all`, values: [] });
-  const names = [...new Set(bumps.map(({ object, file }) => maskedText(object?.name ?? file)))];
-  if (names.length > 0)
-    lines.push({
-      text: `only the version changed: ${listed(names)}; a new version can bring new schedules`,
-      values: [],
-    });
-  return lines;
+  const lines = unresolved.slice(0, limit).map(lineOf);
+  const rest = unresolved.length - limit;
+  return rest > 0 ? [...lines, { text: `${rest} more; -o json lists all`, values: [] }] : lines;
 }

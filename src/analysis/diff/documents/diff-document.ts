@@ -7,6 +7,7 @@ import { toObjectDocument } from '#core/change/change-document.ts';
 import { toDiagnosticDocument } from '#core/change/diagnostic-document.ts';
 import { toKeyDocument } from '#core/change/key-document.ts';
 import { toVerdictDocument } from '#core/change/verdict-document.ts';
+import { toUnresolved } from '#core/model/unresolved.ts';
 import { omitUndefined, unlessEmpty } from '#core/object/omit-undefined.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatIfSet, formatInstant } from '#core/time/instant.ts';
@@ -92,18 +93,19 @@ export function toDiffDocument(comparison: Diff, tripped: readonly Tripped[]): D
     totals,
     days,
     relevant: isRelevant(comparison, tripped),
-    unresolved: unresolved.map(
-      ({
+    unresolved: unresolved.map((one) => {
+      const { change, versionOnly, values, keys, touchesSchedule } = one;
+      const object = one.object && toKeyDocument(one.object);
+      return omitUndefined({
+        ...toUnresolved(one),
+        change,
+        versionOnly,
+        values,
+        keys,
+        touchesSchedule,
         object,
-        edit: _edit,
-        isRenderedOnOtherSide: _rendered,
-        feedsSchedule: _feeds,
-        isOnlyListed: _listed,
-        isBehindFailedBuild: _behind,
-        holdsData: _data,
-        ...one
-      }) => omitUndefined({ ...one, object: object && toKeyDocument(object) }),
-    ),
+      });
+    }),
     now: formatInstant(now),
     until: formatInstant(comparison.until),
     peaks: comparison.peaks.map(({ lane, before, after }) =>
