@@ -2,6 +2,7 @@
 
 import { readDuration } from '#app/config/parsers.ts';
 import { type Notice, notice } from '#app/result.ts';
+import { lazy } from '#core/object/memoized.ts';
 import { shellQuote } from '#core/text/shell-quote.ts';
 import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import { offsetAt, openZone, type Zone } from '#core/time/zone.ts';
@@ -25,7 +26,7 @@ const ABSOLUTE = new RegExp(
     .join(''),
 );
 
-type Resolve = (now: Instant, zone: Zone) => Instant;
+type Resolve = (now: () => Instant, zone: Zone) => Instant;
 type Flags = Readonly<Record<string, unknown>>;
 
 /** A flag's time, which may depend on `--now` and `--timezone`. */
@@ -81,11 +82,11 @@ export function looksLikeTime(text: string): boolean {
 
 /** A duration without a direction counts back. */
 export function readPastTime(text: string): GivenTime {
-  if (text === 'now') return new GivenTime(text, (now) => now);
+  if (text === 'now') return new GivenTime(text, (now) => now());
   const { ahead, span, ago } = RELATIVE.exec(text)?.groups ?? {};
   if (span === undefined || (ahead && ago)) return new GivenTime(text, readAbsolute(text));
   const seconds = readDuration(span.replaceAll('min', 'm').replaceAll(' ', ''));
-  return new GivenTime(text, (now) => instant(ahead ? now + seconds : now - seconds));
+  return new GivenTime(text, (now) => instant(ahead ? now() + seconds : now() - seconds));
 }
 
 /** For a time that is as likely to be in the future as in the past. */
@@ -107,12 +108,12 @@ export function resolveTimes(
   const { timezone, now: givenNow } = given;
   // The command reports an invalid zone.
   const zone = openZone(typeof timezone === 'string' && !zoneNameProblem(timezone) ? timezone : 'UTC');
-  const current = instant(clock() / 1000);
-  const now = givenNow instanceof GivenTime ? givenNow.resolve(current, zone) : current;
+  const current = lazy(() => instant(clock() / 1000));
+  const now = givenNow instanceof GivenTime ? () => givenNow.resolve(current, zone) : current;
   const flags = { ...given };
   const notices: Notice[] = [];
   for (const [name, { text, resolve }] of times) {
-    const at = name === 'now' ? now : resolve(now, zone);
+    const at = name === 'now' ? now() : resolve(now, zone);
     flags[name] = at;
     if (parseInstant(text) === undefined)
       notices.push(notice(`--${name} ${shellQuote(text)} means ${momentText(at, zone)}`));

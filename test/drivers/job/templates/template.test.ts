@@ -100,7 +100,7 @@ it('variables and counters do not carry over from one render to the next', () =>
   expect(render('{{ seen }}').ok).toBe(false);
 });
 
-test.each(['{{ A.b }}', '{{ [Key].b }}'])(
+it.each(['{{ A.b }}', '{{ [Key].b }}'])(
   '%s follows its variable from one order to the next',
   (template) => {
     const texts = ['x', 'x', 'y'];
@@ -109,7 +109,7 @@ test.each(['{{ A.b }}', '{{ [Key].b }}'])(
   },
 );
 
-test('a template that is repeated with the same variables uses up the budget', () => {
+it('a template that is repeated with the same variables uses up the budget', () => {
   const renderOne = renderTemplate({ Text: 'x'.repeat(50_000) });
   const results = Array.from({ length: 6 }, () => renderOne('{{ Text }}').ok);
   expect(results).toEqual([true, true, true, true, true, false]);
