@@ -100,14 +100,11 @@ it('variables and counters do not carry over from one render to the next', () =>
   expect(render('{{ seen }}').ok).toBe(false);
 });
 
-it.each(['{{ A.b }}', '{{ [Key].b }}'])(
-  '%s follows its variable from one order to the next',
-  (template) => {
-    const texts = ['x', 'x', 'y'];
-    const results = texts.map((b) => renderTemplate({ A: { b }, Key: 'A' })(template));
-    expect(results).toMatchObject(texts.map((text) => ({ text })));
-  },
-);
+it.each(['{{ A.b }}', '{{ [Key].b }}'])('%s follows its variable from one order to the next', (template) => {
+  const texts = ['x', 'x', 'y'];
+  const results = texts.map((b) => renderTemplate({ A: { b }, Key: 'A' })(template));
+  expect(results).toMatchObject(texts.map((text) => ({ text })));
+});
 
 it('a template that is repeated with the same variables uses up the budget', () => {
   const renderOne = renderTemplate({ Text: 'x'.repeat(50_000) });
