@@ -31,13 +31,15 @@ test.each(RELEASES.map((one) => `${one}/commands`))(
 
 const CORRECTED_DEFAULTS = [
   // This version of SQLite can corrupt a database during a restore, so the class has a later one.
-  'sqlite.image = docker.io/keinos/sqlite3:3.50.4',
+  'classes.sqlite.image = docker.io/keinos/sqlite3:3.50.4',
   // The class has the same tag, with a digest.
-  'sqlite.image = docker.io/keinos/sqlite3:3.53.4',
+  'classes.sqlite.image = docker.io/keinos/sqlite3:3.53.4',
   // These classes still run the same images, except for a newer server.
-  'mariadb.image = docker.io/library/mariadb:11.4',
-  'mysql.image = docker.io/library/mysql:8.4',
-].map((fact) => `chart defaults: .backups.classes.${fact}`);
+  'classes.mariadb.image = docker.io/library/mariadb:11.4',
+  'classes.mysql.image = docker.io/library/mysql:8.4',
+  // Later versions have security fixes.
+  'storageImage = docker.io/rclone/rclone:1.73',
+].map((fact) => `chart defaults: .backups.${fact}`);
 
 test.each(RELEASES.map((one) => `${one}/names`))(
   '%s: keeps the names and defaults in published files',
