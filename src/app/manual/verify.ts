@@ -1,3 +1,4 @@
+import { inNamespacesOf, listTypes } from '#app/load/list.ts';
 import { type Call, prepareStore, type Session, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import { warnOutsideContext } from '#app/query/object-ref.ts';
@@ -9,14 +10,18 @@ import {
   VERIFY_REQUEST_ANNOTATION,
 } from '#backups/annotations.ts';
 import type { Parameters } from '#backups/parameters.ts';
+import { backupsOfPlan } from '#backups/plan-backups.ts';
 import { planSettings } from '#backups/plan-settings.ts';
 import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#backups/restore-point.ts';
+import { withoutUndo } from '#backups/undo-backup.ts';
 import { testParameters } from '#backups/verification.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
+import { referentsOf } from '#core/model/referents.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
+import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import {
@@ -25,6 +30,7 @@ import {
   type OverrideOptions,
   warnIfDriverIsDisabled,
 } from './find-backup.ts';
+import { findPlan } from './find-plan.ts';
 import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';
 
 export type VerifyOptions = WriteOptions & WaitOptions & Optional<OverrideOptions>;
@@ -104,13 +110,34 @@ async function awaitResult(
   return pointOf(latest);
 }
 
+async function findNewestBackup(session: Session, planName: string): Promise<RestorePoint> {
+  const plan = await findPlan(session, planName);
+  const observed = await listTypes(session, [BACKUP], () => inNamespacesOf([keyOf(plan)]));
+  const backups = backupsOfPlan(plan, referentsOf(observed), session.now);
+  if (backups === undefined) throw rejected(`the Backups of Plan ${planName} could not be read: try again`);
+  const [newest] = withoutUndo(backups);
+  if (newest !== undefined) return newest;
+  const run = `minutehand run plan/${planName} -n ${plan.metadata.namespace}`;
+  throw rejected(`Plan ${planName} has no Ready Backup of the Job driver: take one with ${run}`);
+}
+
+/** The name of a Backup, or a Plan whose newest Backup is meant. */
+type TestSubject = string | { readonly plan: string };
+
+async function findSubject(session: Session, subject: TestSubject): Promise<RestorePoint> {
+  if (typeof subject !== 'string') return findNewestBackup(session, subject.plan);
+  const backup = await findReadyBackup(session, subject);
+  warnOutsideContext(session, backup.key);
+  return backup;
+}
+
 /** Requests a restore test of a Backup, unless one is in progress. The next tick starts it. */
-export async function verifyBackup(call: Call<VerifyOptions>, name: string): Promise<VerifyResult> {
+export async function verifyBackup(call: Call<VerifyOptions>, subject: TestSubject): Promise<VerifyResult> {
   const { waitSeconds, dryRun, parameters = {} } = call.options;
   assertCanWait(call);
   return withSession({ ...call, needsInstallation: true }, async (session): Promise<VerifyResult> => {
-    const found = await findReadyBackup(session, name);
-    warnOutsideContext(session, found.key);
+    const found = await findSubject(session, subject);
+    const { name } = found.key;
     await assertTestable(session, found);
     await assertCheckIsKnown(session, found);
     await assertOverridable(session, found, parameters);

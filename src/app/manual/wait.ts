@@ -67,7 +67,7 @@ export async function awaitObjects(
 const INSPECTION_MS = 5000;
 /** Ticks run every minute. */
 const PICKUP_MS = 150_000;
-const UNTOUCHED = 'waiting for a tick or its controller';
+const UNTOUCHED = 'not started yet';
 
 /** A pod is still Pending while an init container writes the dump. */
 function podPhase(pod: KubeObject): string {
@@ -119,7 +119,7 @@ async function inspect(
   const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
   // The result states the cause of a failure.
   if (object.apiVersion.startsWith(BACKUP.group) && (await hasEnded(session, job, pods)))
-    return { phase: `${phase}, which the next tick records`, cause: undefined };
+    return { phase: 'its pod has ended; the next tick records the result', cause: undefined };
   if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
   const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
   // The Job driver's message is a cause only after this opening.
@@ -143,8 +143,7 @@ function progressReporter(session: Session): (object: KubeObject) => Promise<voi
     if (!announce || !isNew(name, object.metadata.resourceVersion, Math.floor(waited / INSPECTION_MS)))
       return;
     const { phase, cause } = await inspect(session, object, waited);
-    const shown = phase === UNTOUCHED && session.installation.state === 'none' ? 'not started yet' : phase;
-    if (isNew(name, phase)) announce(notice(`${name}: ${shown}`));
+    if (isNew(name, phase)) announce(notice(`${name}: ${phase}`));
     if (cause && isNew(name, normalizedCause(cause))) announce(notice(`${name}: ${cause}`, 'warning'));
   };
 }

@@ -83,7 +83,9 @@ run explain.`,
     const listing = listBackups(callOf(io, flags, { application: flags.application, plan: flags.plan }));
     // A missing CRD explains an empty list.
     return present(io, { ...flags, verbose: true }, listing, (result) =>
-      printList(io, flags, result, result.backups, (style) => backupsText(result.backups, result.now, style)),
+      printList(io, flags, result, result.backups, (style) =>
+        backupsText(result.backups, result.now, style, flags.namespace !== undefined),
+      ),
     );
   },
 });

@@ -15,6 +15,8 @@ schedule changed after it was read. A Plan or a handed-over schedule gets the an
 minutehand.dev/suspend instead. The command warns if Flux or Argo CD will undo the change, or if
 Cozystack schedules the Plan and so ignores it.
 
+A suspension has no end time: it lasts until you run minutehand resume.
+
 ${SELECTION_HELP}
 
 On a cluster, you need permission to patch the schedule. The roles in policies/rbac grant it

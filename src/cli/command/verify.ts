@@ -1,7 +1,7 @@
 import { verifyBackup } from '#app/manual/verify.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
 import type { RestorePoint } from '#backups/restore-point.ts';
 import {
   type CommonFlags,
@@ -29,7 +29,7 @@ export const command = defineCommand({
 restores the Backup into a throwaway server and runs the Plan's check. The application is not touched.
 The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
   examples: {
-    'Request a restore test': 'verify backup/orders-29932800 -n shop',
+    "Test a Plan's newest Backup": 'verify plan/orders -n shop',
     'Fail unless the test passes in time': 'verify backup/orders-29932800 -n shop --wait 30m',
   },
   exitCodes: {
@@ -47,16 +47,20 @@ The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
     ...sessionFlags,
     ...outputFlags,
   },
-  positional: wordArgument('backup/NAME', 'Backup to test', () => ['backup/'], 2),
+  positional: wordArgument(
+    'plan/NAME|backup/NAME',
+    'Backup to test, or a Plan for its newest Backup',
+    () => ['backup/', 'plan/'],
+    2,
+  ),
   run(given, io, args) {
     const [name, kind = 'backup', ...rest] = referenceOf(args).split('/').reverse();
-    if (!name || rest.length > 0 || !matchesType(kind, BACKUP))
-      throw invalidOptions(
-        `"${args.join(' ')}" cannot be tested: use backup/NAME, with a name from get backups`,
-      );
+    const isPlan = matchesType(kind, PLAN);
+    if (!name || rest.length > 0 || !(isPlan || matchesType(kind, BACKUP)))
+      throw invalidOptions(`"${args.join(' ')}" cannot be tested: use plan/NAME or backup/NAME`);
     const flags = withDefaultState(given);
     const options = { waitSeconds: flags.wait, parameters: Object.fromEntries(flags.parameter ?? []) };
-    const verifying = verifyBackup(callOf(io, flags, options), name);
+    const verifying = verifyBackup(callOf(io, flags, options), isPlan ? { plan: name } : name);
     return presentResult(
       io,
       flags,

@@ -106,6 +106,12 @@ type Flags = CommonFlags & {
   readonly 'despite-running'?: boolean;
 };
 
+/** The stored message of a success repeats the result before its warnings and notes. */
+function remarksIn(message = ''): readonly string[] {
+  const parts = message.split(/; (?=warning: |note: )/);
+  return parts.filter((part) => !/^(Job \S+ is complete)?$/.test(part));
+}
+
 function resultLines(
   { restoreJob, namespace, state, outcome, message }: RestoreRow,
   flags: Flags,
@@ -114,7 +120,7 @@ function resultLines(
   const name = `RestoreJob ${namespace}/${restoreJob}`;
   const explain = followUp(['explain', `restorejob/${restoreJob}`], { ...flags, namespace });
   const details = message ? `: ${message}` : '.';
-  if (state === 'succeeded') return [`${name} succeeded${details}`];
+  if (state === 'succeeded') return [`${name} succeeded.`, ...remarksIn(message)];
   if (state === 'failed')
     return [`${name} failed (outcome: ${outcome ?? 'unknown'})${details}`, `For details: ${explain}`];
   if (flags.wait === undefined) return [`${name} was created. To follow it: ${explain}`];

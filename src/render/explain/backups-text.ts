@@ -56,15 +56,26 @@ const COLUMNS: readonly BackupColumn[] = [
   { title: 'KEPT', optional: 3, cell: ({ keptFor }) => (keptFor ? keptFor.join(',') || 'expired' : '-') },
 ];
 
-/** Renders one row per Backup, in the given order. */
-export function backupsText(backups: readonly BackupRow[], now: Instant, options: TextOptions): string {
+/**
+ * Renders one row per Backup, in the given order.
+ * @param isNamespaceGiven the user has named the namespace, so a terminal needs no column for it
+ */
+export function backupsText(
+  backups: readonly BackupRow[],
+  now: Instant,
+  options: TextOptions,
+  isNamespaceGiven = false,
+): string {
   const rows = backups.map((backup) =>
     COLUMNS.map(({ cell }) => escapeText(cell(backup, now, options.isFitted))),
   );
   if (options.rowsOnly) return rowsText(rows);
   if (rows.length === 0)
     return 'No backups were found.\nIf the storage has Backups of an earlier cluster, run minutehand import backups.\n';
-  return `${table(COLUMNS, rows, options).join('\n')}\n`;
+  const columns = COLUMNS.map((one) =>
+    one.title === 'NAMESPACE' ? { ...one, isWide: isNamespaceGiven } : one,
+  );
+  return `${table(columns, rows, options).join('\n')}\n`;
 }
 
 function retentionText({ strategy, retention, retentionPaused }: PlanExplanation): string {

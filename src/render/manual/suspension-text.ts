@@ -48,7 +48,7 @@ export function suspendedText(
     return `${what} was suspended, but only until ${undoneBy} applies it again.\n`;
   if (outcome === 'unchanged') return `${what} is already suspended: nothing was written.\n`;
   if (outcome !== 'done') return `${what} would be suspended. ${PASSING[slots]}\n`;
-  return `${what} was suspended: no new runs start until it is resumed, and active runs continue. ${PASSING[slots]}\n`;
+  return `${what} was suspended: no new runs start until minutehand resume, and active runs continue. ${PASSING[slots]}\n`;
 }
 
 /** Previews the next tick for a schedule that is resumed. */

@@ -4,8 +4,8 @@ import type { TextOptions } from './palette.ts';
 const BREAK =
   / (?!(?:d|h|min|s|late|ago|[KMGT]iB)\b|(?<=\b(?:in|d|h|min) )\d+ (?:d|h|min|s)\b|\d{4}-\d\d-\d\d\b|[+-]?\d\d:\d\d|UTC\))/;
 
-/** Half of this command would succeed and repair nothing, so it stays on one line. */
-const COMMAND = /(?:^| )(minutehand adopt \S+ (?:-n \S+ )?--reset-anchor\S*) ?/;
+/** Half of this command would succeed and repair nothing, so it stays on one line. So does a schedule to copy. */
+const COMMAND = /(?:^| )(minutehand adopt \S+ (?:-n \S+ )?--reset-anchor\S*|\{ cron: "[^"]*" \}\S*) ?/;
 
 function wordsOf(text: string): readonly string[] {
   const parts = text.split(COMMAND).filter((part) => part !== '');

@@ -52,6 +52,15 @@ test('two manual tests of one Backup of a suspended Plan are both recorded', asy
   ]);
 });
 
+test('verify plan/NAME requests a test of the newest of three Backups', async () => {
+  const site = await new BackupCluster().days(3);
+  const { run } = watchSite(site);
+  await run('verify plan/nightly -n shop');
+  await site.settle();
+  expect(site.verified).toEqual(site.all('Backup').map(nameOf).sort().slice(2));
+  expect(site.verified).toHaveLength(1);
+});
+
 test.each([
   { completedAt: '2036-01-01T00:00:00Z' },
   { completedAt: '1960-01-01T00:00:00Z' },

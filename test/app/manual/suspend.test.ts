@@ -72,7 +72,7 @@ describe('suspend and resume in a state directory', () => {
       code: 0,
       stderr: '',
       stdout:
-        'CronJob shop/nightly was suspended: no new runs start until it is resumed, and active runs continue. ' +
+        'CronJob shop/nightly was suspended: no new runs start until minutehand resume, and active runs continue. ' +
         'The latest missed slot runs when it is resumed, if its deadline allows.\n',
     });
     const { spec, metadata } = await stored(cwd);

@@ -16,4 +16,4 @@ if [ ! -s names ]; then
   fail "The server $DB_HOST has no database besides admin, config and local. Check that the application writes to it."
 fi
 while read -r name; do record databases "$name"; done <names
-echo 'note: A restore is not atomic: if it fails, the target can be partly restored.' >&2
+echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2

@@ -1,0 +1,43 @@
+import { listAll } from '#app/import/list-all.ts';
+import type { Session } from '#app/load/session.ts';
+import { ambiguousName, preferContextNamespace, warnOutsideContext } from '#app/query/object-ref.ts';
+import { didYouMean, MinutehandError } from '#app/result.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
+import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
+import { distinctBy } from '#core/object/distinct.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { memberAt } from '#core/object/value-at.ts';
+
+/** Builds a placeholder Plan with default settings for a Backup whose Plan was deleted. */
+function formerPlan({ key, plan = '', object }: RestorePoint): KubeObject {
+  return {
+    apiVersion: apiVersionOf(PLAN),
+    kind: PLAN.kind,
+    metadata: { namespace: key.namespace, name: plan },
+    spec: { applicationRef: memberAt(object.spec, 'applicationRef') ?? {} },
+  };
+}
+
+/** Finds a Plan that exists, or that has left Backups. */
+export async function findPlan(session: Session, name: string): Promise<KubeObject> {
+  const { namespace } = session.options;
+  const existing = await listAll(session, PLAN, namespace);
+  const backups = (await listAll(session, BACKUP, namespace)).map(restorePointOf).sort(compareRestorePoints);
+  const plans = [...existing, ...backups.map(formerPlan)].map((plan) => ({ plan, key: keyOf(plan) }));
+  const named = plans.filter(({ key }) => key.name === name);
+  // `distinctBy` keeps the last item. The existing Plan must win, or else the newest Backup's placeholder.
+  const matches = preferContextNamespace(
+    session,
+    distinctBy(named.toReversed(), ({ key }) => key.namespace),
+  );
+  const [match] = matches;
+  if (match === undefined) {
+    const hint = didYouMean(name, [...new Set(plans.map(({ key }) => key.name))]) || '; check the namespace';
+    throw new MinutehandError('NotFound', `no Plan named ${name} was found, and no Backup of it${hint}`);
+  }
+  if (matches.length > 1) throw ambiguousName(matches, 'Plans');
+  warnOutsideContext(session, match.key);
+  return match.plan;
+}
