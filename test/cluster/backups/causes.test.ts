@@ -217,7 +217,7 @@ function defineJobsOfBackups() {
     await tick();
     const { code, stderr } = await waited;
 
-    expect(stderr).toMatch(/shop\/watched: waiting for a tick.*shop\/watched: Running, pod Pending/s);
+    expect(stderr).toMatch(/shop\/watched: not started yet.*shop\/watched: Running, pod Pending/s);
     expect([code, stderr.split(NO_SECRET).length - 1]).toEqual([3, 1]);
   });
 
