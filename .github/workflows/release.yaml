@@ -38,8 +38,14 @@ jobs:
           - { class: mysql, check: "hash mysql mysqld mysqldump awk dd fold gzip sed" }
           - { class: valkey, check: "hash valkey-cli valkey-server awk sed" }
           - { class: mongodb, check: "hash mongod mongodump mongorestore" }
-          - { class: pgvector, check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/vector.control" }
-          - { class: postgis, check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/{postgis,vector}.control" }
+          - {
+              class: pgvector,
+              check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/vector.control",
+            }
+          - {
+              class: postgis,
+              check: "hash initdb pg_dump awk; ls /usr/share/postgresql/*/extension/{postgis,vector}.control",
+            }
     steps:
       - uses: actions/checkout@v6
         with:
