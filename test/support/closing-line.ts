@@ -50,6 +50,15 @@ function reportCostly(modules: readonly TestModule[]): void {
 
 /** Prints a final summary line for people and scripts, such as `412 passed, 0 failed`. */
 export class ClosingLine implements Reporter {
+  /** A run can take an hour, and the details of its failures come only at its end. */
+  onTestCaseResult(test: TestCase): void {
+    const { state, errors = [] } = test.result();
+    if (state !== 'failed') return;
+    console.log(
+      `FAILED ${test.module.relativeModuleId} > ${test.fullName}: ${errors[0]?.message.slice(0, 300)}`,
+    );
+  }
+
   onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
     reportCostly(modules);
     const { passed, failed, skipped } = count(modules);
