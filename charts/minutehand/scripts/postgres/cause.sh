@@ -67,7 +67,7 @@ cause() { # [SPACE that the restore needs]
     *'out of shared memory'*) fix='Raise max_locks_per_transaction' ;;
     'invalid '*'locale name'*)
       fix='Use a server and an image that have it'
-      if [ "$step" = restore ]; then fix+=", or keep an existing database's locale with --parameter restoreMode=merge"; fi
+      if [ "$step" = restore ]; then fix+=", or keep the target's locale with --parameter restoreMode=merge"; fi
       ;;
     *'is not available'* | *locale* | *collation*) fix='Use a server and an image that have it' ;;
     *'input file'* | *uncompress*) fix='The dump is damaged: use another Backup' ;;
