@@ -14,7 +14,9 @@ test('the summary line does not count an expected failure or a failed hook as a 
   });
   const vitest = resolve('node_modules/vitest/vitest.mjs');
   const { stdout } = spawnSync(process.execPath, [vitest, 'run'], { cwd, env: {}, encoding: 'utf8' });
-  expect(stdout).toBe('SKIPPED (expected failure) known bug\n2 passed, 2 failed, 1 skipped\n');
+  expect(stdout).toMatch(
+    /^FAILED \S+ > wrong: expected 1 to be 2.*\nSKIPPED \(expected failure\) known bug\n2 passed, 2 failed, 1 skipped\n$/,
+  );
 });
 
 test.each([
