@@ -163,7 +163,8 @@ export class ChartSite extends StorageCluster {
 
   /** Runs one pod that restores the newest Backup. The signal kills it. The target is a copy of the application. */
   async restoreNewest(parameters: Record<string, string> = {}, signal?: AbortSignal, target?: string) {
-    const name = `back-${++this.#count}`;
+    // A recorded Backup remembers the names of its restores, and rejects them the second time.
+    const name = `back-${this.now}-${++this.#count}`;
     const spec = {
       backupRef: { name: this.newest().key.name },
       options: { parameters },
