@@ -71,7 +71,7 @@ const USUAL_KEYS: Readonly<Record<Protocol, UsualKeys>> = {
   other: { administrator: '', administratorPassword: [], user: USER_KEYS, password: ['password'] },
 };
 
-/** The other servers accept anybody unless they are given a password. */
+/** Redis and MongoDB allow connections without a password by default. */
 export const needsPassword = (protocol: Protocol): boolean => protocol === 'postgres' || protocol === 'mysql';
 
 const NOTHING = textSource('');

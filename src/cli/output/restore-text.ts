@@ -83,7 +83,7 @@ function previewLines(row: RestoreRow, style: TextOptions): readonly string[] {
     ...field('Warning', cautions(row), style),
     ...field('Undo', undo?.plan ? [`Plan ${undo.plan} backs up the target first`] : [], style),
   ]);
-  // A refused restore has its own error.
+  // A rejected restore is reported as an error.
   return lines.length === 0
     ? []
     : [state === 'refused' ? `${title} cannot be restored` : title, ...lines, ''];
