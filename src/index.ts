@@ -51,9 +51,6 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { nodePorts } from './node-ports.ts';
 import { nodeProblem } from './node-version.ts';
 
-export type { Guard, GuardName, GuardPreset } from '#analysis/diff/diff.ts';
-export type { Acknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
-export type { PartRule } from '#analysis/simulation/orders/pod-results.ts';
 export type { LeaseName } from '#app/config/parsers.ts';
 export type { StatusSource } from '#app/diff/request.ts';
 export { type ErrorCode, MinutehandError, type Notice, type ResultStatus } from '#app/result.ts';
@@ -64,6 +61,9 @@ export type { Driver } from '#core/kind/driver.ts';
 export type { ScheduleKind } from '#core/kind/kind.ts';
 export type { JsonObject } from '#core/object/object.ts';
 export type { Shard } from '#core/reconcile/shard.ts';
+export type { PartRule } from '#explain/simulation/orders/pod-results.ts';
+export type { Guard, GuardName, GuardPreset } from '#review/diff/diff.ts';
+export type { Acknowledgement } from '#review/diff/guards/acknowledgement.ts';
 export type { KubeConfigLike } from '#store/port.ts';
 export type {
   BackfillOptions,

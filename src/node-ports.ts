@@ -2,11 +2,11 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Ports } from '#app/ports.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { renderJson } from '#drivers/job/templates/render-template.ts';
-import { KINDS } from '#kinds/index.ts';
+import { renderJson } from '#backups/driver/templates/render-template.ts';
 import { readBytes } from '#source/files/read-bytes.ts';
-import { FORECAST_RECORDS } from './kinds/forecast-only/index.ts';
+import { DRIVERS } from './drivers.ts';
+import { KINDS } from './kinds.ts';
+import { FORECAST_RECORDS } from './schedules/forecast-only/index.ts';
 
 interface NodePortsOptions {
   readonly cwd: string;

@@ -14,7 +14,7 @@ const ALONE = ['test/cluster/bad-day/*.test.ts'];
  * further images, layouts, servers or recordings.
  */
 const LONG = [
-  'test/analysis/merge/observed.slow.test.ts',
+  'test/review/merge/observed.slow.test.ts',
   'test/cluster/backups/{lost-backups,round-trip,three-steps}.test.ts',
   'test/cluster/built-in-controller.test.ts',
   'test/cluster/soak/soak.test.ts',
@@ -26,9 +26,10 @@ const LONG = [
 
 /** The pure layers, without their simulations and crash sweeps. */
 const UNIT = [
-  'test/{core,api,backups,kinds,render}/**/*.test.ts',
-  'test/analysis/!(simulation)/*.test.ts',
-  'test/drivers/job/**/*.test.ts',
+  'test/{core,backups,health,render}/**/*.test.ts',
+  'test/kubernetes/api/**/*.test.ts',
+  'test/schedules/*.test.ts',
+  'test/{schedules,review,explain}/!(managed-job|repository|simulation)/**/*.test.ts',
 ];
 
 const ROOT = new URL('..', import.meta.url).pathname;

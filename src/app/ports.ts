@@ -14,7 +14,7 @@ import type {
 } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { ForecastRecord } from '#operators/forecast/record.ts';
+import type { ForecastRecord } from '#schedules/operators/forecast/record.ts';
 import type { KubeConfigLike, LeaseLock, Store, WriteResult } from '#store/port.ts';
 import type { TickFlags } from './config/overrides.ts';
 import type { LeaseName } from './config/parsers.ts';

@@ -1,5 +1,4 @@
 import * as z from 'zod/mini';
-import { zodFindings } from '#api/zod-findings.ts';
 import { absentReferent } from '#core/checks/absent-referent.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referent, Referents } from '#core/model/referents.ts';
@@ -10,6 +9,7 @@ import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
+import { zodFindings } from '#kubernetes/api/zod-findings.ts';
 import {
   APPLICATION_GROUP,
   applicationGroup,

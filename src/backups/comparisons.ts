@@ -1,10 +1,10 @@
 /** Compares two Backups. An emptied database still backs up successfully, so only a comparison shows the loss. */
 
 import { CONTENTS_ANNOTATION } from './annotations.ts';
+import { engineIn } from './database/engine.ts';
 import { isExcludedDatabase } from './excluded-databases.ts';
 import type { ReadyBackup } from './plan-backups.ts';
 import { hasCollapsed, hasRecovered, isUnderATenth } from './sizes.ts';
-import { engineIn } from './target/engine.ts';
 
 /** The changes that the user has declared as intended. */
 export interface Acceptance {

@@ -9,11 +9,11 @@ import { nearestName } from '#core/text/nearest-name.ts';
 import { listed } from '#core/text/plural.ts';
 import { resolveBackupClass } from './backup-class.ts';
 import { strategyRefOf } from './backup-status.ts';
+import { backupImage, imageOfClass } from './database/backup-image.ts';
 import { formatOf, type Parameters, readersOf } from './formats.ts';
 import { isOfSameApplication, planNameOf } from './plan-backups.ts';
 import { looseReference } from './reference.ts';
 import { BACKUP_CLASS, JOB_DRIVER_GROUP, PARAMETER_PREFIX, PLAN } from './resources.ts';
-import { backupImage, imageOfClass } from './target/backup-image.ts';
 
 export type { Parameters };
 

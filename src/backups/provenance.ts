@@ -1,6 +1,6 @@
-import { labelValueProblem } from '#api/metadata.ts';
 import { FULL_NAME_ANNOTATION } from '#core/object/annotations.ts';
 import { labelValue } from '#core/object/label-value.ts';
+import { labelValueProblem } from '#kubernetes/api/metadata.ts';
 import type { Application } from './reference.ts';
 import { BACKUPS_GROUP } from './resources.ts';
 

@@ -4,9 +4,9 @@ import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
 import { strategyRefOf } from './backup-status.ts';
 import { contentsOf } from './contents.ts';
+import { engineOf } from './database/engine.ts';
 import { annotatedParameters, type Parameters, recordedParameters } from './parameters.ts';
 import { isOfSameApplication } from './plan-backups.ts';
-import { engineOf } from './target/engine.ts';
 
 interface RestoreRequest {
   readonly backup: KubeObject;

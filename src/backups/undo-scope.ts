@@ -1,11 +1,11 @@
 /** Aims an undo Backup, and its later restore, at exactly the data that a restore overwrites. */
 
 import { lacksDatabase } from './contents.ts';
+import { engineOf, protocolOf } from './database/engine.ts';
+import { CONNECTION_PARAMETERS } from './database/target.ts';
 import { isExcludedDatabase } from './excluded-databases.ts';
 import { type Parameters, recordedParameters } from './parameters.ts';
 import type { RestorePoint } from './restore-point.ts';
-import { engineOf, protocolOf } from './target/engine.ts';
-import { CONNECTION_PARAMETERS } from './target/target.ts';
 
 const LOCATION = [...CONNECTION_PARAMETERS, 'serverVersion', 'dataClaim', 'path'];
 /** The other parameters of a restore describe its Backup, and would be wrong for the undo Backup. */

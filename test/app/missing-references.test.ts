@@ -12,8 +12,8 @@ import {
   secret,
   statefulSet,
   volsync,
-} from '#test/analysis/coverage/objects.ts';
-import { diffObjects } from '#test/analysis/coverage/run.ts';
+} from '#test/review/coverage/objects.ts';
+import { diffObjects } from '#test/review/coverage/run.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 
 const now = '2026-11-29T12:00:00Z';

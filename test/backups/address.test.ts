@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { addressOf } from '#backups/target/address.ts';
+import { addressOf } from '#backups/database/address.ts';
 
 const LABELS = { app: 'postgres', instance: 'db' };
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';

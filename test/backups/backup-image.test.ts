@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { backupImage } from '#backups/target/backup-image.ts';
+import { backupImage } from '#backups/database/backup-image.ts';
 
 const fixed = (image: string) => ({ image });
 const following = (imagePattern: string, version: string) => ({

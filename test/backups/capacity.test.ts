@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { capacityOf } from '#backups/target/capacity.ts';
+import { capacityOf } from '#backups/database/capacity.ts';
 
 const GI = 2 ** 30;
 const request = (storage) => ({ resources: { requests: { storage } } });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { withServerImage } from '#backups/target/class-image.ts';
-import { engineIn } from '#backups/target/engine.ts';
+import { withServerImage } from '#backups/database/class-image.ts';
+import { engineIn } from '#backups/database/engine.ts';
 import { LAYOUTS } from '#test/support/layouts.ts';
 
 function server(image, { labels = {}, env = [] } = {}) {

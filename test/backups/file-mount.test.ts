@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fileMountOf } from '#backups/target/file-mount.ts';
+import { fileMountOf } from '#backups/database/file-mount.ts';
 
 const volumes = [{ name: 'files', persistentVolumeClaim: { claimName: 'data' } }];
 const mounting = (...mounts: object[]) => ({

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { restoreTargetOf } from '#app/manual/order-conflicts.ts';
+import { checkReferences } from '#backups/driver/check.ts';
+import { syntaxProblem } from '#backups/driver/templates/template.ts';
+import { sampleOrders } from '#backups/driver/templates/trial.ts';
 import { type Application, looseReference } from '#backups/reference.ts';
 import { targetOf } from '#backups/restore-job.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { checkReferences } from '#drivers/job/check.ts';
-import { syntaxProblem } from '#drivers/job/templates/template.ts';
-import { sampleOrders } from '#drivers/job/templates/trial.ts';
-import { backup, inputOf, restoreJob, strategy } from '#test/drivers/job/support/given.ts';
+import { backup, inputOf, restoreJob, strategy } from '#test/backups/driver/support/given.ts';
 
 const LEDGER = { apiGroup: 'other.example', kind: 'Ledger', name: 'main' };
 const COPY: Application = { ...LEDGER, name: 'copy' };

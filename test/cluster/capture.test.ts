@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace } from './world/api.ts';

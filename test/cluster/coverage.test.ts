@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
 import {
   backupBy,
   claim,
@@ -18,7 +18,7 @@ import {
   statefulSet,
   velero,
   volsync,
-} from '#test/analysis/coverage/objects.ts';
+} from '#test/review/coverage/objects.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { operatorDefinitions, schemaless } from './health/operators.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { mustKubectl } from './examples/must-kubectl.ts';
 import { needsKubernetes, SINCE } from './support/server-version.ts';

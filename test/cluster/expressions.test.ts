@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
-import { TRUE_EXPRESSIONS } from '#test/admission/true-expressions.ts';
-import { rule, TRUE_RULES } from '#test/admission/true-rules.ts';
+import { TRUE_EXPRESSIONS } from '#test/kubernetes/admission/true-expressions.ts';
+import { rule, TRUE_RULES } from '#test/kubernetes/admission/true-rules.ts';
 import { request } from './support/request.ts';
 import { needsKubernetes } from './support/server-version.ts';
 import { until } from './support/until.ts';

@@ -4,18 +4,18 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { DEFRAG, POLICY, POLICY_LABEL } from '#kinds/etcd-defrag-policy/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { DEFRAG, POLICY, POLICY_LABEL } from '#schedules/etcd-defrag-policy/resources.ts';
 import {
   SCHEDULE,
   SCHEDULE_LABEL,
   SNAPSHOT,
   POLICY as SNAPSHOT_POLICY,
-} from '#kinds/snapshot-schedule/resources.ts';
+} from '#schedules/snapshot-schedule/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { type FaultProxy, faultProxy, nthWrite } from '#test/support/fault-proxy.ts';

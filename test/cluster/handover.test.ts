@@ -1,12 +1,12 @@
 import { setTimeout } from 'node:timers/promises';
 import { beforeAll, expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { DEFRAG, POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { DEFRAG, POLICY as DEFRAG_POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import { type Account, makeAccount } from './roles/accounts.ts';
 import type { ApiServer } from './support/api-server.ts';

@@ -1,11 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { PAGE_BYTES } from '#analysis/history/page.ts';
-import { JOB } from '#api/resources.ts';
 import { LEASE } from '#core/object/resource.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { PAGE_BYTES } from '#health/history/page.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { makeAccount } from './roles/accounts.ts';

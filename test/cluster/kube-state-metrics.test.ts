@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { allRules } from '#test/system/monitoring/files.ts';
 import { CRON_JOB_METRICS, metricNamesIn, objectMetricNames } from '#test/system/monitoring/metric-names.ts';
 import { type KubeStateMetrics, startKubeStateMetrics } from './metrics/kube-state-metrics.ts';

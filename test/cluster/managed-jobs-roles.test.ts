@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { JOB, POD } from '#api/resources.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { advancePods } from './managed-jobs/kubelet.ts';
 import { jobBody } from './managed-jobs/manifests.ts';
 import { type Account, makeAccount } from './roles/accounts.ts';

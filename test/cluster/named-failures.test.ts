@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { DiagnosticCode } from '#core/model/diagnostic.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import { type FailureCase, FIRST, SECOND, SECOND_NOW } from './failures/case.ts';
 import { CREATE_CASES } from './failures/creates.ts';

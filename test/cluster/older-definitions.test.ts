@@ -1,8 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { stampOf } from './failures/stamp.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, patchStatus, read } from './world/api.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import type { ApiBody } from './support/request.ts';

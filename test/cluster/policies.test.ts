@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import {
   defrag,
   defragPolicy,

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import type { CliResult } from '#test/support/run-cli.ts';
 import { kubeconfigText } from './support/kubeconfig.ts';
 import { request } from './support/request.ts';

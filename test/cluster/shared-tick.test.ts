@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { openClusterStore } from '#store/cluster/open-cluster-store.ts';
 import { clusterLeaseFixture, TEST_LEASE } from '#test/store/cluster-watermark.ts';
 import { describeLeaseContract } from '#test/store/watermark-contract.ts';

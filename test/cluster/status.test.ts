@@ -1,14 +1,14 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { HealthState } from '#analysis/health/health.ts';
-import { HEALTH_STATES, isUnhealthy } from '#analysis/health/health.ts';
-import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
 import { BACKUP, BACKUP_CLASS } from '#backups/resources.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { EVENT, isOfType } from '#core/object/resource.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import type { HealthState } from '#health/status/health.ts';
+import { HEALTH_STATES, isUnhealthy } from '#health/status/health.ts';
+import { KINDS } from '#kinds.ts';
+import { PERSISTENT_VOLUME_CLAIM } from '#kubernetes/api/resources.ts';
 import {
   cronJob,
   defragPolicy,
@@ -16,7 +16,7 @@ import {
   repository,
   snapshotPolicy,
   snapshotSchedule,
-} from '#test/analysis/simulation/support/schedules.ts';
+} from '#test/explain/simulation/support/schedules.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { endConditions } from './support/server-version.ts';

@@ -1,8 +1,8 @@
 /** The objects that health and coverage read besides runs, with the current roles and with the released ones. */
 import { beforeAll, expect, test } from 'vitest';
-import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
-import type { StatusDocument } from '#analysis/health/status-schema.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import type { StatusDocument } from '#health/status/status-schema.ts';
+import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
 import {
   claim,
   database,
@@ -13,7 +13,7 @@ import {
   scheduledBackup,
   velero,
   volsync,
-} from '#test/analysis/coverage/objects.ts';
+} from '#test/review/coverage/objects.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { condition, operatorDefinitions, schemaless } from './health/operators.ts';

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { fromJSONSchema } from 'zod';
 import { responseClass } from '#core/model/requests.ts';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import type { AuditEntry } from './support/audit-log.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { PLAN } from '#backups/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

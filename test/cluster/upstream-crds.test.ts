@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { type ApiServer, startApiServer } from './support/api-server.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 import { create, createNamespace, listAll, patchStatus } from './world/api.ts';

@@ -1,7 +1,7 @@
 /** Uses the encrypted Backups that the releases stored in Azure Blob and on an SFTP server. */
 import { afterAll, expect, test } from 'vitest';
+import { containersOf } from '#test/backups/driver/support/storage-site.ts';
 import { MISSING } from '#test/cluster/backups/services.ts';
-import { containersOf } from '#test/drivers/job/support/storage-site.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { BACK_END_PROGRAMS } from '#test/system/strategies/storage-servers.ts';

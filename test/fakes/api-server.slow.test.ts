@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { request as ask } from '#test/cluster/support/request.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { CRON_JOB, cronJob, job } from '#test/store/fixtures.ts';

@@ -1,9 +1,9 @@
-import { JOB } from '#api/resources.ts';
 import type { Precondition } from '#core/model/change.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import type { Store, WriteResult } from '#store/port.ts';
 
 export { CRON_JOB, JOB };

@@ -1,4 +1,4 @@
-import { DRIVERS } from '#drivers/index.ts';
+import { DRIVERS } from '#drivers.ts';
 
 /** The drivers that are enabled on a cluster by default. */
 export const CLUSTER_DRIVERS = DRIVERS.filter(({ unset }) => unset !== 'off');

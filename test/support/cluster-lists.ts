@@ -2,7 +2,7 @@ import { typesOf } from '#core/kind/types-of.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { firstStageTypes } from '#core/read-plan/reading.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { CLUSTER_DRIVERS } from './cluster-drivers.ts';
 
 /** Every type that a tick may list, except events. */

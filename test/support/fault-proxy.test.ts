@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { job } from '#test/store/fixtures.ts';
 import {

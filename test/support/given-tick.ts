@@ -1,14 +1,14 @@
-import { JOB } from '#api/resources.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import { cronJob } from '#kinds/cron-job/index.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { etcdDefragPolicy } from '#kinds/etcd-defrag-policy/index.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { cronJob } from '#schedules/cron-job/index.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { etcdDefragPolicy } from '#schedules/etcd-defrag-policy/index.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 
 const TYPES: readonly ResourceType[] = [POLICY, DEFRAG, CRON_JOB, JOB, EVENT];
 

@@ -1,7 +1,7 @@
-import { type Timeline, timelineOf } from '#analysis/timeline/timeline.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
+import { type Timeline, timelineOf } from '#explain/timeline/timeline.ts';
 import { at, cronJobNamed, jobOf, policy, tick } from '#test/support/given-tick.ts';
 
 export interface TimelineFixtureOptions {

@@ -1,5 +1,5 @@
-import { DRIVERS } from '#drivers/index.ts';
-import { FORECAST_RECORDS } from '#kinds/forecast-only/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
+import { FORECAST_RECORDS } from '#schedules/forecast-only/index.ts';
 
 export const REGISTRY = { kinds: KINDS, drivers: DRIVERS, forecastRecords: FORECAST_RECORDS };

@@ -1,9 +1,9 @@
 import { statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
+import { renderJson } from '#backups/driver/templates/render-template.ts';
 import type { Io } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
-import { renderJson } from '#drivers/job/templates/render-template.ts';
 import { sendPush } from '#net/push.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
 import { newLockHolderId } from '#store/directory/files/holder.ts';

@@ -2,6 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 
+const FEATURES = '#schedules/operators/ #backups/ #health/ #review/ #explain/';
+
 /**
  * The import rules. A file may import from its own layer and from the prefixes listed for that layer.
  * The first matching row applies. The files directly in src/ wire the layers together and may import anything,
@@ -9,50 +11,60 @@ import { expect, test } from 'vitest';
  */
 const LAYERS = {
   '#core/': '',
-  '#analysis/': '#core/',
-  '#api/': '#core/ zod',
-  '#backups/': '#core/ #api/ zod',
-  '#operators/': '#core/ #api/ zod',
-  '#admission/': '#core/ #api/ @marcbachmann/cel-js re2js',
-  '#kinds/*/': '#core/ #api/ #backups/ #operators/ zod',
-  '#kinds/': '#core/',
-  '#drivers/*/': '#core/ #api/ #backups/ zod',
-  '#drivers/': '#core/',
+  '#kubernetes/api/': '#core/ zod',
+  '#kubernetes/admission/': '#core/ #kubernetes/api/ @marcbachmann/cel-js re2js',
+  '#schedules/*/': '#core/ #kubernetes/api/ #schedules/operators/ zod',
+  '#backups/': '#core/ #kubernetes/api/ zod',
+  '#health/': '#core/ #render/',
+  // The only directory of a feature that does I/O.
+  '#review/repository/': '#core/ #source/ node: yaml ignore p-limit picomatch zod',
+  '#review/': '#core/ #health/ #render/',
+  '#explain/': '#core/ #health/ #render/',
   '#source/': '#core/ node: yaml execa ignore p-limit picomatch zod',
   '#net/': '#core/ node: hpagent http-proxy-agent socks-proxy-agent',
-  '#render/': '#core/ #analysis/ yaml',
+  '#render/': '#core/ yaml',
   '#store/*/': '#core/ #net/ #store/port.ts #store/map-concurrently.ts node:',
   '#store/': '#core/',
-  '#app/': '#core/ #analysis/ #api/ #backups/ #operators/ #source/ #admission/ #store/*.ts zod',
-  '#cli/': '#app/ #render/ #analysis/ #core/ #api/ #backups/ #operators/ @stricli/core',
+  '#app/': `#core/ #kubernetes/ ${FEATURES} #source/ #render/text/ #store/*.ts zod`,
+  '#cli/': `#core/ #kubernetes/api/ ${FEATURES} #app/ #render/ @stricli/core`,
+};
+
+/** Directories that only the listed ones may import, whatever the layers allow. This keeps output and I/O out of the rules. */
+const IMPORTED_ONLY_BY = {
+  '#render/': '#render/ #*/render/ #cli/ #app/sinks/ #app/notify/',
+  '#*/render/': '#*/render/ #cli/ #app/sinks/ #app/notify/',
+  '#review/repository/': '#review/repository/ #app/',
+  '#backups/driver/': '#backups/driver/',
+  '#backups/plan/': '#backups/plan/',
 };
 
 /** Modules that only one directory or file of a layer may import. */
 const EXCEPTIONS = {
   '#app/config/overrides.ts': 'node:util',
-  '#app/sinks/': '#render/metrics/ #render/text/',
-  '#app/notify/': '#render/notify/ #render/text/',
+  '#backups/plan/': '#schedules/operators/',
   '#core/change/schema-parts.ts': 'zod',
   '#core/change/*-schema.ts': 'zod',
-  '#analysis/*/*-schema.ts': 'zod',
-  '#analysis/diff/documents/*-schema.ts': 'zod',
+  '#health/*/*-schema.ts': 'zod',
+  '#review/*/*-schema.ts': 'zod',
+  '#review/diff/documents/*-schema.ts': 'zod',
   '#core/time/zone.ts': 'luxon',
   '#core/slot/extended-days.ts': 'cron-parser',
   '#core/change/field-diff.ts': 'rfc6902',
-  '#render/diff/changed-lines.ts': 'diff',
-  '#kinds/forecast-only/rules.ts': 'node:crypto',
-  '#drivers/job/templates/': 'liquidjs',
+  '#review/render/diff/changed-lines.ts': 'diff',
+  '#schedules/forecast-only/rules.ts': 'node:crypto',
+  '#backups/driver/templates/': 'liquidjs',
   '#store/cluster/auth/': 'yaml zod @kubernetes/client-node/dist/config.js',
 };
 
 /** Within these layers, a directory may import only the directories to its left. */
 const ORDER = {
-  '#analysis/diff/': 'compare guards documents',
+  '#review/diff/': 'compare guards documents',
   '#core/':
     'text time object mask slot model run kind checks change decide forecast reconcile read-plan manual capture',
-  '#analysis/':
-    'history past explain next-run health coverage telemetry notify timeline simulation merge diff',
-  '#render/': 'text diagnostics plan explain simulation manual',
+  '#health/': 'history past next-run status telemetry notify',
+  '#review/': 'coverage merge diff',
+  '#explain/': 'explanation timeline simulation',
+  '#render/': 'text diagnostics plan manual',
   '#store/cluster/': 'http auth read write lease',
 };
 
@@ -63,6 +75,8 @@ const rowOf = (table: Record<string, string>, file: string) =>
 
 function isAllowed(file: string, imported: string) {
   if (!file.includes('/')) return file === '#program.ts' || !imported.startsWith('#cli/');
+  const [restricted, importers] = rowOf(IMPORTED_ONLY_BY, imported);
+  if (restricted && !importers.split(' ').some((pattern) => prefixOf(file, pattern))) return false;
   const [parent = '', order = ''] = rowOf(ORDER, file);
   const rank = (path: string) => order.split(' ').findIndex((name) => path.startsWith(`${parent}${name}/`));
   if (rank(file) >= 0 && rank(imported) > rank(file)) return false;
@@ -89,18 +103,18 @@ test.each([
   ['#core/slot/a.ts', 'luxon'],
   ['#core/slot/a.ts', '#core/decide/b.ts'],
   ['#core/time/zone.ts', 'node:fs'],
-  ['#core/reconcile/a.ts', '#analysis/health/b.ts'],
-  ['#drivers/job/a.ts', '#analysis/health/b.ts'],
-  ['#analysis/health/a.ts', '#analysis/diff/b.ts'],
-  ['#analysis/history/a.ts', '#analysis/health/b.ts'],
-  ['#analysis/diff/a.ts', 'node:fs'],
-  ['#analysis/diff/compare/a.ts', '#analysis/diff/guards/b.ts'],
-  ['#api/a.ts', '#kinds/index.ts'],
-  ['#api/a.ts', '#backups/resources.ts'],
+  ['#core/reconcile/a.ts', '#health/status/b.ts'],
+  ['#backups/driver/a.ts', '#health/status/b.ts'],
+  ['#health/status/a.ts', '#review/diff/b.ts'],
+  ['#health/history/a.ts', '#health/status/b.ts'],
+  ['#review/diff/a.ts', 'node:fs'],
+  ['#review/diff/compare/a.ts', '#review/diff/guards/b.ts'],
+  ['#kubernetes/api/a.ts', '#kinds.ts'],
+  ['#kubernetes/api/a.ts', '#backups/resources.ts'],
   ['#core/change/a.ts', 'zod'],
-  ['#admission/a.ts', '#store/port.ts'],
-  ['#kinds/cron-job/a.ts', '#kinds/backup-plan/b.ts'],
-  ['#drivers/job/a.ts', 'liquidjs'],
+  ['#kubernetes/admission/a.ts', '#store/port.ts'],
+  ['#schedules/cron-job/a.ts', '#backups/plan/b.ts'],
+  ['#backups/driver/a.ts', 'liquidjs'],
   ['#source/a.ts', '#store/port.ts'],
   ['#net/a.ts', '#render/text/json.ts'],
   ['#render/text/a.ts', 'node:fs'],
@@ -110,6 +124,12 @@ test.each([
   ['#app/a.ts', '#cli/run.ts'],
   ['#index.ts', '#cli/run.ts'],
   ['#app/a.ts', '#store/cluster/b.ts'],
-  ['#cli/a.ts', '#kinds/cron-job/index.ts'],
+  ['#cli/a.ts', '#schedules/cron-job/index.ts'],
+  ['#schedules/cron-job/a.ts', '#schedules/managed-job/b.ts'],
+  ['#review/diff/a.ts', '#review/repository/b.ts'],
+  ['#health/status/a.ts', '#health/render/status/b.ts'],
+  ['#health/status/a.ts', '#render/text/b.ts'],
+  ['#backups/plan/a.ts', '#backups/driver/b.ts'],
+  ['#app/a.ts', '#backups/driver/b.ts'],
   ['#unlisted/a.ts', '#core/b.ts'],
 ])('%s may not import %s', (file, imported) => expect(isAllowed(file, imported)).toBe(false));

@@ -14,7 +14,16 @@ const IMPURE = [
   'performance.now()',
   'new Intl.Collator()',
 ];
-const PURE_FOLDERS = ['src/core', 'src/analysis', 'src/kinds/cron-job', 'src/render', 'src/api'];
+const PURE_FOLDERS = [
+  'src/core',
+  'src/backups',
+  'src/health',
+  'src/review/diff',
+  'src/explain',
+  'src/schedules/cron-job',
+  'src/render',
+  'src/kubernetes/api',
+];
 
 interface Planted {
   readonly file: string;

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { typesOf } from '#core/kind/types-of.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
 
 interface Manifest {
   readonly apiVersion: string;

@@ -2,7 +2,6 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { JOB } from '#api/resources.ts';
 import {
   STORAGE_CHECK_ANNOTATION,
   VERIFICATION_ANNOTATION,
@@ -12,6 +11,7 @@ import { BACKUP, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resource
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';

@@ -1,10 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { startTick } from '#test/cluster/support/tick-process.ts';

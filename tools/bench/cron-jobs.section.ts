@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, REQUIRED, readAssets } from '#test/cluster/support/assets.ts';

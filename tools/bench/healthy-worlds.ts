@@ -1,11 +1,11 @@
-import { JOB } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { buildRun, runName } from '#kinds/etcd-defrag-policy/runs.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { buildRun, runName } from '#schedules/etcd-defrag-policy/runs.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { createNamespace } from '#test/cluster/world/api.ts';
 import { BUNDLED_CRD_DIRECTORY, install, readDefinitions } from '#test/cluster/world/definitions.ts';

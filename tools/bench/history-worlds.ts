@@ -1,13 +1,13 @@
 import { hash } from 'node:crypto';
 import { type BackupFields, newBackup } from '#backups/backup.ts';
+import * as plans from '#backups/plan/runs.ts';
 import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
-import * as plans from '#kinds/backup-plan/runs.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import * as policies from '#kinds/etcd-defrag-policy/runs.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import * as policies from '#schedules/etcd-defrag-policy/runs.ts';
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;

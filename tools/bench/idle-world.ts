@@ -1,8 +1,8 @@
 import { type Listing, type Observed, typeId } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import { cronJob } from '#kinds/cron-job/index.ts';
-import { etcdDefragPolicy } from '#kinds/etcd-defrag-policy/index.ts';
+import { cronJob } from '#schedules/cron-job/index.ts';
+import { etcdDefragPolicy } from '#schedules/etcd-defrag-policy/index.ts';
 
 const ZONES = [
   'UTC',

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';

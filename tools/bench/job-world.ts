@@ -1,4 +1,3 @@
-import { JOB } from '#api/resources.ts';
 import type { Live } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { typeId } from '#core/model/observed.ts';
@@ -6,7 +5,8 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { MANAGED_JOBS } from '#schedules/managed-job/index.ts';
 
 const START = Date.parse('2026-11-30T12:00:00Z') / 1000;
 const NOW = instant(START + 600);

@@ -1,8 +1,8 @@
 /** Measures ticks and `status` behind a proxy that delays each request. */
 
-import { JOB } from '#api/resources.ts';
 import { BACKUP } from '#backups/resources.ts';
 import { instant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import {
   addEarlierHours,
   backUpAndTest,

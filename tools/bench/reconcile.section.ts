@@ -1,5 +1,5 @@
 import { reconcile } from '#core/reconcile/reconcile.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { IDLE_NOW, idleWorldText, observedFrom } from './idle-world.ts';
 import type { Measurement, Section } from './section.ts';
 

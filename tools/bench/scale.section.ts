@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import type { Role } from '#test/cluster/roles/rights.ts';

@@ -2,8 +2,8 @@ import { type Listing, type Observed, typeId } from '#core/model/observed.ts';
 import type { JsonObject, KubeObject, Metadata } from '#core/object/object.ts';
 import { type Reconciliation, reconcile } from '#core/reconcile/reconcile.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
-import { POLICY, REPOSITORY, SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { KINDS } from '#kinds.ts';
+import { POLICY, REPOSITORY, SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 
 const ZONES = ['UTC', 'Europe/Berlin', 'America/New_York', 'Asia/Tokyo'];
 const PER_NAMESPACE = 50;

@@ -51,5 +51,5 @@ async function make(): Promise<string> {
   return `{"version":${JSON.stringify(version)},"types":{\n${lines.sort().join(',\n')}\n}}\n`;
 }
 
-/** Every type reachable from the roots, one per line. src/api/openapi/types.ts describes the notation. */
-export const KUBERNETES_TYPES: Generated = { path: 'src/api/openapi/types.json', make };
+/** Every type reachable from the roots, one per line. src/kubernetes/api/openapi/types.ts describes the notation. */
+export const KUBERNETES_TYPES: Generated = { path: 'src/kubernetes/api/openapi/types.json', make };

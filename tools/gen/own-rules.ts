@@ -57,7 +57,7 @@ async function policies(): Promise<readonly JsonObject[]> {
 
 /** The rules from `policies/`, bundled into the program for offline validation. */
 export const OWN_RULES: Generated = {
-  path: 'src/admission/own-rules.json',
+  path: 'src/kubernetes/admission/own-rules.json',
   make: async () => {
     const definitions = CUSTOM_RESOURCES.map((resource) => definitionRules(definitionOf(resource)));
     return `${JSON.stringify([...definitions, ...(await policies())])}\n`;

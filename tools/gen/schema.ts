@@ -1,9 +1,9 @@
-import { coverageJsonSchema } from '#analysis/coverage/coverage-schema.ts';
-import { diffJsonSchema } from '#analysis/diff/documents/diff-schema.ts';
-import { statusJsonSchema } from '#analysis/health/status-schema.ts';
-import { notificationJsonSchema } from '#analysis/notify/notification-schema.ts';
-import { logLineJsonSchema } from '#analysis/telemetry/log-line-schema.ts';
 import { changeSetJsonSchema } from '#core/change/change-set-schema.ts';
+import { notificationJsonSchema } from '#health/notify/notification-schema.ts';
+import { statusJsonSchema } from '#health/status/status-schema.ts';
+import { logLineJsonSchema } from '#health/telemetry/log-line-schema.ts';
+import { coverageJsonSchema } from '#review/coverage/coverage-schema.ts';
+import { diffJsonSchema } from '#review/diff/documents/diff-schema.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import { configJsonSchema } from './config-schema.ts';
 import type { Generated } from './generated.ts';

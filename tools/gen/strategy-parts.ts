@@ -1,5 +1,5 @@
 /** The parts of the shipped strategies that say how a pod finds its server and how much it may use. */
-import { CONNECTION_PARAMETERS } from '#backups/target/target.ts';
+import { CONNECTION_PARAMETERS } from '#backups/database/target.ts';
 
 /** Prints a Liquid value so that Kubernetes does not expand `$$` or `$(VAR)` in it. */
 export const literal = (value: string): string => `{{ ${value} | replace: "$", "$$" }}`;

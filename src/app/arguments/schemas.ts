@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { GUARD_NAMES } from '#analysis/diff/diff.ts';
 import { REJECTED_WRITES } from '#app/config/parsers.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { GUARD_NAMES } from '#review/diff/diff.ts';
 import { strict } from './check.ts';
 
 // The shapes of the library's arguments. The use cases check what the values mean.

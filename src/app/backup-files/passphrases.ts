@@ -1,6 +1,6 @@
-import { dnsSubdomainProblem } from '#api/metadata.ts';
 import { readSecret } from '#app/import/destinations.ts';
 import type { Session } from '#app/load/session.ts';
+import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import type { ArtifactDownload } from '#source/download-artifact.ts';
 import { causeOf } from './locate.ts';
 

@@ -7,7 +7,7 @@ import { invalidOptions, notice, type UseCaseResult } from '#app/result.ts';
 import { predictFollowUp } from '#app/tick/follow-up.ts';
 import { decideTick, evaluate, resultStatusOfReads, wholeChangeSet } from '#app/tick/tick.ts';
 import { VERSION } from '#app/version.ts';
-import { literalPasswords } from '#backups/target/workload-login.ts';
+import { literalPasswords } from '#backups/database/workload-login.ts';
 import type { Capture } from '#core/capture/capture.ts';
 import { type RedactedCapture, toCaptureDocument } from '#core/capture/document.ts';
 import type { ChangeSet } from '#core/change/change-set.ts';
@@ -15,7 +15,7 @@ import { toChangeSetDocument } from '#core/change/document.ts';
 import { typeId } from '#core/model/observed.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { plural } from '#core/text/plural.ts';
-import { omit } from '#source/repository/copies.ts';
+import { omit } from '#review/repository/copies.ts';
 import { recordingStore } from '#store/recording-store.ts';
 import { openCapture } from './read-capture.ts';
 

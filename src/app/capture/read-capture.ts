@@ -1,4 +1,3 @@
-import { zodFindings } from '#api/zod-findings.ts';
 import { type Config, readConfigData } from '#app/config/config.ts';
 import { type Input, NO_INPUT } from '#app/load/input.ts';
 import type { OpenedStore, Ports, Registry } from '#app/ports.ts';
@@ -14,6 +13,7 @@ import type { FieldPath, JsonObject, KubeObject, Place, SourcedObject } from '#c
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { itemsAt } from '#core/object/value-at.ts';
 import { parseInstant } from '#core/time/instant.ts';
+import { zodFindings } from '#kubernetes/api/zod-findings.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { readObject } from '#source/objects/read-object.ts';

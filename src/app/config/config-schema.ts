@@ -1,11 +1,11 @@
 import * as z from 'zod/mini';
-import { dnsLabelProblem } from '#api/metadata.ts';
-import { quoted } from '#api/shown-value.ts';
 import type { Registry } from '#app/ports.ts';
 import { typeId } from '#core/model/observed.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
-import { REQUIRED_SETTINGS, recordSchema } from '#operators/forecast/record.ts';
+import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
+import { quoted } from '#kubernetes/api/shown-value.ts';
+import { REQUIRED_SETTINGS, recordSchema } from '#schedules/operators/forecast/record.ts';
 import {
   LOG_FORMATS,
   MAX_COUNT,

@@ -1,6 +1,4 @@
 import * as z from 'zod/mini';
-import { pathText } from '#api/issue.ts';
-import { zodFindings } from '#api/zod-findings.ts';
 import type { Registry } from '#app/ports.ts';
 import { positionOfKey } from '#app/validate/key-place.ts';
 import { compareDiagnostics, type Diagnostic, isError } from '#core/model/diagnostic.ts';
@@ -11,6 +9,8 @@ import { asObject, memberAt } from '#core/object/value-at.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseDuration } from '#core/time/duration.ts';
+import { pathText } from '#kubernetes/api/issue.ts';
+import { zodFindings } from '#kubernetes/api/zod-findings.ts';
 import { parseData } from '#source/parse-data.ts';
 import { configSchema, type MODES, type SettingProblem } from './config-schema.ts';
 import { type LabelPredicate, type LeaseName, readLeaseName, readSelector } from './parsers.ts';

@@ -1,7 +1,7 @@
-import { parseLabelSelector } from '#api/label-selector.ts';
-import { dnsLabelProblem } from '#api/metadata.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { parseDuration } from '#core/time/duration.ts';
+import { parseLabelSelector } from '#kubernetes/api/label-selector.ts';
+import { dnsLabelProblem } from '#kubernetes/api/metadata.ts';
 
 /** Tests an object's labels against a label selector. */
 export type LabelPredicate = (labels: Readonly<Record<string, string>>) => boolean;

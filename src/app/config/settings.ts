@@ -7,7 +7,7 @@ import type { ForecastKind } from '#core/kind/forecast-kind.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import { forecastKindsOf } from '#operators/forecast/open-record.ts';
+import { forecastKindsOf } from '#schedules/operators/forecast/open-record.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { type Config, type ManagementMode, NO_CONFIG, parseConfig } from './config.ts';
 

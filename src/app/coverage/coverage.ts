@@ -1,12 +1,3 @@
-import { CRON_JOB } from '#analysis/coverage/annotations.ts';
-import { assessCoverage } from '#analysis/coverage/assess.ts';
-import type { CoverageReport } from '#analysis/coverage/coverage.ts';
-import { toCoverageDocument } from '#analysis/coverage/coverage-document.ts';
-import type { CoverageDocument } from '#analysis/coverage/coverage-schema.ts';
-import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
-import { whyUnread } from '#analysis/coverage/links.ts';
-import { type GapMeter, longestGapFinder } from '#analysis/coverage/longest-gap.ts';
-import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import { readSettings } from '#app/config/settings.ts';
 import type { RepositorySource } from '#app/load/manifest-source.ts';
 import { buildErrors, distinctDiagnostics, renderRepositories, toSource } from '#app/load/repository.ts';
@@ -31,7 +22,16 @@ import { toUnresolved, type UnresolvedInput } from '#core/model/unresolved.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { unevaluatedIn } from '#source/unevaluated.ts';
+import type { StartProblems } from '#health/next-run/next-run.ts';
+import { CRON_JOB } from '#review/coverage/annotations.ts';
+import { assessCoverage } from '#review/coverage/assess.ts';
+import type { CoverageReport } from '#review/coverage/coverage.ts';
+import { toCoverageDocument } from '#review/coverage/coverage-document.ts';
+import type { CoverageDocument } from '#review/coverage/coverage-schema.ts';
+import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
+import { whyUnread } from '#review/coverage/links.ts';
+import { type GapMeter, longestGapFinder } from '#review/coverage/longest-gap.ts';
+import { unevaluatedIn } from '#review/repository/unevaluated.ts';
 import {
   fromCollected,
   kindsNeededForCoverage,

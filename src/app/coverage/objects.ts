@@ -1,6 +1,3 @@
-import { CRON_JOB } from '#analysis/coverage/annotations.ts';
-import { WORKLOAD_TYPES } from '#analysis/coverage/inventory.ts';
-import { whyUnread } from '#analysis/coverage/links.ts';
 import { listTypes } from '#app/load/list.ts';
 import { dataTypesOf } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS } from '#core/kind/claim-storage.ts';
@@ -13,6 +10,9 @@ import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { memberAt, textMembers } from '#core/object/value-at.ts';
+import { CRON_JOB } from '#review/coverage/annotations.ts';
+import { WORKLOAD_TYPES } from '#review/coverage/inventory.ts';
+import { whyUnread } from '#review/coverage/links.ts';
 import type { CollectedObject } from '#source/rendered-target.ts';
 import type { Store } from '#store/port.ts';
 

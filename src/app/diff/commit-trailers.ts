@@ -1,6 +1,6 @@
-import { readTrailers, type Trailers } from '#analysis/diff/guards/trailers.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { distinctBy } from '#core/object/distinct.ts';
+import { readTrailers, type Trailers } from '#review/diff/guards/trailers.ts';
 import type { DiffRequest } from './request.ts';
 import { revisionOf, type SideSource } from './side.ts';
 

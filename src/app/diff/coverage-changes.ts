@@ -1,12 +1,3 @@
-import { assessCoverage, type CoverageInput } from '#analysis/coverage/assess.ts';
-import { type CoverageChange, coverageChanges } from '#analysis/coverage/changes.ts';
-import type { Coverage } from '#analysis/coverage/coverage.ts';
-import { longestGapFinder } from '#analysis/coverage/longest-gap.ts';
-import { type DeletedObject, deletedObjects, removalOf } from '#analysis/diff/compare/deleted-objects.ts';
-import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
-import { shortenedRetention } from '#analysis/diff/compare/shortened-retention.ts';
-import type { ScheduleDiff } from '#analysis/diff/diff.ts';
-import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import {
   fromCollected,
   listCoverageObjects,
@@ -22,7 +13,16 @@ import { allObjects } from '#core/model/observed.ts';
 import type { UnresolvedInput } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
-import { unevaluatedIn } from '#source/unevaluated.ts';
+import { assessCoverage, type CoverageInput } from '#review/coverage/assess.ts';
+import { type CoverageChange, coverageChanges } from '#review/coverage/changes.ts';
+import type { Coverage } from '#review/coverage/coverage.ts';
+import { longestGapFinder } from '#review/coverage/longest-gap.ts';
+import { type DeletedObject, deletedObjects, removalOf } from '#review/diff/compare/deleted-objects.ts';
+import type { ComparedSide } from '#review/diff/compare/lookup.ts';
+import { shortenedRetention } from '#review/diff/compare/shortened-retention.ts';
+import type { ScheduleDiff } from '#review/diff/diff.ts';
+import type { ObjectOutcome } from '#review/merge/outcomes.ts';
+import { unevaluatedIn } from '#review/repository/unevaluated.ts';
 import { idOf } from './live-state.ts';
 import type { TargetSides } from './repository-sides.ts';
 import type { DiffRequest } from './request.ts';

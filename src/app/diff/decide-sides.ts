@@ -1,5 +1,3 @@
-import { type AssumedState, assumeLatestSlotsRan } from '#analysis/diff/compare/assume-settled.ts';
-import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
 import { judgeFinding } from '#app/next-run/reference-check.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -13,6 +11,8 @@ import { allObjects, type Listing, listingOf, type Observed, typeId } from '#cor
 import { keyOf } from '#core/object/key.ts';
 import type { ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
+import { type AssumedState, assumeLatestSlotsRan } from '#review/diff/compare/assume-settled.ts';
+import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import { idOf, overlayLive, withAssumedStatus } from './live-state.ts';
 import { isSideComplete, type SideInput, sideName, stripRevisionFromMessages } from './side.ts';
 import { type ConfiguredSide, configurationsOf } from './side-settings.ts';

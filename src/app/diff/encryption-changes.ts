@@ -1,6 +1,5 @@
 /** The parameter that encrypts backups is one line of a class, so the report states its effect on each Plan. */
 
-import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { resolveBackupClass } from '#backups/backup-class.ts';
 import { annotatedParameters } from '#backups/parameters.ts';
@@ -12,6 +11,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { memberAt, textAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
+import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import { idOf } from './live-state.ts';
 
 /** The classes use a Secret of this name if it exists, even without the parameter. */

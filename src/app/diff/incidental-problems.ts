@@ -1,13 +1,13 @@
 /** Finds the predicted deployment problems that concern neither a schedule nor data. */
 
-import { configMapsOf } from '#analysis/diff/compare/used-config-maps.ts';
-import { fieldOf, type Inventory, manifestId } from '#analysis/merge/inventory.ts';
-import type { Merge } from '#analysis/merge/outcomes.ts';
-import type { Problem } from '#analysis/merge/problem.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Target } from '#source/repository/targets.ts';
+import { configMapsOf } from '#review/diff/compare/used-config-maps.ts';
+import { fieldOf, type Inventory, manifestId } from '#review/merge/inventory.ts';
+import type { Merge } from '#review/merge/outcomes.ts';
+import type { Problem } from '#review/merge/problem.ts';
+import type { Target } from '#review/repository/targets.ts';
 
 export function isData(object: Manifest, dataTypes: readonly ResourceType[]): boolean {
   if (object.key.kind === 'StatefulSet') return fieldOf(object, 'spec.volumeClaimTemplates') !== undefined;

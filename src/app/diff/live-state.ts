@@ -1,11 +1,11 @@
-import type { AssumedState } from '#analysis/diff/compare/assume-settled.ts';
-import { simulateApply, withLiveState } from '#analysis/diff/compare/live-state.ts';
-import { equalsIgnoringDefaults } from '#api/api-defaults.ts';
 import type { Input } from '#app/load/input.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { equalsIgnoringDefaults } from '#kubernetes/api/api-defaults.ts';
+import type { AssumedState } from '#review/diff/compare/assume-settled.ts';
+import { simulateApply, withLiveState } from '#review/diff/compare/live-state.ts';
 
 /** Defaults the namespace of namespaced objects, and removes it from cluster-scoped ones. */
 export function withDefaultNamespaces(input: Input, types: readonly ResourceType[]): Input {

@@ -1,10 +1,10 @@
 /** A target can leave the repository without leaving its cluster, so its objects do not count as removed. */
 
-import { type UnresolvedChange, unresolvedChanges } from '#analysis/diff/compare/unresolved-changes.ts';
-import { manifestId } from '#analysis/merge/inventory.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Repository } from '#source/repository/repository.ts';
-import type { Target } from '#source/repository/targets.ts';
+import { type UnresolvedChange, unresolvedChanges } from '#review/diff/compare/unresolved-changes.ts';
+import { manifestId } from '#review/merge/inventory.ts';
+import type { Repository } from '#review/repository/repository.ts';
+import type { Target } from '#review/repository/targets.ts';
 import { isData, withOwners } from './incidental-problems.ts';
 
 /**

@@ -1,15 +1,15 @@
-import { type Inventory, indexManifests } from '#analysis/merge/inventory.ts';
-import { type MergeInput, type ObjectOutcome, predictMerge } from '#analysis/merge/outcomes.ts';
-import type { Problem } from '#analysis/merge/problem.ts';
-import { contentsKey, contentsOf, isContents, mayDeclare } from '#analysis/merge/unrendered.ts';
 import { problemDiagnostics } from '#app/validate/rendered-findings.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
-import { ownerChainIds, type RenderedObject } from '#source/repository/rendered-object.ts';
-import type { Target } from '#source/repository/targets.ts';
+import { type Inventory, indexManifests } from '#review/merge/inventory.ts';
+import { type MergeInput, type ObjectOutcome, predictMerge } from '#review/merge/outcomes.ts';
+import type { Problem } from '#review/merge/problem.ts';
+import { contentsKey, contentsOf, isContents, mayDeclare } from '#review/merge/unrendered.ts';
+import { ownerChainIds, type RenderedObject } from '#review/repository/rendered-object.ts';
+import type { Target } from '#review/repository/targets.ts';
 import { incidentalProblems } from './incidental-problems.ts';
 import { type AllTargets, referenceContext } from './reference-context.ts';
 

@@ -1,6 +1,3 @@
-import { inspectUnrendered, mayCreate } from '#analysis/coverage/unrendered.ts';
-import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
-import { type Scheduler, schedulerFor } from '#analysis/next-run/scheduler.ts';
 import { fromCollected } from '#app/coverage/objects.ts';
 import { NOT_DECLARED } from '#app/load/installation.ts';
 import { foundIn } from '#app/load/releases.ts';
@@ -15,6 +12,9 @@ import type { Tick } from '#app/tick/tick.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
+import { type Scheduler, schedulerFor } from '#health/next-run/scheduler.ts';
+import { inspectUnrendered, mayCreate } from '#review/coverage/unrendered.ts';
+import type { ComparedSide } from '#review/diff/compare/lookup.ts';
 import { idOf } from './live-state.ts';
 import type { TargetPair } from './merge-target.ts';
 import type { ConfiguredSide } from './side-settings.ts';

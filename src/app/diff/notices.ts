@@ -1,10 +1,3 @@
-import type { Diff, Guard } from '#analysis/diff/diff.ts';
-import {
-  type Acknowledgement,
-  acknowledgementText,
-  isGuardName,
-} from '#analysis/diff/guards/acknowledgement.ts';
-import type { TrailerAcknowledgement } from '#analysis/diff/guards/trailers.ts';
 import { isConfigGiven } from '#app/config/settings.ts';
 import { sourceNotices } from '#app/load/installed-settings.ts';
 import { emptySelectionNotices, type Selection, unselectedCountText } from '#app/load/select.ts';
@@ -12,6 +5,13 @@ import { distinctNotices, type Notice, notice } from '#app/result.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId, keyText } from '#core/object/key.ts';
+import type { Diff, Guard } from '#review/diff/diff.ts';
+import {
+  type Acknowledgement,
+  acknowledgementText,
+  isGuardName,
+} from '#review/diff/guards/acknowledgement.ts';
+import type { TrailerAcknowledgement } from '#review/diff/guards/trailers.ts';
 import type { ConfiguredSide } from './side-settings.ts';
 
 /** Names the source of each head's configuration. */

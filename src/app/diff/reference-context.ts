@@ -1,14 +1,14 @@
 /** Tells the check of references what may exist although a target does not declare it. */
 
-import { inspectUnrendered } from '#analysis/coverage/unrendered.ts';
-import type { ReferenceContext } from '#analysis/merge/missing-references.ts';
-import { declaredBy } from '#analysis/references/declarations.ts';
 import { REFERENCE_RULES } from '#app/next-run/reference-rules.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import type { RenderedObject } from '#source/repository/rendered-object.ts';
-import type { Target } from '#source/repository/targets.ts';
+import { inspectUnrendered } from '#review/coverage/unrendered.ts';
+import type { ReferenceContext } from '#review/merge/missing-references.ts';
+import { declaredBy } from '#review/references/declarations.ts';
+import type { RenderedObject } from '#review/repository/rendered-object.ts';
+import type { Target } from '#review/repository/targets.ts';
 
 /** All targets of each side. */
 export type AllTargets = readonly [base: readonly Target[], head: readonly Target[]];

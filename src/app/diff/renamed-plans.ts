@@ -1,6 +1,5 @@
 /** A Backup belongs to a Plan by name, so a renamed Plan starts without Backups. */
 
-import type { ScheduleDiff } from '#analysis/diff/diff.ts';
 import type { Tick } from '#app/tick/tick.ts';
 import { isOfSameApplication } from '#backups/plan-backups.ts';
 import { JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
@@ -10,6 +9,7 @@ import { referentsOf } from '#core/model/referents.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
+import type { ScheduleDiff } from '#review/diff/diff.ts';
 import { driverOfPlan } from './plan-driver.ts';
 
 interface TargetTicks {

@@ -1,8 +1,3 @@
-import {
-  byEvidence,
-  type UnresolvedChange,
-  unresolvedChanges,
-} from '#analysis/diff/compare/unresolved-changes.ts';
 import type { RenderedSource, RepositorySource } from '#app/load/manifest-source.ts';
 import {
   buildErrors,
@@ -21,9 +16,14 @@ import { isRepositoryError, type UnresolvedInput } from '#core/model/unresolved.
 import { keyId } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import type { Repository } from '#source/repository/repository.ts';
-import type { HasOwnerChain, Target } from '#source/repository/targets.ts';
-import type { Trial } from '#source/repository/trials/trial.ts';
+import {
+  byEvidence,
+  type UnresolvedChange,
+  unresolvedChanges,
+} from '#review/diff/compare/unresolved-changes.ts';
+import type { Repository } from '#review/repository/repository.ts';
+import type { HasOwnerChain, Target } from '#review/repository/targets.ts';
+import type { Trial } from '#review/repository/trials/trial.ts';
 import { changedReferents } from './changed-referents.ts';
 import { schedulesAndData } from './incidental-problems.ts';
 import { isLost, lostTargetChanges } from './lost-targets.ts';

@@ -1,6 +1,3 @@
-import type { Guard, GuardPreset } from '#analysis/diff/diff.ts';
-import type { Acknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
-import { expandGuards } from '#analysis/diff/guards/guard.ts';
 import { openCapture } from '#app/capture/read-capture.ts';
 import { isConfigGiven, readSettings, type TickSettings } from '#app/config/settings.ts';
 import { kindsNeededForCoverage } from '#app/coverage/objects.ts';
@@ -25,6 +22,9 @@ import { scheduleKinds, typesOf } from '#core/kind/types-of.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { unreadLists } from '#core/reconcile/unread-lists.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { Guard, GuardPreset } from '#review/diff/diff.ts';
+import type { Acknowledgement } from '#review/diff/guards/acknowledgement.ts';
+import { expandGuards } from '#review/diff/guards/guard.ts';
 import type { SideSource } from './side.ts';
 
 /** Where the status and runs of the schedules come from. */

@@ -1,8 +1,5 @@
 /** Finds the restores that a change starts or cancels. */
 
-import type { DeletedObject } from '#analysis/diff/compare/deleted-objects.ts';
-import type { ComparedSide } from '#analysis/diff/compare/lookup.ts';
-import type { ObjectOutcome } from '#analysis/merge/outcomes.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
 import { strategyRefOf } from '#backups/backup-status.ts';
 import { orderPhase } from '#backups/order-phase.ts';
@@ -15,6 +12,9 @@ import { keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, Place, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
+import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
+import type { ComparedSide } from '#review/diff/compare/lookup.ts';
+import type { ObjectOutcome } from '#review/merge/outcomes.ts';
 import { readObject } from '#source/objects/read-object.ts';
 import { idOf } from './live-state.ts';
 import type { TargetMerge } from './merge-target.ts';

@@ -1,8 +1,8 @@
-import { problemsNotIn } from '#analysis/diff/compare/lookup.ts';
 import type { Input } from '#app/load/input.ts';
 import type { ManifestSource } from '#app/load/manifest-source.ts';
 import type { ClusterStoreRef } from '#app/load/session.ts';
 import { type Diagnostic, isError } from '#core/model/diagnostic.ts';
+import { problemsNotIn } from '#review/diff/compare/lookup.ts';
 
 /** One side of a comparison. Only the base can be a cluster. */
 export type SideSource = ManifestSource | ClusterStoreRef;

@@ -1,10 +1,11 @@
 /** Puts the schedules that were validated but not compared into the list of unresolved changes. */
-import { contentEdits } from '#analysis/diff/compare/content-edits.ts';
-import { manifestEdit } from '#analysis/diff/compare/manifest-edit.ts';
-import { isContainerChange, type UnresolvedChange } from '#analysis/diff/compare/unresolved-changes.ts';
+
 import { keyOf } from '#core/object/key.ts';
 import type { Json, SourcedObject } from '#core/object/object.ts';
-import type { Trial } from '#source/repository/trials/trial.ts';
+import { contentEdits } from '#review/diff/compare/content-edits.ts';
+import { manifestEdit } from '#review/diff/compare/manifest-edit.ts';
+import { isContainerChange, type UnresolvedChange } from '#review/diff/compare/unresolved-changes.ts';
+import type { Trial } from '#review/repository/trials/trial.ts';
 
 /** Labels are left out, because they change with each version of a chart. */
 function contentOf(sources: readonly SourcedObject[]): Json | undefined {

@@ -1,4 +1,3 @@
-import { type ComparedSide, problemsNotIn } from '#analysis/diff/compare/lookup.ts';
 import { readPolicies } from '#app/load/read-policies.ts';
 import { isSelected } from '#app/load/select.ts';
 import { checkReferences, type ReferenceCheck } from '#app/next-run/reference-check.ts';
@@ -20,7 +19,8 @@ import { keyId } from '#core/object/key.ts';
 import type { FieldPath, Json, JsonObject, SourcedObject } from '#core/object/object.ts';
 import { isOfType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
-import type { Trial } from '#source/repository/trials/trial.ts';
+import { type ComparedSide, problemsNotIn } from '#review/diff/compare/lookup.ts';
+import type { Trial } from '#review/repository/trials/trial.ts';
 import { idOf } from './live-state.ts';
 import type { TargetPair } from './merge-target.ts';
 import type { DiffRequest } from './request.ts';

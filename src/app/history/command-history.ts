@@ -1,12 +1,12 @@
 /** How the commands that only read use the run history. */
 
-import type { ScheduleHealth } from '#analysis/health/health.ts';
-import type { HistoryState } from '#analysis/history/records.ts';
 import { DEFAULT_LEASE } from '#app/config/parsers.ts';
 import { foundIn } from '#app/load/releases.ts';
 import { type Session, seemsUninstalled } from '#app/load/session.ts';
 import { keyId } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import type { HistoryState } from '#health/history/records.ts';
+import type { ScheduleHealth } from '#health/status/health.ts';
 import { openHistory, type StoredHistory } from './open-history.ts';
 import { openTenantHistory } from './tenant-history.ts';
 

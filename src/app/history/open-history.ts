@@ -1,10 +1,10 @@
-import { unpackHistory } from '#analysis/history/encoding.ts';
-import { MAX_PAGES, parsePage } from '#analysis/history/page.ts';
-import { type HistoryState, type ScheduleHistory, shortUid } from '#analysis/history/records.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { incompleteReason } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { LEASE } from '#core/object/resource.ts';
+import { unpackHistory } from '#health/history/encoding.ts';
+import { MAX_PAGES, parsePage } from '#health/history/page.ts';
+import { type HistoryState, type ScheduleHistory, shortUid } from '#health/history/records.ts';
 import type { Store } from '#store/port.ts';
 
 export const HISTORY_ANNOTATION = 'minutehand.dev/history';

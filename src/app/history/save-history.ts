@@ -1,13 +1,13 @@
-import { packHistory, unpackHistory } from '#analysis/history/encoding.ts';
-import { mergeHistories } from '#analysis/history/merge.ts';
-import { choosePage, fitPage, MAX_PAGES, type Page, pageText } from '#analysis/history/page.ts';
-import type { ScheduleHistory } from '#analysis/history/records.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
+import { packHistory, unpackHistory } from '#health/history/encoding.ts';
+import { mergeHistories } from '#health/history/merge.ts';
+import { choosePage, fitPage, MAX_PAGES, type Page, pageText } from '#health/history/page.ts';
+import type { ScheduleHistory } from '#health/history/records.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store, WriteFailure } from '#store/port.ts';
 import {

@@ -1,12 +1,12 @@
 /** Each namespace gets a copy of its own run history. Its tenants can edit the copy, so no tick uses the content. */
 
-import { packHistory } from '#analysis/history/encoding.ts';
-import { fitPage, pageText } from '#analysis/history/page.ts';
-import { keyOfId } from '#analysis/notify/alerts.ts';
 import type { Session } from '#app/load/session.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import { compareText } from '#core/object/key.ts';
 import { LEASE } from '#core/object/resource.ts';
+import { packHistory } from '#health/history/encoding.ts';
+import { fitPage, pageText } from '#health/history/page.ts';
+import { keyOfId } from '#health/notify/alerts.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
 import { historyOfPages, type StoredHistory } from './open-history.ts';

@@ -1,10 +1,10 @@
-import { POD_SPEC, TICK_LABELS } from '#api/tick-cron-job.ts';
 import type { OpenedStore, Registry } from '#app/ports.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import { type Listing, objectsIfRead } from '#core/model/observed.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';
+import { POD_SPEC, TICK_LABELS } from '#kubernetes/api/tick-cron-job.ts';
 import type { ReadResult } from '#store/port.ts';
 import {
   type Candidate,

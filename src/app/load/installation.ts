@@ -1,6 +1,5 @@
 /** An installation is a CronJob that runs ticks, with the ConfigMap that it mounts. */
 
-import { isOwnCronJob, POD_SPEC, tickContainer } from '#api/tick-cron-job.ts';
 import { type Config, parseConfig, readConfigData } from '#app/config/config.ts';
 import { parseSettingFlags, withFlags } from '#app/config/overrides.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
@@ -10,6 +9,7 @@ import { PLACEHOLDER_PREFIX, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import type { Json, JsonObject, KubeObject, SourcedObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { asObject, itemsAt, memberAt, textAt } from '#core/object/value-at.ts';
+import { isOwnCronJob, POD_SPEC, tickContainer } from '#kubernetes/api/tick-cron-job.ts';
 import { parseData } from '#source/parse-data.ts';
 import { readCommandLine, type TickParser } from './tick-arguments.ts';
 

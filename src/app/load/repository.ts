@@ -1,4 +1,3 @@
-import { whyIgnored } from '#analysis/merge/controllers.ts';
 import type { TickSettings } from '#app/config/settings.ts';
 import type { CommonOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -20,10 +19,11 @@ import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
 import { plural } from '#core/text/plural.ts';
 import { shortTargetName } from '#core/text/target-name.ts';
+import { whyIgnored } from '#review/merge/controllers.ts';
+import type { Repository } from '#review/repository/repository.ts';
+import type { Target, TargetObject } from '#review/repository/targets.ts';
 import { rejectDuplicates } from '#source/objects/duplicates.ts';
 import { readObject } from '#source/objects/read-object.ts';
-import type { Repository } from '#source/repository/repository.ts';
-import type { Target, TargetObject } from '#source/repository/targets.ts';
 import { CONFIG_MAP, mountedConfigMaps } from './installation.ts';
 import type { RenderedSource, RepositorySource } from './manifest-source.ts';
 
@@ -101,7 +101,7 @@ export async function renderRepositories(
   { exclude }: Options,
   base?: RepositorySource,
 ): Promise<readonly Repository[]> {
-  const { readRepositories } = await import('#source/repository/repository.ts');
+  const { readRepositories } = await import('#review/repository/repository.ts');
   const { entries = [], charts, urls = [], revisions = [], ...versions } = config?.repository ?? {};
   const renderers = [head.renderer ?? []].flat();
   const progress = ports.renderProgress?.();

@@ -1,4 +1,3 @@
-import { startsTicks } from '#api/tick-cron-job.ts';
 import { type Call, prepareStore } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
 import { findSchedule } from '#app/query/find-schedule.ts';
@@ -19,6 +18,7 @@ import { keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
+import { startsTicks } from '#kubernetes/api/tick-cron-job.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import { assertCovered, exclusionText, isCovered } from './covered.ts';
 import { resetAnchor } from './reset-anchor/reset-anchor.ts';

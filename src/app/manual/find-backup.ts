@@ -1,4 +1,3 @@
-import { dnsSubdomainProblem } from '#api/metadata.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import type { OpenedStore } from '#app/ports.ts';
@@ -10,6 +9,7 @@ import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#ba
 import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import type { ListOptions } from '#store/port.ts';
 
 function selectReadyBackup(points: readonly RestorePoint[], name: string, session: Session): RestorePoint {

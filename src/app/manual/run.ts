@@ -1,4 +1,3 @@
-import { rehearsingDriver } from '#analysis/next-run/next-run.ts';
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { readNextRuns } from '#app/next-run/read-next-runs.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
@@ -18,6 +17,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import type { Run } from '#core/run/phase.ts';
 import { startProblemText } from '#core/run/start-problem.ts';
 import { listed } from '#core/text/plural.ts';
+import { rehearsingDriver } from '#health/next-run/next-run.ts';
 import { exclusionText, isCovered } from './covered.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { assertCanWait, awaitObjects, type WaitOptions } from './wait.ts';

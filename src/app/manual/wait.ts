@@ -1,7 +1,3 @@
-import { latestWarning, statusMessage } from '#analysis/health/causes.ts';
-import { jobPhase } from '#api/job-phase.ts';
-import { hasRunningContainer } from '#api/job-trouble.ts';
-import { JOB } from '#api/resources.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { Call, Session } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
@@ -14,6 +10,10 @@ import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
+import { latestWarning, statusMessage } from '#health/status/causes.ts';
+import { jobPhase } from '#kubernetes/api/job-phase.ts';
+import { hasRunningContainer } from '#kubernetes/api/job-trouble.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */

@@ -1,10 +1,5 @@
 /** Answers what `nextRun` asks for from manifests. */
 
-import type { NextRunInput, OpenSchedule, StartProblems } from '#analysis/next-run/next-run.ts';
-import { mayRun, nextRun, startFinding } from '#analysis/next-run/next-run.ts';
-import { schedulerFor } from '#analysis/next-run/scheduler.ts';
-import type { Mistake } from '#analysis/references/absence.ts';
-import { admissionProblems } from '#api/pod-admission.ts';
 import { APPLICATION_GROUP, applicationIn } from '#backups/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/resources.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
@@ -17,7 +12,12 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { isCertainProblem, type StartProblem } from '#core/run/start-problem.ts';
-import { secretProviders } from '#operators/references/providers.ts';
+import type { NextRunInput, OpenSchedule, StartProblems } from '#health/next-run/next-run.ts';
+import { mayRun, nextRun, startFinding } from '#health/next-run/next-run.ts';
+import { schedulerFor } from '#health/next-run/scheduler.ts';
+import { admissionProblems } from '#kubernetes/api/pod-admission.ts';
+import type { Mistake } from '#review/references/absence.ts';
+import { secretProviders } from '#schedules/operators/references/providers.ts';
 import { type ReferenceCheck, suspected } from './reference-check.ts';
 import { REFERENCE_RULES } from './reference-rules.ts';
 import { loadTemplatesFor } from './templates.ts';

@@ -1,8 +1,7 @@
 /** Collects the lookups of one pass over the schedules, and reads each of them once before the next pass. */
 
-import { PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
 import { searchId } from '#app/tick/read-for-drivers.ts';
-import { SERVICE } from '#backups/target/address.ts';
+import { SERVICE } from '#backups/database/address.ts';
 import type { LabelledReference, Live, LiveObject, LiveReference } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
 import { builtInResource } from '#core/object/built-in-resources.ts';
@@ -10,6 +9,7 @@ import type { Json, KubeObject } from '#core/object/object.ts';
 import { type ResourceType, resourceType } from '#core/object/resource.ts';
 import { asObject } from '#core/object/value-at.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
+import { PERSISTENT_VOLUME_CLAIM } from '#kubernetes/api/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Store } from '#store/port.ts';
 import { type SharedLists, sharedLists } from './shared-lists.ts';

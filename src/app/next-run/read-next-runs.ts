@@ -1,11 +1,5 @@
 /** Reads what the checks of the next runs ask for from a store. `status`, `coverage` and ticks share the result. */
 
-import { referenceChecker } from '#analysis/coverage/reference-problems.ts';
-import { type Lookup, unmetNeeds } from '#analysis/next-run/needs.ts';
-import type { NextRunInput, StartProblems } from '#analysis/next-run/next-run.ts';
-import { mayRun, nextRun, rehearsingDriver } from '#analysis/next-run/next-run.ts';
-import type { Scheduler } from '#analysis/next-run/scheduler.ts';
-import { admissionProblems } from '#api/pod-admission.ts';
 import { inNamespacesOf, listTypes } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import type { Tick } from '#app/tick/tick.ts';
@@ -18,6 +12,12 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import type { Rehearsal, StartProblem } from '#core/run/start-problem.ts';
+import { type Lookup, unmetNeeds } from '#health/next-run/needs.ts';
+import type { NextRunInput, StartProblems } from '#health/next-run/next-run.ts';
+import { mayRun, nextRun, rehearsingDriver } from '#health/next-run/next-run.ts';
+import type { Scheduler } from '#health/next-run/scheduler.ts';
+import { admissionProblems } from '#kubernetes/api/pod-admission.ts';
+import { referenceChecker } from '#review/coverage/reference-problems.ts';
 import { mergeProblems, mistakeInRun } from './declared-next-runs.ts';
 import { type LiveReader, liveReader } from './live-reader.ts';
 import { readScheduler } from './read-scheduler.ts';

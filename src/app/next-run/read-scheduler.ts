@@ -1,8 +1,5 @@
 /** Reads what is known about the installed ticks. */
 
-import type { Scheduler } from '#analysis/next-run/scheduler.ts';
-import { POD } from '#api/resources.ts';
-import { TICK_LABELS } from '#api/tick-cron-job.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { listTickCronJobs } from '#app/load/cluster-installation.ts';
 import {
@@ -25,6 +22,9 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, valueAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
+import type { Scheduler } from '#health/next-run/scheduler.ts';
+import { POD } from '#kubernetes/api/resources.ts';
+import { TICK_LABELS } from '#kubernetes/api/tick-cron-job.ts';
 
 /** In seconds, as in the alert MinutehandTickNotSucceeding. */
 const MAX_TICK_AGE = 300;

@@ -1,21 +1,5 @@
 /** Judges the references of one set of manifests. Every command that reads manifests asks this check. */
 
-import type { BackupSchedule } from '#analysis/coverage/coverage.ts';
-import { resolveBackups } from '#analysis/coverage/resolve-backups.ts';
-import { inspectUnrendered } from '#analysis/coverage/unrendered.ts';
-import { indexManifests } from '#analysis/merge/inventory.ts';
-import type { Lookup } from '#analysis/next-run/needs.ts';
-import type { StartProblems } from '#analysis/next-run/next-run.ts';
-import { findMistake, type Mistake, type Purpose } from '#analysis/references/absence.ts';
-import { indexDeclarations, lookupFor } from '#analysis/references/declarations.ts';
-import {
-  type Gap,
-  gapsOf,
-  mayBeCreatedByPod,
-  reportMissingKey,
-  reportMissingObject,
-} from '#analysis/references/gaps.ts';
-import { absenceIn, type ManifestSet } from '#analysis/references/manifest-absence.ts';
 import { fromCollected, observeManifests } from '#app/coverage/objects.ts';
 import type { Input } from '#app/load/input.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -28,7 +12,23 @@ import { keyId, keyOf } from '#core/object/key.ts';
 import { lazy } from '#core/object/memoized.ts';
 import type { JsonObject, KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
-import { unevaluatedIn } from '#source/unevaluated.ts';
+import type { Lookup } from '#health/next-run/needs.ts';
+import type { StartProblems } from '#health/next-run/next-run.ts';
+import type { BackupSchedule } from '#review/coverage/coverage.ts';
+import { resolveBackups } from '#review/coverage/resolve-backups.ts';
+import { inspectUnrendered } from '#review/coverage/unrendered.ts';
+import { indexManifests } from '#review/merge/inventory.ts';
+import { findMistake, type Mistake, type Purpose } from '#review/references/absence.ts';
+import { indexDeclarations, lookupFor } from '#review/references/declarations.ts';
+import {
+  type Gap,
+  gapsOf,
+  mayBeCreatedByPod,
+  reportMissingKey,
+  reportMissingObject,
+} from '#review/references/gaps.ts';
+import { absenceIn, type ManifestSet } from '#review/references/manifest-absence.ts';
+import { unevaluatedIn } from '#review/repository/unevaluated.ts';
 import { REFERENCE_RULES } from './reference-rules.ts';
 
 export interface ReferenceCheck {

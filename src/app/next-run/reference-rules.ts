@@ -1,13 +1,13 @@
 /** Gives the check of references in a repository its knowledge of particular kinds. */
 
-import { fieldOf } from '#analysis/merge/inventory.ts';
-import { podNeeds } from '#analysis/next-run/pod-needs.ts';
-import type { ReferenceRules } from '#analysis/references/declarations.ts';
 import type { Manifest } from '#core/model/manifest.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import type { Need } from '#core/run/start-problem.ts';
-import { SECRET_GENERATORS, secretProviders } from '#operators/references/providers.ts';
-import { workflowNeeds } from '#operators/references/workflow-needs.ts';
+import { podNeeds } from '#health/next-run/pod-needs.ts';
+import { fieldOf } from '#review/merge/inventory.ts';
+import type { ReferenceRules } from '#review/references/declarations.ts';
+import { SECRET_GENERATORS, secretProviders } from '#schedules/operators/references/providers.ts';
+import { workflowNeeds } from '#schedules/operators/references/workflow-needs.ts';
 
 const CERTIFICATE = 'Certificate';
 

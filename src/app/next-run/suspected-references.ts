@@ -1,8 +1,8 @@
-import type { BackupSchedule } from '#analysis/coverage/coverage.ts';
-import type { StartProblems } from '#analysis/next-run/next-run.ts';
 import { type AnyEntry, asDecidedEntry } from '#core/forecast/entries.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
+import type { StartProblems } from '#health/next-run/next-run.ts';
+import type { BackupSchedule } from '#review/coverage/coverage.ts';
 import { declaredNextRuns, type ManifestInput, mergeProblems } from './declared-next-runs.ts';
 import { suspected } from './reference-check.ts';
 

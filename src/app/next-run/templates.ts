@@ -1,5 +1,5 @@
-import { type OpenSchedule, rehearsingDriver } from '#analysis/next-run/next-run.ts';
 import type { Driver } from '#core/kind/driver.ts';
+import { type OpenSchedule, rehearsingDriver } from '#health/next-run/next-run.ts';
 
 /** Loads the template language if a driver renders the Job of one of the schedules. */
 export async function loadTemplatesFor(schedules: readonly OpenSchedule[], drivers: readonly Driver[]) {

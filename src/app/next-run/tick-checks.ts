@@ -1,7 +1,5 @@
 /** Spreads the checks of the next runs over the ticks, so that each problem is found before its slot. */
 
-import { mayRun, type OpenSchedule } from '#analysis/next-run/next-run.ts';
-import { exclusionOf } from '#analysis/next-run/scheduler.ts';
 import type { Session } from '#app/load/session.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
@@ -9,6 +7,8 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { mayRun, type OpenSchedule } from '#health/next-run/next-run.ts';
+import { exclusionOf } from '#health/next-run/scheduler.ts';
 import { liveReader } from './live-reader.ts';
 import { type CheckDepth, type NextRunOptions, readNextRuns } from './read-next-runs.ts';
 import { readOwnScheduler } from './read-scheduler.ts';

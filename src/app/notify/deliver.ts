@@ -3,15 +3,15 @@ import { urlProblem } from '#app/config/parsers.ts';
 import type { Ports } from '#app/ports.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { PushRequest } from '#core/model/push.ts';
-import { alertmanagerRequest } from '#render/notify/alertmanager.ts';
-import { ntfyRequest, slackRequest } from '#render/notify/chat.ts';
+import { alertmanagerRequest } from '#health/render/notify/alertmanager.ts';
+import { ntfyRequest, slackRequest } from '#health/render/notify/chat.ts';
 import {
   jsonRequest,
   type Notification,
   type SinkRequest,
   webhookRequest,
-} from '#render/notify/notification.ts';
-import { type BodyTemplate, READY_TEMPLATES, unnamedEvents } from '#render/notify/templates.ts';
+} from '#health/render/notify/notification.ts';
+import { type BodyTemplate, READY_TEMPLATES, unnamedEvents } from '#health/render/notify/templates.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { cut } from '#render/text/wrap.ts';
 import { ownTemplate, renderBody, templateProblem } from './templated-body.ts';

@@ -1,7 +1,4 @@
 import * as z from 'zod/mini';
-import { HEALTH_STATES } from '#analysis/health/health.ts';
-import { ALERT_DELIVERY_STATES, type Alert, ENDINGS } from '#analysis/notify/alerts.ts';
-import type { SinkState } from '#analysis/notify/outbox.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import { preconditionOf } from '#core/model/change.ts';
@@ -9,6 +6,9 @@ import { keyText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { ALERT_DELIVERY_STATES, type Alert, ENDINGS } from '#health/notify/alerts.ts';
+import type { SinkState } from '#health/notify/outbox.ts';
+import { HEALTH_STATES } from '#health/status/health.ts';
 import type { Store, WriteFailure } from '#store/port.ts';
 
 export interface NotificationState {

@@ -1,13 +1,13 @@
 /** Renders the body of a sink from its template, and checks a user's template before an alert depends on it. */
 
-import type { AlertEvent } from '#analysis/notify/outbox.ts';
 import type { Config, SinkSettings } from '#app/config/config.ts';
 import type { Ports } from '#app/ports.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { asObject } from '#core/object/value-at.ts';
 import { instant } from '#core/time/instant.ts';
-import type { Notification } from '#render/notify/notification.ts';
-import { type BodyTemplate, templateVariables } from '#render/notify/templates.ts';
+import type { AlertEvent } from '#health/notify/outbox.ts';
+import type { Notification } from '#health/render/notify/notification.ts';
+import { type BodyTemplate, templateVariables } from '#health/render/notify/templates.ts';
 
 type TemplatePorts = Pick<Ports, 'renderJson'>;
 

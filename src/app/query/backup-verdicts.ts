@@ -1,6 +1,5 @@
 /** Adds the verdicts to the Backups that a command shows. */
 
-import type { ShownVerdict } from '#analysis/explain/plan-explanation.ts';
 import { backupsIn, planNameOf } from '#backups/plan-backups.ts';
 import { PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import { type RestorePoint, toRestorePointDocument } from '#backups/restore-point.ts';
@@ -10,6 +9,7 @@ import type { OrderPlan } from '#core/kind/driver.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
+import type { ShownVerdict } from '#explain/explanation/plan-explanation.ts';
 
 /** The verdict is unset if the Backup is not Ready, belongs to another driver, or a related object is unreadable. */
 export type ShownBackup = RestorePoint & Partial<Pick<BackupVerdict, keyof ShownVerdict>>;

@@ -1,4 +1,3 @@
-import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
 import type { Session } from '#app/load/session.ts';
 import { resolveBackupClass } from '#backups/backup-class.ts';
 import { withObservations } from '#backups/observed-losses.ts';
@@ -14,6 +13,7 @@ import { maskText, newMask } from '#core/mask/mask.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
+import type { PlanExplanation } from '#explain/explanation/plan-explanation.ts';
 import { type ShownBackup, withVerdicts } from './backup-verdicts.ts';
 import { readServiceName } from './plan-server.ts';
 

@@ -1,19 +1,3 @@
-import { type Explanation, explain, explainRetention } from '#analysis/explain/explanation.ts';
-import {
-  type ForecastOnlyDocument,
-  toExplanationDocument,
-  toForecastOnlyDocument,
-  toOrderDocument,
-} from '#analysis/explain/explanation-document.ts';
-import type { PlanExplanation } from '#analysis/explain/plan-explanation.ts';
-import type { ScheduleHealth } from '#analysis/health/health.ts';
-import { toHealthDocument } from '#analysis/health/status-document.ts';
-import type { HealthDocument } from '#analysis/health/status-schema.ts';
-import { toHistoryDocument } from '#analysis/history/history-document.ts';
-import type { HistoryDocument } from '#analysis/history/history-schema.ts';
-import type { HistoryState } from '#analysis/history/records.ts';
-import { jobPhase } from '#api/job-phase.ts';
-import { JOB } from '#api/resources.ts';
 import { expectsHistory, historyState, withStoredHistory } from '#app/history/command-history.ts';
 import { listTypes, objectsIn } from '#app/load/list.ts';
 import { isSelected } from '#app/load/select.ts';
@@ -48,6 +32,22 @@ import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { isFinished } from '#core/run/phase.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
+import { type Explanation, explain, explainRetention } from '#explain/explanation/explanation.ts';
+import {
+  type ForecastOnlyDocument,
+  toExplanationDocument,
+  toForecastOnlyDocument,
+  toOrderDocument,
+} from '#explain/explanation/explanation-document.ts';
+import type { PlanExplanation } from '#explain/explanation/plan-explanation.ts';
+import { toHistoryDocument } from '#health/history/history-document.ts';
+import type { HistoryDocument } from '#health/history/history-schema.ts';
+import type { HistoryState } from '#health/history/records.ts';
+import type { ScheduleHealth } from '#health/status/health.ts';
+import { toHealthDocument } from '#health/status/status-document.ts';
+import type { HealthDocument } from '#health/status/status-schema.ts';
+import { jobPhase } from '#kubernetes/api/job-phase.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import type { Store } from '#store/port.ts';
 import { type ShownBackup, toBackupDocument, verdictFacts, withVerdicts } from './backup-verdicts.ts';
 import { explainPlan } from './explain-plan.ts';

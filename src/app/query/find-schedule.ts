@@ -1,4 +1,3 @@
-import { JOB } from '#api/resources.ts';
 import { withStoredHistory } from '#app/history/command-history.ts';
 import type { Call, Loaded } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
@@ -12,6 +11,7 @@ import { compareKeys, keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
 import { plural } from '#core/text/plural.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import {
   ambiguousName,
   kindNames,

@@ -1,6 +1,5 @@
 /** Forecasts a cron expression that belongs to no object. */
 
-import { quoted } from '#api/shown-value.ts';
 import { resolveNow } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, notice, type UseCaseResult } from '#app/result.ts';
@@ -10,6 +9,7 @@ import { DIALECTS } from '#core/slot/dialect.ts';
 import { compileTiming } from '#core/slot/timing.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
+import { quoted } from '#kubernetes/api/shown-value.ts';
 import { type NextOptions, windowOf } from './next.ts';
 
 export interface ExpressionResult extends UseCaseResult {

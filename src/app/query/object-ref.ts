@@ -1,5 +1,3 @@
-import { dnsSubdomainProblem } from '#api/metadata.ts';
-import { quoted } from '#api/shown-value.ts';
 import type { Session } from '#app/load/session.ts';
 import type { Registry } from '#app/ports.ts';
 import { invalidOptions, type MinutehandError } from '#app/result.ts';
@@ -8,7 +6,9 @@ import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
-import { resourceOf } from '#operators/forecast/open-record.ts';
+import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
+import { quoted } from '#kubernetes/api/shown-value.ts';
+import { resourceOf } from '#schedules/operators/forecast/open-record.ts';
 
 /** A parsed `KIND/NAME`. The kind may match several types. */
 export interface ObjectRef {

@@ -1,6 +1,5 @@
 /** Finds the Job and the pods that carry out a run, a restore or a Backup's test. */
 
-import { POD } from '#api/resources.ts';
 import { objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import { RESTORE_JOB } from '#backups/resources.ts';
@@ -12,6 +11,7 @@ import type { Diagnostic } from '#core/model/diagnostic.ts';
 import type { Listing } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
+import { POD } from '#kubernetes/api/resources.ts';
 import { readLogs } from './read-logs.ts';
 
 function jobNameOf({ ports }: Session, object: KubeObject): string {

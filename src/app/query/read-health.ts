@@ -1,9 +1,3 @@
-import { assessSchedule, type HealthInput, worstFirst } from '#analysis/health/assess.ts';
-import type { Evidence, ScheduleHealth } from '#analysis/health/health.ts';
-import { mayAwaitStaging, withStagingProblem } from '#analysis/health/staging.ts';
-import type { StartProblems } from '#analysis/next-run/next-run.ts';
-import { type EventIndex, indexEvents } from '#analysis/past/events.ts';
-import { POD } from '#api/resources.ts';
 import {
   inNamespacesOf,
   listType,
@@ -29,6 +23,12 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { CORE_WARNING_EVENT, EVENT, WARNING_EVENT } from '#core/object/resource.ts';
 import type { PodSelector } from '#core/run/phase.ts';
+import type { StartProblems } from '#health/next-run/next-run.ts';
+import { type EventIndex, indexEvents } from '#health/past/events.ts';
+import { assessSchedule, type HealthInput, worstFirst } from '#health/status/assess.ts';
+import type { Evidence, ScheduleHealth } from '#health/status/health.ts';
+import { mayAwaitStaging, withStagingProblem } from '#health/status/staging.ts';
+import { POD } from '#kubernetes/api/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
 import { type LogOptions, withLogs } from './read-logs.ts';

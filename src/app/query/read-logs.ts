@@ -1,10 +1,10 @@
 /** Reads the logs of failed containers, within limits on the number of requests and on their time. */
 
-import type { Evidence } from '#analysis/health/health.ts';
 import type { Session } from '#app/load/session.ts';
 import { addsToMessage, errorLines } from '#core/mask/error-lines.ts';
 import type { FailedLog, LogTail } from '#core/model/container-log.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
+import type { Evidence } from '#health/status/health.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { LogResult } from '#store/port.ts';
 

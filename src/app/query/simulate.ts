@@ -1,9 +1,3 @@
-import { droppedRunWarnings } from '#analysis/simulation/dropped-runs.ts';
-import type { Durations } from '#analysis/simulation/duration.ts';
-import type { IndexRange, PartRule, PodResultRules } from '#analysis/simulation/orders/pod-results.ts';
-import { type ScheduleSimulation, type Simulation, simulateStepwise } from '#analysis/simulation/simulate.ts';
-import { type SimulationRemarks, toSimulationDocument } from '#analysis/simulation/simulation-document.ts';
-import type { SimulatedOrders } from '#analysis/simulation/state.ts';
 import type { Call } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import type { Registry } from '#app/ports.ts';
@@ -17,6 +11,12 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { instant } from '#core/time/instant.ts';
+import { droppedRunWarnings } from '#explain/simulation/dropped-runs.ts';
+import type { Durations } from '#explain/simulation/duration.ts';
+import type { IndexRange, PartRule, PodResultRules } from '#explain/simulation/orders/pod-results.ts';
+import { type ScheduleSimulation, type Simulation, simulateStepwise } from '#explain/simulation/simulate.ts';
+import { type SimulationRemarks, toSimulationDocument } from '#explain/simulation/simulation-document.ts';
+import type { SimulatedOrders } from '#explain/simulation/state.ts';
 import { findSchedules } from './find-schedule.ts';
 import {
   ambiguousName,

@@ -1,5 +1,3 @@
-import { type HealthReport, toStatusDocument } from '#analysis/health/status-document.ts';
-import type { StatusDocument } from '#analysis/health/status-schema.ts';
 import { expectsHistory, historyState } from '#app/history/command-history.ts';
 import type { Call, Loaded } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
@@ -7,6 +5,8 @@ import type { UseCaseResult } from '#app/result.ts';
 import { type EvaluateOptions, resultStatusOfReads } from '#app/tick/tick.ts';
 import { expressionsText } from '#core/forecast/entries.ts';
 import { keyId } from '#core/object/key.ts';
+import { type HealthReport, toStatusDocument } from '#health/status/status-document.ts';
+import type { StatusDocument } from '#health/status/status-schema.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import { readHealth } from './read-health.ts';
 

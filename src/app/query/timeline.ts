@@ -1,6 +1,3 @@
-import { startOfDay } from '#analysis/timeline/days.ts';
-import { toTimelineDocument } from '#analysis/timeline/document.ts';
-import { type Timeline, timelineOf } from '#analysis/timeline/timeline.ts';
 import type { Call } from '#app/load/session.ts';
 import { type CommonOptions, type Optional, toInstant } from '#app/options.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
@@ -9,6 +6,9 @@ import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
 import { openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
+import { startOfDay } from '#explain/timeline/days.ts';
+import { toTimelineDocument } from '#explain/timeline/document.ts';
+import { type Timeline, timelineOf } from '#explain/timeline/timeline.ts';
 import { withAllSchedules } from './find-schedule.ts';
 import { readEvents, readHealth } from './read-health.ts';
 

@@ -1,13 +1,13 @@
-import { isTickCompleted, type TickRecord } from '#analysis/telemetry/tick-record.ts';
 import { urlProblem } from '#app/config/parsers.ts';
 import type { Optional } from '#app/options.ts';
 import { invalidOptions } from '#app/result.ts';
 import { VERSION } from '#app/version.ts';
 import type { PushRequest } from '#core/model/push.ts';
-import { expositionText } from '#render/metrics/exposition.ts';
-import { otlpRequest, type ResourceAttributes } from '#render/metrics/otlp.ts';
-import { otlpProtobuf } from '#render/metrics/otlp-protobuf.ts';
-import { tickMetrics } from '#render/metrics/tick-metrics.ts';
+import { expositionText } from '#health/render/metrics/exposition.ts';
+import { otlpRequest, type ResourceAttributes } from '#health/render/metrics/otlp.ts';
+import { otlpProtobuf } from '#health/render/metrics/otlp-protobuf.ts';
+import { tickMetrics } from '#health/render/metrics/tick-metrics.ts';
+import { isTickCompleted, type TickRecord } from '#health/telemetry/tick-record.ts';
 import { maskedText } from '#render/text/masked-text.ts';
 import { cut } from '#render/text/wrap.ts';
 import { type OtlpSettings, readOtlpSettings } from './otlp-settings.ts';

@@ -1,5 +1,5 @@
 import { omitUndefined } from '#core/object/omit-undefined.ts';
-import type { ResourceAttributes } from '#render/metrics/otlp.ts';
+import type { ResourceAttributes } from '#health/render/metrics/otlp.ts';
 import type { Environment } from './sink.ts';
 
 /** The settings from OpenTelemetry's standard environment variables. */

@@ -1,7 +1,7 @@
-import type { TickPhase, TickRecord } from '#analysis/telemetry/tick-record.ts';
 import type { TelemetryOptions } from '#app/config/config.ts';
 import type { OpenedStore, Ports } from '#app/ports.ts';
 import type { PushReply, PushRequest } from '#core/model/push.ts';
+import type { TickPhase, TickRecord } from '#health/telemetry/tick-record.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,7 +1,5 @@
 /** Keeps the health condition of schedules current. It is written after the tick, and is not part of its change set. */
 
-import type { ScheduleHealth } from '#analysis/health/health.ts';
-import { healthCondition, statusWithHealth } from '#analysis/health/health-condition.ts';
 import { type Isolation, withoutIsolation } from '#app/apply/slow-namespaces.ts';
 import type { Session } from '#app/load/session.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
@@ -13,6 +11,8 @@ import type { ConditionDraft } from '#core/object/condition.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
+import type { ScheduleHealth } from '#health/status/health.ts';
+import { healthCondition, statusWithHealth } from '#health/status/health-condition.ts';
 import type { Tick } from './tick.ts';
 
 /** Later ticks write the rest, for example after health was switched on for thousands of schedules. */

@@ -1,11 +1,11 @@
-import { type Lag, lagOf } from '#analysis/telemetry/lag.ts';
-import type { TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import type { LeaseName } from '#app/config/parsers.ts';
 import type { Session } from '#app/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
+import { type Lag, lagOf } from '#core/model/lag.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import type { TickOutcome } from '#health/telemetry/tick-record.ts';
 import type { AcquiredLease, LeaseHolder, LeaseLock } from '#store/port.ts';
 import { assertClockIsNotAhead } from './clock-check.ts';
 

@@ -1,5 +1,3 @@
-import { RECENT_RECORDS } from '#analysis/history/records.ts';
-import { isSettled, unrecordedRunNames } from '#analysis/history/unrecorded-runs.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
 import {
   isTooLarge,
@@ -25,6 +23,8 @@ import { firstStageTypes, namespacesOrAll, referredTypes } from '#core/read-plan
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { isOfShard, type Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { RECENT_RECORDS } from '#health/history/records.ts';
+import { isSettled, unrecordedRunNames } from '#health/history/unrecorded-runs.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
 import { withoutDriverJobs } from './without-driver-jobs.ts';

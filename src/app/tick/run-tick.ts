@@ -1,4 +1,3 @@
-import { forbidsJobsIn, type Scheduler } from '#analysis/next-run/scheduler.ts';
 import { applyChangeSet } from '#app/apply/apply.ts';
 import type { Isolation } from '#app/apply/slow-namespaces.ts';
 import { prepareStore, type Session } from '#app/load/session.ts';
@@ -7,6 +6,7 @@ import type { Optional } from '#app/options.ts';
 import { diagnosticError, MinutehandError, notice } from '#app/result.ts';
 import { dropUnsafeChanges } from '#core/change/check.ts';
 import { followingDrivers } from '#core/reconcile/follow-up.ts';
+import { forbidsJobsIn, type Scheduler } from '#health/next-run/scheduler.ts';
 import type { Store } from '#store/port.ts';
 import { assertClockIsNotAhead, warnIfTimeIsAhead } from './clock-check.ts';
 import { trackCreatedOrders } from './created-orders.ts';

@@ -1,15 +1,15 @@
 /** Spares a tick from deciding and judging a schedule again if nothing that its health depends on has changed. */
 
-import { type ScheduleHealth, SUCCEEDED } from '#analysis/health/health.ts';
-import { lastSuccessOf } from '#analysis/history/summary.ts';
-import { isSettled } from '#analysis/history/unrecorded-runs.ts';
-import type { OpenSchedule } from '#analysis/next-run/next-run.ts';
 import type { StoredHistory } from '#app/history/open-history.ts';
 import { decidedEntries } from '#core/forecast/entries.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { incompleteReason, listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { lastSuccessOf } from '#health/history/summary.ts';
+import { isSettled } from '#health/history/unrecorded-runs.ts';
+import type { OpenSchedule } from '#health/next-run/next-run.ts';
+import { type ScheduleHealth, SUCCEEDED } from '#health/status/health.ts';
 import type { TickResult } from './tick-result.ts';
 
 /** Returns a test for whether none of the runs that were read has one of the keys. */

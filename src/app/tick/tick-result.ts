@@ -1,15 +1,15 @@
 /** Joins the passes of a tick into one result. */
 
-import type { Lag } from '#analysis/telemetry/lag.ts';
-import { toLagDocument } from '#analysis/telemetry/lag-document.ts';
-import type { TickOutcome } from '#analysis/telemetry/tick-record.ts';
 import { MinutehandError, type ResultStatus } from '#app/result.ts';
 import type { ApplyReport } from '#core/change/applied.ts';
 import { toAppliedDocument } from '#core/change/applied-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
+import type { Lag } from '#core/model/lag.ts';
 import type { Observed } from '#core/model/observed.ts';
 import { isReported } from '#core/reconcile/orders.ts';
+import { toLagDocument } from '#health/telemetry/lag-document.ts';
+import type { TickOutcome } from '#health/telemetry/tick-record.ts';
 import { joinChangeSets, joinDiagnostics, joinReports } from './join-plans.ts';
 import type { PlanResult } from './plan.ts';
 import { type Evaluation, resultStatusOfReads, wholeChangeSet } from './tick.ts';

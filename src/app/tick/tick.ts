@@ -1,4 +1,3 @@
-import type { TickPhase } from '#analysis/telemetry/tick-record.ts';
 import type { Input } from '#app/load/input.ts';
 import type { Installation } from '#app/load/installation.ts';
 import { listType, listTypes, type PassOptions, type Reader } from '#app/load/list.ts';
@@ -37,6 +36,7 @@ import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { withForecastEntries } from '#core/reconcile/forecast-entries.ts';
 import { type Reconciliation, reconcile, withoutKnownEvents } from '#core/reconcile/reconcile.ts';
 import { isOfShard, isOrderOfShard } from '#core/reconcile/shard.ts';
+import type { TickPhase } from '#health/telemetry/tick-record.ts';
 import { readForDrivers } from './read-for-drivers.ts';
 import type { HealthRequest } from './read-for-health.ts';
 import { observeForecastKinds, unreadForecastKinds } from './read-forecast-kinds.ts';

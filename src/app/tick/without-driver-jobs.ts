@@ -1,12 +1,12 @@
 /** The Job driver's Jobs carry their scripts, so each has about 100 KB. No schedule's decision or health uses them. */
 
-import { JOB } from '#api/resources.ts';
 import type { Reader } from '#app/load/list.ts';
 import { JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 
 /** Every release has set it on all Jobs of the driver. */
 const LABEL = `${JOB_DRIVER_GROUP}/mode`;

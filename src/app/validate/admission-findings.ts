@@ -1,12 +1,12 @@
-import { type AdmissionChecker, createAdmission } from '#admission/admission.ts';
-import { builtInRules } from '#admission/built-in-rules.ts';
-import { mergeRuleSets, type RuleSet, readRuleSet } from '#admission/rule-set.ts';
-import { crdRuleOwner, policyRuleOwner, type Violation } from '#admission/tally.ts';
 import { type Diagnostic, type DiagnosticsByObject, isError } from '#core/model/diagnostic.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { JsonObject, SourcedObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
+import { type AdmissionChecker, createAdmission } from '#kubernetes/admission/admission.ts';
+import { builtInRules } from '#kubernetes/admission/built-in-rules.ts';
+import { mergeRuleSets, type RuleSet, readRuleSet } from '#kubernetes/admission/rule-set.ts';
+import { crdRuleOwner, policyRuleOwner, type Violation } from '#kubernetes/admission/tally.ts';
 
 /** Evaluates CRD rules and admission policies offline. */
 export interface AdmissionCheck {

@@ -1,6 +1,3 @@
-import { pathText } from '#api/issue.ts';
-import { metadataFindings } from '#api/metadata-findings.ts';
-import type { checkSchema } from '#api/openapi/check-schema.ts';
 import type { TickSettings } from '#app/config/settings.ts';
 import { judgeFinding, type ReferenceCheck } from '#app/next-run/reference-check.ts';
 import type { Registry } from '#app/ports.ts';
@@ -26,6 +23,9 @@ import { diagnosticOf } from '#core/reconcile/reconcile.ts';
 import { neverFires } from '#core/slot/search.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { pathText } from '#kubernetes/api/issue.ts';
+import { metadataFindings } from '#kubernetes/api/metadata-findings.ts';
+import type { checkSchema } from '#kubernetes/api/openapi/check-schema.ts';
 import { positionOfKey } from './key-place.ts';
 
 export interface CheckContext extends Pick<TickSettings, 'settings' | 'kinds' | 'forecastKinds' | 'drivers'> {
@@ -280,6 +280,6 @@ function schemaFindings(
 /** Loads the schema only if one of the objects needs it. */
 async function loadSchemaCheck(objects: readonly KubeObject[]): Promise<SchemaCheck> {
   if (!objects.some(({ kind }) => TYPED_PARTS.has(kind))) return () => [];
-  const { checkSchema: check } = await import('#api/openapi/check-schema.ts');
+  const { checkSchema: check } = await import('#kubernetes/api/openapi/check-schema.ts');
   return (object, found) => schemaFindings(check, object, found);
 }

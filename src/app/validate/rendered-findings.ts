@@ -1,18 +1,18 @@
-import { checkCustomResource } from '#admission/custom-resource.ts';
-import { indexManifests } from '#analysis/merge/inventory.ts';
-import { namespaceCycles } from '#analysis/merge/namespace-cycles.ts';
-import type { Problem } from '#analysis/merge/problem.ts';
-import { manifestProblems, type ServerChecks } from '#analysis/merge/rejections.ts';
-import { mayDeclare } from '#analysis/merge/unrendered.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { keyId } from '#core/object/key.ts';
-import type { RenderedObject } from '#source/repository/rendered-object.ts';
-import type { Target } from '#source/repository/targets.ts';
+import { checkCustomResource } from '#kubernetes/admission/custom-resource.ts';
+import { indexManifests } from '#review/merge/inventory.ts';
+import { namespaceCycles } from '#review/merge/namespace-cycles.ts';
+import type { Problem } from '#review/merge/problem.ts';
+import { manifestProblems, type ServerChecks } from '#review/merge/rejections.ts';
+import { mayDeclare } from '#review/merge/unrendered.ts';
+import type { RenderedObject } from '#review/repository/rendered-object.ts';
+import type { Target } from '#review/repository/targets.ts';
 
 /** Loads the schemas, which most commands do not need. */
 export async function serverChecks(fieldValidation: 'strict' | 'warn' | undefined): Promise<ServerChecks> {
-  const { checkManifest, hasSchema } = await import('#api/manifests/check-manifest.ts');
-  const { changedImmutableFields } = await import('#api/manifests/immutable-fields.ts');
+  const { checkManifest, hasSchema } = await import('#kubernetes/api/manifests/check-manifest.ts');
+  const { changedImmutableFields } = await import('#kubernetes/api/manifests/immutable-fields.ts');
   return {
     check: (object, definition) => {
       const isKnown = hasSchema(object.apiVersion, object.key.kind);

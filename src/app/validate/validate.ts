@@ -1,4 +1,3 @@
-import type { UnevaluatedRule } from '#admission/tally.ts';
 import { readSettings } from '#app/config/settings.ts';
 import { fromCollected, kindsNeededForCoverage } from '#app/coverage/objects.ts';
 import { sourceNotices } from '#app/load/installed-settings.ts';
@@ -31,6 +30,7 @@ import { distinctBy } from '#core/object/distinct.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { isOfType, type ResourceType } from '#core/object/resource.ts';
+import type { UnevaluatedRule } from '#kubernetes/admission/tally.ts';
 import { admissionCheck } from './admission-findings.ts';
 import { mergeNotesByCode, riskySettingNotes } from './advice.ts';
 import { backupReferenceWarnings } from './backup-references.ts';

@@ -1,5 +1,5 @@
-import { GUARD_NAMES, type Guard, type GuardPreset } from '#analysis/diff/diff.ts';
-import { isGuardName } from '#analysis/diff/guards/acknowledgement.ts';
+import { GUARD_NAMES, type Guard, type GuardPreset } from '#review/diff/diff.ts';
+import { isGuardName } from '#review/diff/guards/acknowledgement.ts';
 
 // The error messages of the parser are appended to the flag or setting and its value.
 

@@ -3,7 +3,7 @@
 import { matchesType } from '#app/query/object-ref.ts';
 import type { Io } from '#cli/io.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { resourceOf } from '#operators/forecast/open-record.ts';
+import { resourceOf } from '#schedules/operators/forecast/open-record.ts';
 
 const LISTS = ['get', 'list', 'ls'];
 const DESCRIBES = ['describe', 'show', 'events', 'history'];

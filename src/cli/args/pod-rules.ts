@@ -1,7 +1,7 @@
-import type { ConfiguredPodResult, IndexRange, PartRule } from '#analysis/simulation/orders/pod-results.ts';
 import { readDuration } from '#app/config/parsers.ts';
 import { parseOption } from '#app/result.ts';
 import type { SimulatedPodExit } from '#core/run/pod-simulator.ts';
+import type { ConfiguredPodResult, IndexRange, PartRule } from '#explain/simulation/orders/pod-results.ts';
 
 /** The pseudo exit code of an evicted pod. */
 const DISRUPTED = 'disrupted';

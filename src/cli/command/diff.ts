@@ -1,6 +1,3 @@
-import { GUARD_NAMES, RECOMMENDED_GUARDS } from '#analysis/diff/diff.ts';
-import { diffDiagnostics, diffNotices } from '#analysis/diff/documents/diff-diagnostics.ts';
-import { readAcknowledgement } from '#analysis/diff/guards/acknowledgement.ts';
 import { readCommentLimit, readText, readWindow } from '#app/config/parsers.ts';
 import { type DiffResult, diff, UnreadableSidesError } from '#app/diff/diff.ts';
 import { revisionOf, sideName } from '#app/diff/side.ts';
@@ -28,12 +25,15 @@ import { type Renderers, writeReports } from '#cli/output/reports.ts';
 import { printNotice, printProblems } from '#cli/output/stderr.ts';
 import { textOptions } from '#cli/output/style.ts';
 import { repositoryPaths } from '#render/diagnostics/repository-path.ts';
-import { diffText } from '#render/diff/diff-text.ts';
-import { acknowledgementLines, guardText } from '#render/diff/guard-lines.ts';
-import { isUnchanged } from '#render/diff/totals-lines.ts';
 import { escapeMarkdown } from '#render/markdown/escape-markdown.ts';
 import { truncateCodeUnits } from '#render/markdown/inert.ts';
 import { DEFAULT_TEXT } from '#render/text/palette.ts';
+import { GUARD_NAMES, RECOMMENDED_GUARDS } from '#review/diff/diff.ts';
+import { diffDiagnostics, diffNotices } from '#review/diff/documents/diff-diagnostics.ts';
+import { readAcknowledgement } from '#review/diff/guards/acknowledgement.ts';
+import { diffText } from '#review/render/diff/diff-text.ts';
+import { acknowledgementLines, guardText } from '#review/render/diff/guard-lines.ts';
+import { isUnchanged } from '#review/render/diff/totals-lines.ts';
 
 const FORMATS = ['text', 'json', 'yaml', 'markdown', ...FINDING_FORMATS] as const;
 const FLAGS = {
@@ -166,7 +166,7 @@ function isPathUnused({ filename = [], base = '', head }: Flags): boolean {
 }
 
 async function comment({ comparison, tripped }: DiffResult, flags: Flags): Promise<string> {
-  const { diffMarkdown: comparisonMarkdown } = await import('#render/diff/diff-markdown.ts');
+  const { diffMarkdown: comparisonMarkdown } = await import('#review/render/diff/diff-markdown.ts');
   const { 'comment-id': id = 'default', 'comment-limit': limit, 'full-report': fullReport } = flags;
   return comparisonMarkdown(comparison, tripped, {
     id,

@@ -19,7 +19,7 @@ import { callOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printList } from '#cli/output/present.ts';
-import { backupsText } from '#render/explain/backups-text.ts';
+import { backupsText } from '#explain/render/explanation/backups-text.ts';
 import { handoversText } from '#render/manual/handovers-text.ts';
 
 const FLAGS = {

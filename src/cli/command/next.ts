@@ -9,7 +9,7 @@ import { callOf, manifestsOf, optionsOf } from '#cli/args/options.ts';
 import { defineCommand, type FlagValues, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printList } from '#cli/output/present.ts';
-import { expressionSlotsText, nextSlotsText } from '#render/explain/next-text.ts';
+import { expressionSlotsText, nextSlotsText } from '#explain/render/explanation/next-text.ts';
 
 const FLAGS = {
   ...inspectionFlags,

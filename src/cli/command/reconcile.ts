@@ -1,4 +1,3 @@
-import { withoutRepetitiveDiagnostics } from '#analysis/telemetry/advice.ts';
 import { LOG_FORMATS, REJECTED_WRITES, readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
 import { EXIT, type ExitCode } from '#app/exit-code.ts';
 import { hasFilters, selectionOf } from '#app/load/select.ts';
@@ -27,6 +26,7 @@ import { printNotice, printProblems, withErrorReporting } from '#cli/output/stde
 import { presentPlan, reconcileText } from '#cli/output/tick-view.ts';
 import { type TelemetryFlags, type TickLog, telemetryFlagProblem, withTelemetry } from '#cli/telemetry.ts';
 import { reconcileExitCode } from '#cli/tick-exit-code.ts';
+import { withoutRepetitiveDiagnostics } from '#health/telemetry/advice.ts';
 
 // URLs are validated later, because the parser would echo an invalid one and it may be secret.
 const telemetryFlags = {

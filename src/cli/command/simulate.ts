@@ -19,7 +19,7 @@ import { type GivenTime, looksLikeTime, readAnyTime } from '#cli/args/times.ts';
 import { type Context, defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { presentResult } from '#cli/output/present.ts';
 import { startProgress } from '#cli/output/progress.ts';
-import { simulationText } from '#render/simulation/simulation-text.ts';
+import { simulationText } from '#explain/render/simulation/simulation-text.ts';
 
 /** The value of --from: a start time or a capture file. */
 function readStart(text: string): GivenTime | string {

@@ -1,5 +1,3 @@
-import { isUnhealthy } from '#analysis/health/health.ts';
-import { type HealthReport, scheduleDocuments, toStatusDocument } from '#analysis/health/status-document.ts';
 import { EXIT, EXIT_BY_STATUS } from '#app/exit-code.ts';
 import { status } from '#app/query/status.ts';
 import {
@@ -15,7 +13,9 @@ import { callOf } from '#cli/args/options.ts';
 import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { present, printList } from '#cli/output/present.ts';
-import { statusMarkdown, statusText } from '#render/status/status-table.ts';
+import { statusMarkdown, statusText } from '#health/render/status/status-table.ts';
+import { isUnhealthy } from '#health/status/health.ts';
+import { type HealthReport, scheduleDocuments, toStatusDocument } from '#health/status/status-document.ts';
 import { jsonPieces } from '#render/text/json.ts';
 
 /** With the run history, the whole document would double the memory of the process. */
@@ -71,7 +71,7 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       const shown = result.expectsHistory ? result : { ...result, history: undefined };
       if (output === 'markdown') io.stdout.write(statusMarkdown(shown));
       else if (output === 'html')
-        io.stdout.write((await import('#render/status/status-html.ts')).statusHtml(shown));
+        io.stdout.write((await import('#explain/render/timeline/status-html.ts')).statusHtml(shown));
       else if (output === 'json') await printJson(io, result);
       else
         await printList(io, { ...flags, output }, result, result.rows, (style) => statusText(shown, style));

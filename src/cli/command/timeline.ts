@@ -16,8 +16,8 @@ import { defineCommand, INSPECTION_EXIT_CODES } from '#cli/define-command.ts';
 import { present } from '#cli/output/present.ts';
 import type { Renderers } from '#cli/output/reports.ts';
 import { textOptions } from '#cli/output/style.ts';
+import { timelineText } from '#explain/render/timeline/timeline-text.ts';
 import { toJson } from '#render/text/json.ts';
-import { timelineText } from '#render/timeline/timeline-text.ts';
 
 /** The window is limited because the calendar has one column per day. */
 const MAX_DAYS = 35;
@@ -80,9 +80,9 @@ With -f, add --state to include the status and runs that reconcile recorded.`,
       const renderers: Renderers<typeof flags.output> = {
         text: () => timelineText(result.timeline, style),
         svg: async () =>
-          (await import('#render/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
+          (await import('#explain/render/timeline/timeline-svg.ts')).timelineSvg(result.timeline, style),
         html: async () =>
-          (await import('#render/timeline/timeline-html.ts')).timelineHtml(result.timeline, style),
+          (await import('#explain/render/timeline/timeline-html.ts')).timelineHtml(result.timeline, style),
         json: () => toJson(result.document()),
       };
       io.stdout.write(await renderers[flags.output]());

@@ -1,8 +1,8 @@
-import { dnsSubdomainProblem } from '#api/metadata.ts';
 import { readInput } from '#app/load/input.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import type { Io } from '#cli/io.ts';
 import { isOfType } from '#core/object/resource.ts';
+import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import type { ParsedLine } from './parsed-line.ts';
 
 /** The names of one kind's objects in the manifests of -f. Never reads standard input. */

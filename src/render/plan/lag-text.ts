@@ -1,4 +1,4 @@
-import type { Lag, MinuteRange } from '#analysis/telemetry/lag.ts';
+import type { Lag, MinuteRange } from '#core/model/lag.ts';
 import { plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { formatInstant } from '#core/time/instant.ts';

@@ -5,7 +5,7 @@ import { typeId } from '#core/model/observed.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
-import { cronJob } from '#kinds/cron-job/index.ts';
+import { cronJob } from '#schedules/cron-job/index.ts';
 import { runStatus } from '#test/system/properties/support/run-object.ts';
 import { SETTINGS } from '#test/system/properties/support/tick.ts';
 import {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { mover, policy, schedule, snapshot } from '#test/kinds/snapshot-schedule/world.ts';
+import { mover, policy, schedule, snapshot } from '#test/schedules/snapshot-schedule/world.ts';
 import { applyTick, found, linesOf, reasonsOf, statusOf, storeOf, withStatus } from './apply-world.ts';
 
 const PRUNED_BY = 'kopiur.home-operations.com/pruned-by';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { applyChangeSet } from '#app/apply/apply.ts';
+import { backupPlan } from '#backups/plan/index.ts';
 import { PLAN } from '#backups/resources.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
-import { backupPlan } from '#kinds/backup-plan/index.ts';
 import type { Store, WriteFailure } from '#store/port.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 

@@ -4,7 +4,7 @@ import { parse, parseAllDocuments } from 'yaml';
 import * as z from 'zod/mini';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { serializeMeta } from '#store/directory/files/meta.ts';
 import { serializeState } from '#store/directory/files/state-object.ts';
 import { objectPath } from '#store/directory/files/state-path.ts';

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { DiffDocument } from '#analysis/diff/documents/diff-schema.ts';
+import type { DiffDocument } from '#review/diff/documents/diff-schema.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

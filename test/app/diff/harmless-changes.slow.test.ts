@@ -9,7 +9,7 @@ import {
   manifest,
   NOW,
   release,
-} from '#test/source/repository/support.ts';
+} from '#test/review/repository/support.ts';
 import { cronJob, inDirectory } from '#test/support/repository-files.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -3,7 +3,7 @@ import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerOf, controllerReference } from '#core/object/owner.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

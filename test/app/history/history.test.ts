@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { LEASE } from '#core/object/resource.ts';
-import { cronJob, defragPolicy } from '#test/analysis/simulation/support/schedules.ts';
+import { cronJob, defragPolicy } from '#test/explain/simulation/support/schedules.ts';
 import {
   DAY,
   every,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
-import { BackupCluster, nameOf } from '#test/drivers/job/support/site.ts';
-import { watchSite } from '#test/drivers/job/support/watch-site.ts';
+import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
+import { watchSite } from '#test/backups/driver/support/watch-site.ts';
 
 test('after a quarter of weekly tests, all 14 results outlast their Backups and count as no run', async () => {
   const site = new BackupCluster({

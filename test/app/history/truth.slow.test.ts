@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { cronJob, defragPolicy, plan } from '#test/analysis/simulation/support/schedules.ts';
+import { cronJob, defragPolicy, plan } from '#test/explain/simulation/support/schedules.ts';
 import { Crash } from '#test/fakes/memory-store.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { MINUTE, nativeCronJob, PERIODS, START, simulatedCluster, time } from './cluster.ts';

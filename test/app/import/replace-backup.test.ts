@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { copyNamed } from '#app/import/annotated.ts';
 import { finishReplacements, replaceBackup, withReplacementsFinished } from '#app/import/replace-backup.ts';
-import { BackupCluster } from '#test/drivers/job/support/site.ts';
+import { BackupCluster } from '#test/backups/driver/support/site.ts';
 
 test.each([0, 1, 2, 3, 4])(
   'a replacement that is killed after %i writes keeps the Backup and its data',

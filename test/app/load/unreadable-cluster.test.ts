@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
-import { CLUSTER_REPOSITORY } from '#kinds/snapshot-schedule/resources.ts';
+import { CLUSTER_REPOSITORY } from '#schedules/snapshot-schedule/resources.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import type { FakeApiServerOptions } from '#test/fakes/api-server/options.ts';
 import { ALL_TYPES, FIRST_TYPES, isReferred } from '#test/support/cluster-lists.ts';

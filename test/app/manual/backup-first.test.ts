@@ -1,8 +1,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { isOpenOrder } from '#backups/open-restores.ts';
-import { nameOf } from '#test/drivers/job/support/site.ts';
-import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/drivers/job/support/storage-site.ts';
+import { nameOf } from '#test/backups/driver/support/site.ts';
+import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 
 const FIRST = 'plan/nightly --backup-first --yes';

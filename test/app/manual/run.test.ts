@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { JOB } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { SCHEDULE, SNAPSHOT, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { CRON_JOB, cronJob, job } from '#test/store/fixtures.ts';
 import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';

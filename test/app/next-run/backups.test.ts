@@ -9,7 +9,7 @@ import {
   secret,
   velero,
   volsync,
-} from '#test/analysis/coverage/objects.ts';
+} from '#test/review/coverage/objects.ts';
 import { clusterWith, saved } from './cluster.ts';
 
 const NOW = '2026-12-29T17:45:00Z';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { advanceAlerts } from '#analysis/notify/alerts.ts';
-import type { HealthObservation } from '#analysis/notify/observation.ts';
 import { MAX_ALERT_STATE_BYTES, openState } from '#app/notify/state.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
+import { advanceAlerts } from '#health/notify/alerts.ts';
+import type { HealthObservation } from '#health/notify/observation.ts';
 import type { Store } from '#store/port.ts';
 
 const NOW = instant(1_800_000_000);

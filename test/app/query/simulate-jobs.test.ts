@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
-import type { SimulationDocument } from '#analysis/simulation/simulation-document.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import type { SimulationDocument } from '#explain/simulation/simulation-document.ts';
 import { cronJob, list, policy, TEMPLATE } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

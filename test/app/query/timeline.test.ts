@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { TimelineDocument } from '#analysis/timeline/document.ts';
+import type { TimelineDocument } from '#explain/timeline/document.ts';
 import { cronJob, job, list, policy } from '#test/support/manifests.ts';
 import { type CliResult, runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -3,7 +3,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { vi } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
-import { backupClass, GROUP, strategy } from '#test/drivers/job/support/given.ts';
+import { backupClass, GROUP, strategy } from '#test/backups/driver/support/given.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 

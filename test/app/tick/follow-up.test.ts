@@ -1,10 +1,10 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { POD } from '#api/resources.ts';
 import { verificationOf } from '#backups/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import { isOrderOfShard } from '#core/reconcile/shard.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { BackupCluster, nameOf } from '#test/drivers/job/support/site.ts';
+import { POD } from '#kubernetes/api/resources.ts';
+import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { INSTALLED_TYPES } from '#test/support/installation.ts';

@@ -2,8 +2,8 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { EVENT, LEASE } from '#core/object/resource.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
 import { openCluster } from '#store/cluster/open-cluster.ts';
 import { type FakeApiServer, fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { policy } from '#test/support/given-tick.ts';

@@ -3,7 +3,7 @@ import { keyOf } from '#core/object/key.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
 import type { Store } from '#store/port.ts';
-import { BackupCluster, statusField } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, statusField } from '#test/backups/driver/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';

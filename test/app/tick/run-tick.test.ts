@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
-import { BackupCluster, nameOf } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { memoryStore } from '#test/fakes/memory-store.ts';
 import { memoryLease } from '#test/fakes/memory-watermark.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { orderTable } from '#analysis/telemetry/tick-totals.ts';
-import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
+import { orderTable } from '#health/telemetry/tick-totals.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import type { ListOptions, Store } from '#store/port.ts';
 import { type MemoryStore, memoryStore } from '#test/fakes/memory-store.ts';
 import { planTick, runTick, SETTINGS } from '#test/system/properties/support/tick.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { misspelledKindDiagnostic } from '#app/validate/unknown-kind.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { cronJob, list, policy } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

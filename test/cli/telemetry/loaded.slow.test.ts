@@ -5,7 +5,7 @@ import { startReceiver } from '#test/support/receiver.ts';
 import { makeTickDirectory, NOW_FLAG } from './ticking.ts';
 
 /** Modules that should load only if a push is configured. */
-const PUSHERS = ['src/app/sinks/http-sinks.ts', 'src/net/push.ts', 'src/render/metrics/'];
+const PUSHERS = ['src/app/sinks/http-sinks.ts', 'src/net/push.ts', 'src/health/render/metrics/'];
 
 async function pushersIn(
   more: readonly string[],

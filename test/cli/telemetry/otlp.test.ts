@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { describe, expect, test } from 'vitest';
 import { VERSION } from '#app/version.ts';
-import { METRICS } from '#render/metrics/definitions.ts';
+import { METRICS } from '#health/render/metrics/definitions.ts';
 import { type Received, startReceiver } from '#test/support/receiver.ts';
 import { freshTick } from './ticking.ts';
 

@@ -4,9 +4,9 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { newBackup } from '#backups/backup.ts';
 import { BACKUP, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { create } from '#test/cluster/world/api.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

@@ -3,15 +3,15 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { JOB, POD } from '#api/resources.ts';
 import { readyReasonOf } from '#backups/ready-reasons.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-plans.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { listAll, patchStatus } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
-import { DUMP_CLASS, plannedDatabase } from '#test/drivers/job/support/small-plans.ts';
 import type { Site } from './site.ts';
 
 export async function hourlyPlans({ server, account }: Site, namespaces: string[], limit: number) {

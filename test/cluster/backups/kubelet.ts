@@ -1,7 +1,7 @@
-import { jobPhase } from '#api/job-phase.ts';
-import { JOB, POD } from '#api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
+import { jobPhase } from '#kubernetes/api/job-phase.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { until } from '#test/cluster/support/until.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { compareRestorePoints } from '#backups/restore-point.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

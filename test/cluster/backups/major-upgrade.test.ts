@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { compareRestorePoints } from '#backups/restore-point.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import {

@@ -1,10 +1,10 @@
 import { copyFile, readdir, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
 import { compareRestorePoints } from '#backups/restore-point.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

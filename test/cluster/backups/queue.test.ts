@@ -1,15 +1,15 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { readyReasonOf } from '#backups/ready-reasons.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-plans.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { createNamespace, listAll, MERGE, mustRequest, pathOf } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
-import { DUMP_CLASS, plannedDatabase } from '#test/drivers/job/support/small-plans.ts';
 import { HELM, helmChart } from '#test/support/helm.ts';
 
 const VALUES =

@@ -1,6 +1,5 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { JOB } from '#api/resources.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -11,6 +10,7 @@ import {
 } from '#backups/resources.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { ENDS_LABEL } from '#test/cluster/built-in/job-template.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { ApiBody } from '#test/cluster/support/request.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

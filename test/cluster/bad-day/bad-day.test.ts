@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { JOB, POD } from '#api/resources.ts';
 import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import { restorePointOf } from '#backups/restore-point.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import { runPodsOfJob } from '#test/cluster/backups/kubelet.ts';
 import { MISSING, startServices } from '#test/cluster/backups/services.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { JOB } from '#api/resources.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { MERGE, mustRequest, pathOf, remove } from '#test/cluster/world/api.ts';
 import { DIVERGENT_NAMESPACE, LOST_BY_ESTIMATE, NAMESPACE, WITHIN_THE_GRACE } from './cron-jobs.ts';

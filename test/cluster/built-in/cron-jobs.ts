@@ -1,6 +1,6 @@
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import type { CreateBody } from '#test/cluster/world/api.ts';
 import { civilTime } from './civil-time.ts';
 import { FULL_TEMPLATE, jobTemplate } from './job-template.ts';

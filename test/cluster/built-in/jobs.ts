@@ -1,7 +1,7 @@
-import { JOB } from '#api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { CRON_JOB, SCHEDULED_TIMESTAMP } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB, SCHEDULED_TIMESTAMP } from '#schedules/cron-job/resources.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { listAll } from '#test/cluster/world/api.ts';
 

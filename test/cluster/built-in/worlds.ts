@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { create, createNamespace } from '#test/cluster/world/api.ts';
 import { cronJobs, DIVERGENT_NAMESPACE, divergentCronJobs, NAMESPACE, WITH_MANUAL_JOB } from './cron-jobs.ts';

@@ -1,7 +1,7 @@
 import { typesOf } from '#core/kind/types-of.ts';
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { MERGE, mustRequest, pathOf } from '#test/cluster/world/api.ts';
 import { mustKubectl } from './must-kubectl.ts';

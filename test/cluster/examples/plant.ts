@@ -1,5 +1,5 @@
 import { FIELD_MANAGER } from '#core/kind/writer.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { APPLY, mustRequest } from '#test/cluster/world/api.ts';

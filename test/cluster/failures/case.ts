@@ -1,6 +1,6 @@
 import type { DiagnosticCode } from '#core/model/diagnostic.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import type { CreateBody } from '#test/cluster/world/api.ts';
 import { createProbe, type Obstacle, type Probe } from '#test/cluster/world/obstacles.ts';

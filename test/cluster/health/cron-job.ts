@@ -1,5 +1,5 @@
-import { JOB } from '#api/resources.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import {
   isFinished,

@@ -1,7 +1,7 @@
 /** CronJobs that leave retries, concurrency and history limits at Kubernetes' defaults, and fail for several nights. */
 
-import { JOB } from '#api/resources.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { type CronJobOptions, cronJob, slotJob, storeJob, untilEnded, untilJobsLeft } from './cron-job.ts';
 import { isFinished, type Job, nextPod, type Pod, redateJob } from './kubelet.ts';
 import type { Site } from './site.ts';

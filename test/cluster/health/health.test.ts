@@ -1,5 +1,5 @@
 import { beforeAll, describe, type ExpectStatic, test, vi } from 'vitest';
-import type { StatusDocument } from '#analysis/health/status-schema.ts';
+import type { StatusDocument } from '#health/status/status-schema.ts';
 import { makeAccount } from '#test/cluster/roles/accounts.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

@@ -1,4 +1,4 @@
-import { JOB, POD } from '#api/resources.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { mustRequest } from '#test/cluster/world/api.ts';
 import { type Log, NODE, setLog } from './container-logs.ts';
 import { type Site, type Stored, secondsOf, stamp } from './site.ts';

@@ -1,6 +1,6 @@
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
-import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { type Site, stamp } from './site.ts';
 

@@ -1,4 +1,4 @@
-import { POD } from '#api/resources.ts';
+import { POD } from '#kubernetes/api/resources.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { listAll, MERGE } from '#test/cluster/world/api.ts';

@@ -1,9 +1,9 @@
 import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE } from '#schedules/snapshot-schedule/resources.ts';
 import type { CreateBody } from '#test/cluster/world/api.ts';
 import { cronJob, defragPolicy, snapshotSchedule } from '#test/cluster/world/objects.ts';
 import { seriesName } from './series.ts';

@@ -1,8 +1,8 @@
-import { JOB } from '#api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { cronJob } from '#test/cluster/world/objects.ts';
 import { DAILY } from '#test/cluster/world/times.ts';

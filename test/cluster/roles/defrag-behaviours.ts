@@ -1,5 +1,5 @@
 import { EVENT } from '#core/object/resource.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { type CreateBody, create } from '#test/cluster/world/api.ts';
 import { defragPolicy } from '#test/cluster/world/objects.ts';
 import { DAILY } from '#test/cluster/world/times.ts';

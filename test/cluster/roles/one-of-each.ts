@@ -1,7 +1,7 @@
 import { instant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { POLICY as DEFRAG_POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { cronJob, defragPolicy, snapshotPolicy, snapshotSchedule } from '#test/cluster/world/objects.ts';
 import { DAILY } from '#test/cluster/world/times.ts';
 import { at, createAll, FOURTH, stamp, type TestNamespace, THIRD, tickBefore } from './place.ts';

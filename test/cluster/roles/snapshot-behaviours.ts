@@ -1,7 +1,7 @@
-import { JOB, PERSISTENT_VOLUME_CLAIM } from '#api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { JOB, PERSISTENT_VOLUME_CLAIM } from '#kubernetes/api/resources.ts';
 import {
   CLUSTER_REPOSITORY,
   POLICY,
@@ -9,7 +9,7 @@ import {
   REPOSITORY,
   SCHEDULE,
   SNAPSHOT,
-} from '#kinds/snapshot-schedule/resources.ts';
+} from '#schedules/snapshot-schedule/resources.ts';
 import { type CreateBody, create, listAll, patchMetadata } from '#test/cluster/world/api.ts';
 import { snapshotPolicy, snapshotSchedule } from '#test/cluster/world/objects.ts';
 import { DAILY } from '#test/cluster/world/times.ts';

@@ -1,13 +1,13 @@
-import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, OwnerReference } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { PRUNED_BY, SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { PRUNED_BY, SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import type { ApiBody } from '#test/cluster/support/request.ts';
 import { listAll } from '#test/cluster/world/api.ts';
 import { NOW, type TestNamespace } from './place.ts';

@@ -1,7 +1,7 @@
-import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
-import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import type { AuditEntry } from '#test/cluster/support/audit-log.ts';
 import { isOurs, isWrite } from '#test/cluster/world/sent.ts';
 import { runId, runNamespace, type ScheduleModel } from './books/book.ts';

@@ -1,9 +1,9 @@
 import { PLAN } from '#backups/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { REPOSITORY, SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { POLICY as DEFRAG_POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { REPOSITORY, SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { Endpoint } from '#test/cluster/support/request.ts';
 import { create, createNamespace, SETUP_CONCURRENCY } from '#test/cluster/world/api.ts';

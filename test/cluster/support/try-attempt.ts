@@ -1,8 +1,8 @@
-import { JOB, POD } from '#api/resources.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, EVENT, type ResourceType } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { type Account, type Attempt, NAMESPACE, usernameOf } from '#test/system/policies/rule-case.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';

@@ -1,8 +1,8 @@
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { POLICY as DEFRAG_POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { POLICY as DEFRAG_POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE, POLICY as SNAPSHOT_POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import type { CreateBody } from './api.ts';
 

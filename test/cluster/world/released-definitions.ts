@@ -1,6 +1,6 @@
 import { PLAN } from '#backups/resources.ts';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { SCHEDULE } from '#schedules/snapshot-schedule/resources.ts';
 import {
   BUNDLED_CRD_DIRECTORY,
   type Definition,

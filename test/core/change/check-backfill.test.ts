@@ -5,9 +5,9 @@ import { planBackfill } from '#core/manual/backfill.ts';
 import type { Change } from '#core/model/change.ts';
 import { keyId } from '#core/object/key.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
-import { KINDS } from '#kinds/index.ts';
-import { observe, SETTINGS } from '#test/analysis/simulation/support/both-ways.ts';
-import { cronJob } from '#test/analysis/simulation/support/schedules.ts';
+import { KINDS } from '#kinds.ts';
+import { observe, SETTINGS } from '#test/explain/simulation/support/both-ways.ts';
+import { cronJob } from '#test/explain/simulation/support/schedules.ts';
 import { at } from '#test/support/given-tick.ts';
 
 const NOW = at('2026-06-10T03:00:20Z');

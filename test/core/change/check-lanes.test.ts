@@ -3,7 +3,7 @@ import { checkChangeSet } from '#core/change/check.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { decided, observedOf } from '#test/system/properties/support/decided.ts';
 import { unrelatedObjects } from '#test/system/properties/support/snapshot/apart.ts';
 import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { POD } from '#api/resources.ts';
+import { renderTemplate } from '#backups/driver/templates/template.ts';
 import { BACKUP_JOB } from '#backups/resources.ts';
 import type { OrderChanges } from '#core/change/change-set.ts';
 import { checkChangeSet } from '#core/change/check.ts';
@@ -10,8 +10,8 @@ import type { KubeObject } from '#core/object/object.ts';
 import { NO_LIVE_READS } from '#core/reconcile/orders.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { renderTemplate } from '#drivers/job/templates/template.ts';
+import { DRIVERS } from '#drivers.ts';
+import { POD } from '#kubernetes/api/resources.ts';
 
 const SETTINGS = { graceSeconds: 90, defaultTimeZone: 'UTC', writers: {}, retention: {} };
 const NOW = instant(1_795_969_820);

@@ -5,8 +5,8 @@ import type { AnnotateChange, Change, CreateChange, DeleteChange } from '#core/m
 import type { KubeObject } from '#core/object/object.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
-import { mover, policy, schedule, snapshot } from '#test/kinds/snapshot-schedule/world.ts';
+import { KINDS } from '#kinds.ts';
+import { mover, policy, schedule, snapshot } from '#test/schedules/snapshot-schedule/world.ts';
 import { observedOf } from '#test/system/properties/support/decided.ts';
 import { SETTINGS as BASE } from '#test/system/properties/support/tick.ts';
 

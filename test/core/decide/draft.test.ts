@@ -3,7 +3,7 @@ import { type Listing, type Observed, typeId } from '#core/model/observed.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
-import { etcdDefragPolicy } from '#kinds/etcd-defrag-policy/index.ts';
+import { etcdDefragPolicy } from '#schedules/etcd-defrag-policy/index.ts';
 
 const NOW = parseInstant('2026-06-10T03:00:10Z') as Instant;
 

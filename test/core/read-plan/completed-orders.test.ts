@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
+import { JOB_DRIVER } from '#backups/driver/index.ts';
+import { backupPlan } from '#backups/plan/index.ts';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
@@ -7,11 +8,10 @@ import type { FieldValue } from '#core/object/field-value.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { completedFilter } from '#core/read-plan/completed-orders.ts';
 import type { KindsAndDrivers } from '#core/read-plan/reading.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { JOB_DRIVER } from '#drivers/job/index.ts';
-import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { backupPlan } from '#kinds/backup-plan/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { MANAGED_JOBS } from '#schedules/managed-job/index.ts';
 
 const PHASE: FieldValue = { path: ['status', 'phase'], value: 'Succeeded' };
 const [FIRST] = KINDS;

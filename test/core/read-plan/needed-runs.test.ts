@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import { instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { observedOf } from '#test/system/properties/support/decided.ts';
 import { unrelatedObjects } from '#test/system/properties/support/snapshot/apart.ts';
 import { MANAGING } from '#test/system/properties/support/snapshot/history.ts';

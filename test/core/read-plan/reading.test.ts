@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { JOB_DRIVER } from '#backups/driver/index.ts';
+import { backupPlan } from '#backups/plan/index.ts';
 import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import {
   incompleteReason,
@@ -11,9 +13,7 @@ import {
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { secondStageLists, withListResult, withUnreadPlaceholders } from '#core/read-plan/reading.ts';
-import { JOB_DRIVER } from '#drivers/job/index.ts';
-import { backupPlan } from '#kinds/backup-plan/index.ts';
-import { DEFRAG } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
 
 const DEFERRED = new Set(['blue', 'green', 'pink']);
 const UNREAD: Observed = new Map<string, Listing>([

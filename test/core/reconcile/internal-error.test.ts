@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { KINDS } from '#kinds/index.ts';
-import { BackupCluster, nameOf } from '#test/drivers/job/support/site.ts';
+import { KINDS } from '#kinds.ts';
+import { BackupCluster, nameOf } from '#test/backups/driver/support/site.ts';
 import { runTick } from '#test/system/properties/support/tick.ts';
 
 function crash(): never {

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { type ListError, type Listing, typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { unreadLists } from '#core/reconcile/unread-lists.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { KINDS } from '#kinds/index.ts';
-import { CLUSTER_REPOSITORY } from '#kinds/snapshot-schedule/resources.ts';
+import { KINDS } from '#kinds.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { CLUSTER_REPOSITORY } from '#schedules/snapshot-schedule/resources.ts';
 
 const WHY = 'objects that depend on an incomplete list are skipped';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { HEALTH_METRICS, METRIC_NAMES } from '#render/metrics/definitions.ts';
+import { HEALTH_METRICS, METRIC_NAMES } from '#health/render/metrics/definitions.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { allRules, PAGE } from './files.ts';
 import { knownNames, metricNamesIn, objectMetricNames } from './metric-names.ts';

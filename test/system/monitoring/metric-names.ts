@@ -1,4 +1,4 @@
-import { HEALTH_METRICS, METRIC_NAMES } from '#render/metrics/definitions.ts';
+import { HEALTH_METRICS, METRIC_NAMES } from '#health/render/metrics/definitions.ts';
 import { readYaml, ruleGroups } from './files.ts';
 
 /** The CronJob metrics that kube-state-metrics exports without configuration. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { TICK_PHASES } from '#analysis/telemetry/tick-record.ts';
 import { RESPONSE_CLASSES } from '#core/model/requests.ts';
 import { VERDICT_CODES } from '#core/model/verdict.ts';
-import { KINDS } from '#kinds/index.ts';
-import { METRICS } from '#render/metrics/definitions.ts';
+import { METRICS } from '#health/render/metrics/definitions.ts';
+import { TICK_PHASES } from '#health/telemetry/tick-record.ts';
+import { KINDS } from '#kinds.ts';
 import { allRules } from './files.ts';
 
 /** The values that a tick uses for each label. */

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import * as z from 'zod/mini';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { structuralSchema } from '#tools/gen/crd/structural.ts';
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { typesOf } from '#core/kind/types-of.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
 import {
   fileNames,
   kustomization,

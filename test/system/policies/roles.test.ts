@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { JOB, POD } from '#api/resources.ts';
+import { SERVICE } from '#backups/database/address.ts';
+import { JOB_DRIVER } from '#backups/driver/index.ts';
 import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
-import { SERVICE } from '#backups/target/address.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { EVENT, type ResourceType } from '#core/object/resource.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { JOB_DRIVER } from '#drivers/job/index.ts';
-import { MANAGED_JOBS } from '#drivers/managed-job/index.ts';
-import { FORECAST_RECORDS } from '#kinds/forecast-only/index.ts';
-import { KINDS } from '#kinds/index.ts';
-import { resourceOf } from '#operators/forecast/open-record.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { FORECAST_RECORDS } from '#schedules/forecast-only/index.ts';
+import { MANAGED_JOBS } from '#schedules/managed-job/index.ts';
+import { resourceOf } from '#schedules/operators/forecast/open-record.ts';
 import { objectAt, objects, policyFiles, texts } from './read-policies.ts';
 
 const VERBS = ['create', 'delete', 'get', 'handover', 'list', 'patch', 'update'];

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { verificationOf } from '#backups/verification.ts';
-import { BackupCluster, nameOf, statusField } from '#test/drivers/job/support/site.ts';
+import { BackupCluster, nameOf, statusField } from '#test/backups/driver/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { matrix, RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import type { FailureKind, Store } from '#store/port.ts';
 import type { MemoryStore } from '#test/fakes/memory-store.ts';
-import { policy, snapshot } from '#test/kinds/snapshot-schedule/world.ts';
+import { policy, snapshot } from '#test/schedules/snapshot-schedule/world.ts';
 import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { type FaultyStore, faultyStore, type WriteRequest } from './support/faulty-store.ts';
 import { cronJob, finishWorkloads, minute, ofKind, phases, plan, tenantStore } from './support/tenants.ts';

@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { MANAGED_BY } from '#api/managed-by.ts';
 import { applyChangeSet } from '#app/apply/apply.ts';
 import { readSelector } from '#app/config/parsers.ts';
 import { isSelected, type Selection } from '#app/load/select.ts';
@@ -8,8 +7,9 @@ import { decideTick } from '#app/tick/tick.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { DRIVERS } from '#drivers/index.ts';
-import { KINDS } from '#kinds/index.ts';
+import { DRIVERS } from '#drivers.ts';
+import { KINDS } from '#kinds.ts';
+import { MANAGED_BY } from '#kubernetes/api/managed-by.ts';
 import type { MemoryStore } from '#test/fakes/memory-store.ts';
 import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { NAMESPACES, restoreJobObject } from './support/orders/objects.ts';

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import { ScheduleSpec } from '#kinds/snapshot-schedule/schema.ts';
+import { ScheduleSpec } from '#schedules/snapshot-schedule/schema.ts';
 import { decided } from './support/decided.ts';
 import { propertyOptions, TIMEOUT_MS } from './support/effort.ts';
 import { somePoisoned } from './support/poison.ts';

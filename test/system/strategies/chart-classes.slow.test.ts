@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { backup, backupJob, restoreJob } from '#test/drivers/job/support/given.ts';
-import { variablesOf } from '#test/drivers/job/support/storage-site.ts';
+import { backup, backupJob, restoreJob } from '#test/backups/driver/support/given.ts';
+import { variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 import { chartObjects, statefulSet } from './contract/site.ts';
 import { describeWith } from './pods.ts';

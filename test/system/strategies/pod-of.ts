@@ -1,7 +1,7 @@
-import { resolveTarget } from '#backups/target/target.ts';
+import { resolveTarget } from '#backups/database/target.ts';
+import { renderJobSpec } from '#backups/driver/job.ts';
+import { renderTemplate } from '#backups/driver/templates/template.ts';
 import type { JsonObject } from '#core/object/object.ts';
-import { renderJobSpec } from '#drivers/job/job.ts';
-import { renderTemplate } from '#drivers/job/templates/template.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';
 import { shippedStrategy } from '#tools/gen/strategies.ts';
 

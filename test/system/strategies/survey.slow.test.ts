@@ -6,9 +6,9 @@ import { expect, test } from 'vitest';
 import { restorePointOf } from '#backups/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
+import { backupJob } from '#test/backups/driver/support/given.ts';
+import { containersOf, SHIPPED, StorageCluster } from '#test/backups/driver/support/storage-site.ts';
 import { runContainers } from '#test/cluster/backups/container.ts';
-import { backupJob } from '#test/drivers/job/support/given.ts';
-import { containersOf, SHIPPED, StorageCluster } from '#test/drivers/job/support/storage-site.ts';
 import { describeWith, suiteResources } from './pods.ts';
 
 const HOUR = 3600;

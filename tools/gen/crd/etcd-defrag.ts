@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { ADVICE } from '#kinds/etcd-defrag-policy/findings.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
-import { type ClusterRef, type DefragRule, PolicySpec } from '#kinds/etcd-defrag-policy/schema.ts';
+import { ADVICE } from '#schedules/etcd-defrag-policy/findings.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
+import { type ClusterRef, type DefragRule, PolicySpec } from '#schedules/etcd-defrag-policy/schema.ts';
 import {
   AGE,
   type CelRule,

@@ -1,13 +1,5 @@
 /** Checks that the installed ticks may create the Job of a restore. An object that cannot be read stops nothing. */
 
-import { unmetNeeds } from '#analysis/next-run/needs.ts';
-import {
-  bindingNeedsIn,
-  forbiddenJobsProblem,
-  forbidsJobsIn,
-  type Scheduler,
-  schedulerFor,
-} from '#analysis/next-run/scheduler.ts';
 import { installationOf, type Session } from '#app/load/session.ts';
 import { liveReader } from '#app/next-run/live-reader.ts';
 import { schedulerOf } from '#app/next-run/read-scheduler.ts';
@@ -16,6 +8,14 @@ import { JOB_DRIVER_GROUP } from '#backups/resources.ts';
 import type { RestorePoint } from '#backups/restore-point.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type StartProblem, startProblemText } from '#core/run/start-problem.ts';
+import { unmetNeeds } from '#health/next-run/needs.ts';
+import {
+  bindingNeedsIn,
+  forbiddenJobsProblem,
+  forbidsJobsIn,
+  type Scheduler,
+  schedulerFor,
+} from '#health/next-run/scheduler.ts';
 
 async function permissionProblems(
   { store }: Session,

@@ -1,4 +1,3 @@
-import { dnsSubdomainProblem } from '#api/metadata.ts';
 import { lookUp } from '#app/load/list.ts';
 import { type Call, type Session, withSession } from '#app/load/session.ts';
 import { assertOverridable, type OverrideOptions, warnIfDriverIsDisabled } from '#app/manual/find-backup.ts';
@@ -16,6 +15,7 @@ import {
 } from '#app/result.ts';
 import { lossText } from '#backups/artifact-state.ts';
 import { lacksDatabase } from '#backups/contents.ts';
+import { engineIn } from '#backups/database/engine.ts';
 import { hasReplacedRestore } from '#backups/formats.ts';
 import { MAX_RESTORE_JOB_NAME } from '#backups/name-limits.ts';
 import { annotatedParameters, type Parameters, recordedParameters } from '#backups/parameters.ts';
@@ -26,7 +26,6 @@ import { PLAN, RESTORE_JOB } from '#backups/resources.ts';
 import { plannedDestination } from '#backups/restore-destination.ts';
 import { restoreTargetOf } from '#backups/restore-job.ts';
 import type { RestorePoint } from '#backups/restore-point.ts';
-import { engineIn } from '#backups/target/engine.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -37,6 +36,7 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { listed } from '#core/text/plural.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import { assertJobIsPermitted } from './job-permission.ts';
 import { checkRestoreTarget } from './target.ts';
 

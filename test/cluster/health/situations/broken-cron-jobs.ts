@@ -1,4 +1,4 @@
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import {
   type CronJobOptions,
   container,

@@ -1,4 +1,4 @@
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { condition, writeOperatorStatus } from '#test/cluster/health/operators.ts';
 import type { Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, type Situation } from '#test/cluster/health/situation.ts';

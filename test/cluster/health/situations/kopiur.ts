@@ -1,4 +1,4 @@
-import { POLICY, REPOSITORY, SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { POLICY, REPOSITORY, SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import { createClaim, createWithStatus, writeOperatorStatus } from '#test/cluster/health/operators.ts';
 import { NAME, type Site } from '#test/cluster/health/site.ts';
 import { DAY, HOUR, MINUTE, NOT_STARTED, type Situation, TOO_LONG } from '#test/cluster/health/situation.ts';

@@ -1,5 +1,5 @@
-import { JOB } from '#api/resources.ts';
 import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { container, type Run } from '#test/cluster/health/cron-job.ts';
 import {
   confirmDeletion,

@@ -1,9 +1,9 @@
-import { JOB } from '#api/resources.ts';
 import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import type { SeededRandom } from '#test/cluster/soak/dice.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';
 import { isEnded } from '#test/system/properties/support/cluster.ts';

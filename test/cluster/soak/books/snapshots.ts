@@ -1,5 +1,5 @@
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import type { SeededRandom } from '#test/cluster/soak/dice.ts';
 import { dueOf, expect } from '#test/system/properties/support/snapshot/expected.ts';
 import {

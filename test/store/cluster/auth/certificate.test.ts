@@ -1,6 +1,6 @@
 import { createServer } from 'node:https';
 import { describe, expect, test } from 'vitest';
-import { POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import type { Connection } from '#store/cluster/http/connection.ts';
 import { openClusterStore } from '#store/cluster/open-cluster-store.ts';
 import { selfSigned } from '#test/support/certificate.ts';

@@ -2,7 +2,7 @@ import { FIELD_MANAGER } from '#core/kind/writer.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject, ManagedFieldsEntry } from '#core/object/object.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 
 function marksOf(fields: readonly string[]): JsonObject {
   return { 'f:status': Object.fromEntries(fields.map((field) => [`f:${field}`, {}])) };

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { expect, test } from 'vitest';
-import { JOB } from '#api/resources.ts';
 import { LEASE } from '#core/object/resource.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
 import { startReceiver } from '#test/support/receiver.ts';

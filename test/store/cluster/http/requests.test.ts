@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { REQUEST_VERBS, RESPONSE_CLASSES, type Requests } from '#core/model/requests.ts';
-import { CRON_JOB } from '#kinds/cron-job/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { openOn, serveStatusCodes } from '#test/store/cluster/support.ts';
 import { deadAddress } from '#test/support/receiver.ts';
 

@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '#core/object/object.ts';
-import { DEFRAG, POLICY } from '#kinds/etcd-defrag-policy/resources.ts';
+import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { kubeconfigOf, plugin } from '#test/store/cluster/auth/kubeconfig-case.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';

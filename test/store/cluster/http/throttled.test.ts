@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
+import { SCHEDULE } from '#schedules/snapshot-schedule/resources.ts';
 import { chargeRetryBudget, type RetryBudget } from '#store/cluster/http/client.ts';
 import { openOn, serveStatusCodes } from '#test/store/cluster/support.ts';
 

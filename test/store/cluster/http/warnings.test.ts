@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { expect, test } from 'vitest';
-import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
+import { SCHEDULE } from '#schedules/snapshot-schedule/resources.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
 

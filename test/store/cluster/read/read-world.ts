@@ -2,7 +2,7 @@ import { typeId } from '#core/model/observed.ts';
 import { keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { withOwners } from '#test/store/cluster/fault-matrix/with-owners.ts';
 import { CRASH_WORLD } from '#test/system/properties/support/crash-worlds.ts';
 import { CRASH_WORLDS as SNAPSHOT_WORLDS } from '#test/system/properties/support/snapshot/crash-worlds.ts';

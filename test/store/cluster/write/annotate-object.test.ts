@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import { failure } from '#test/fakes/api-server/answer.ts';
 import { type ProxiedServer, startProxiedServer } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
-import { SCHEDULE, SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
+import { SCHEDULE, SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import { type ProxiedServer, startProxiedServer } from '#test/store/cluster/fault-matrix/stage.ts';
 import { openOn } from '#test/store/cluster/support.ts';
 import { type FaultRule, faults, nthWrite } from '#test/support/fault-proxy.ts';

@@ -1,4 +1,4 @@
-import { HEALTH_STATES, isUnhealthy } from '#analysis/health/health.ts';
+import { HEALTH_STATES, isUnhealthy } from '#health/status/health.ts';
 import { type AlertCases, always, HOUR, type Step } from '#test/system/monitoring/alert-case.ts';
 
 function schedules(

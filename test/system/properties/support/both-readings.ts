@@ -6,7 +6,7 @@ import type { Change } from '#core/model/change.ts';
 import { isDeferred, listingOf, type Observed } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import type { Store } from '#store/port.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { assertInvariant } from './ledger.ts';

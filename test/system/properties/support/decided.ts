@@ -8,7 +8,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import { SETTINGS } from './tick.ts';
 
 /** Builds a tick's input from these objects, in their order. */

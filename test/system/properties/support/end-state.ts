@@ -1,7 +1,7 @@
 import { isObject } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import type { Store } from '#store/port.ts';
 
 /** Fields that depend on when a write happened. No other field may. */

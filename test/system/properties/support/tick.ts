@@ -9,7 +9,7 @@ import type { Settings } from '#core/kind/kind.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
 import type { Instant } from '#core/time/instant.ts';
-import { KINDS } from '#kinds/index.ts';
+import { KINDS } from '#kinds.ts';
 import type { Store } from '#store/port.ts';
 import { CLUSTER_DRIVERS } from '#test/support/cluster-drivers.ts';
 

@@ -4,10 +4,10 @@ import { restorePointOf } from '#backups/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { restoreJob } from '#test/backups/driver/support/given.ts';
+import { nameOf, statusField } from '#test/backups/driver/support/site.ts';
+import { modeOf, StorageCluster } from '#test/backups/driver/support/storage-site.ts';
 import { type Claims, type Image, runContainers, type Secrets } from '#test/cluster/backups/container.ts';
-import { restoreJob } from '#test/drivers/job/support/given.ts';
-import { nameOf, statusField } from '#test/drivers/job/support/site.ts';
-import { modeOf, StorageCluster } from '#test/drivers/job/support/storage-site.ts';
 import { helmChart } from '#test/support/helm.ts';
 
 /** An application named "db" in the namespace "shop", with the documented Plan. */

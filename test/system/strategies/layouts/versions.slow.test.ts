@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
-import { restoreJob } from '#test/drivers/job/support/given.ts';
-import { modeOf, StorageCluster } from '#test/drivers/job/support/storage-site.ts';
+import { restoreJob } from '#test/backups/driver/support/given.ts';
+import { modeOf, StorageCluster } from '#test/backups/driver/support/storage-site.ts';
 import { chartObjects, statefulSet } from '#test/system/strategies/contract/site.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 

@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
-import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
-import { POLICY } from '#kinds/snapshot-schedule/resources.ts';
+import { ADVICE } from '#schedules/snapshot-schedule/advice.ts';
+import { POLICY } from '#schedules/snapshot-schedule/resources.ts';
 import {
   PolicySpec,
   type RepositoryRef,
   type RetentionBlock,
   type Source,
-} from '#kinds/snapshot-schedule/schema.ts';
+} from '#schedules/snapshot-schedule/schema.ts';
 import {
   AGE,
   type CustomResource,

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { ResourceType } from '#core/object/resource.ts';
-import { CLUSTER_REPOSITORY, REPOSITORY } from '#kinds/snapshot-schedule/resources.ts';
-import { RepositorySpec } from '#kinds/snapshot-schedule/schema.ts';
+import { CLUSTER_REPOSITORY, REPOSITORY } from '#schedules/snapshot-schedule/resources.ts';
+import { RepositorySpec } from '#schedules/snapshot-schedule/schema.ts';
 import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
 import { Conditions, conditionNotes, INT64 } from '#tools/gen/crd/fields.ts';
 import { cappedJitterRules, MAX_ZONE, zoneRules } from './rules.ts';

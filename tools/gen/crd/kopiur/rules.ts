@@ -1,4 +1,4 @@
-import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
+import { ADVICE } from '#schedules/snapshot-schedule/advice.ts';
 import { type CelRule, celRule } from '#tools/gen/crd/custom-resource.ts';
 
 /** Longer than any IANA zone name. */

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import { ADVICE } from '#kinds/snapshot-schedule/advice.ts';
-import { SCHEDULE } from '#kinds/snapshot-schedule/resources.ts';
-import { DEFAULTS, ScheduleSpec } from '#kinds/snapshot-schedule/schema.ts';
+import { ADVICE } from '#schedules/snapshot-schedule/advice.ts';
+import { SCHEDULE } from '#schedules/snapshot-schedule/resources.ts';
+import { DEFAULTS, ScheduleSpec } from '#schedules/snapshot-schedule/schema.ts';
 import {
   AGE,
   type CelRule,

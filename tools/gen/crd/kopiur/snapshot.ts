@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
-import { SNAPSHOT } from '#kinds/snapshot-schedule/resources.ts';
-import { PolicyRef, PolicySpec, RepositoryRef } from '#kinds/snapshot-schedule/schema.ts';
+import { SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
+import { PolicyRef, PolicySpec, RepositoryRef } from '#schedules/snapshot-schedule/schema.ts';
 import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
 import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#tools/gen/crd/fields.ts';
 import { repositoryNotes } from './policy.ts';

@@ -1,0 +1,143 @@
+import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#backups/annotations.ts';
+import { isJobBackup } from '#backups/backup-status.ts';
+import type { Order } from '#backups/driver/order.ts';
+import { eventOf, orderPlan, planFailure, planUnreadable } from '#backups/driver/order-plan.ts';
+import { statusOf, statusSteps } from '#backups/driver/status.ts';
+import {
+  ALREADY_REQUESTED,
+  isConfirmed,
+  PREDATES_BACKUP,
+  predatesImport,
+  RESTORE_IN_DOUBT,
+} from '#backups/open-restores.ts';
+import { orderPhase } from '#backups/order-phase.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { readyReasonOf } from '#backups/ready-reasons.ts';
+import { BACKUP, PLAN } from '#backups/resources.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
+import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
+import { LAST_APPLIED_ANNOTATION, OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
+import { isObject } from '#core/object/canonical.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import { textMember } from '#core/object/value-at.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { claimSteps, type OrderRecord, recordOf, sourceBackup } from './record.ts';
+
+const VELERO_LABEL = 'velero.io/restore-name';
+
+/** Returns the record if it predates an import: the uid has changed or the status is gone. */
+function importedRecord({ object, uid }: Order): OrderRecord | undefined {
+  const record = recordOf(object);
+  const lostStatus = record?.startedAt !== undefined && orderPhase(object) === 'new';
+  return record?.uid !== uid || lostStatus ? record : undefined;
+}
+
+/** Recognizes an import by the marks that Velero and `kubectl apply` leave. */
+function hasImportMark({ object: { metadata }, uid }: Order): boolean {
+  if (metadata.labels?.[VELERO_LABEL] !== undefined) return true;
+  const applied = parseJson(metadata.annotations?.[LAST_APPLIED_ANNOTATION] ?? '{}');
+  return isObject(applied) && (textMember(applied.metadata, 'uid') || uid) !== uid;
+}
+
+/** Restores the final status of an imported order. It emits no event, because the result is not new. */
+function recovered(
+  order: Order,
+  phase: 'Succeeded' | 'Failed',
+  completedAt: Instant | undefined,
+  startedAt?: Instant,
+): OrderPlan {
+  const { kindInfo: sort, name, now } = order;
+  const isSuccess = phase === 'Succeeded';
+  const outcome = isSuccess ? 'succeeded' : 'failed';
+  const reason = isSuccess ? sort.completed : sort.failed;
+  const message = `the ${sort.mode} ${outcome} before this object was imported`;
+  const status = statusOf(order, {
+    phase,
+    message,
+    completedAt: completedAt ?? now,
+    startedAt,
+    ...(isSuccess && sort.mode === 'backup' && { backup: name }),
+    condition: { status: isSuccess ? 'True' : 'False', reason, message },
+  });
+  return orderPlan(order, 'finished', {
+    outcome,
+    reason,
+    detail: message,
+    steps: statusSteps(order, status),
+  });
+}
+
+/** Restores an imported order's result from its record annotation. */
+export function planRecordedResult(order: Order): OrderPlan | undefined {
+  const { phase, startedAt = '', completedAt = '' } = importedRecord(order) ?? {};
+  if (phase !== 'Succeeded' && phase !== 'Failed') return undefined;
+  return recovered(order, phase, parseInstant(completedAt), parseInstant(startedAt));
+}
+
+/** Ends an imported BackupJob that has no record. Running it would back up an application that may still be empty. */
+export function planImportedBackupJob(
+  order: Order,
+  { referents }: DriverInput,
+  facts: readonly OrderFact[],
+): OrderPlan | undefined {
+  const { object, namespace, name } = order;
+  const plan = referents.find(PLAN, namespace, planNameOf(object) ?? '');
+  const creator = object.metadata.annotations?.[OWNER_UID_ANNOTATION];
+  const hasNewPlan = plan.state === 'found' && Boolean(creator) && plan.object.metadata.uid !== creator;
+  if (!hasNewPlan && !hasImportMark(order)) return undefined;
+  const backup = referents.find(BACKUP, namespace, name);
+  if (backup.state === 'unreadable') return planUnreadable(order, `backups: ${backup.reason}`, facts);
+  const point =
+    backup.state === 'found' && isJobBackup(backup.object) ? restorePointOf(backup.object) : undefined;
+  if (point?.phase === 'Ready') return recovered(order, 'Succeeded', point.takenAt);
+  const message = 'the BackupJob was imported without a result or a Backup and does not run again';
+  return planFailure(order, message, { facts });
+}
+
+function doubtOf(order: Order, input: DriverInput): readonly [reason: string, what: string] | undefined {
+  const { object, name, uid } = order;
+  const backup = sourceBackup(order, input);
+  const hasOddRecord = object.metadata.annotations?.[RECORD_ANNOTATION] !== undefined && !recordOf(object);
+  const isImported =
+    importedRecord(order) !== undefined || hasOddRecord || (backup !== undefined && hasImportMark(order));
+  if (isImported || readyReasonOf(order) === RESTORE_IN_DOUBT)
+    return [RESTORE_IN_DOUBT, 'the RestoreJob was imported or copied and may have run before'];
+  if (
+    (backup?.metadata.annotations?.[restoreAnnotation(name)] ?? uid) !== uid ||
+    readyReasonOf(order) === ALREADY_REQUESTED
+  )
+    return [ALREADY_REQUESTED, 'an earlier RestoreJob with this name has already used the Backup'];
+  if (predatesImport(object, backup) || readyReasonOf(order) === PREDATES_BACKUP)
+    return [PREDATES_BACKUP, 'the RestoreJob is older than its imported Backup and may be left over in Git'];
+  return undefined;
+}
+
+/** Holds a restore that may have run before, without a timeout, until a person confirms or deletes it. */
+export function planHeldRestore(
+  order: Order,
+  input: DriverInput,
+  facts: readonly OrderFact[],
+): OrderPlan | undefined {
+  const doubt = isConfirmed(order.object) ? undefined : doubtOf(order, input);
+  if (doubt === undefined) return undefined;
+  const [reason, what] = doubt;
+  const fix = `delete it and remove it from Git, or run it with: kubectl annotate restorejob ${order.name} -n ${order.namespace} --field-manager=flux-client-side-apply --overwrite ${CONFIRM_ANNOTATION}=${order.uid}`;
+  const message = `${what}; ${fix}`;
+  const { startedAt: _startedAt, ...status } = statusOf(order, {
+    phase: 'Pending',
+    condition: { status: 'False', reason, message },
+  });
+  return orderPlan(order, 'pending', {
+    reason,
+    detail: what,
+    facts: [...facts, { label: 'awaits', text: 'confirmation, no timeout' }],
+    findings: [{ code: 'RestoreHeld', severity: 'warning', path: ['metadata', 'name'], what, fix }],
+    // Record the name on the Backup, so that a re-created RestoreJob is held too although it is newer than the
+    // Backup.
+    steps: [
+      ...statusSteps(order, status),
+      ...(reason === PREDATES_BACKUP ? claimSteps(order, sourceBackup(order, input)) : []),
+    ],
+    events: readyReasonOf(order) === reason ? [] : [eventOf(order, 'Warning', reason, message)],
+  });
+}

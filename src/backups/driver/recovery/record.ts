@@ -1,0 +1,114 @@
+import * as z from 'zod/mini';
+import { RECORD_ANNOTATION, RESTORED_AT_ANNOTATION, restoreAnnotation } from '#backups/annotations.ts';
+import { isJobBackup, isMarkedDeleting } from '#backups/backup-status.ts';
+import type { Order } from '#backups/driver/order.ts';
+import { backupNameOf } from '#backups/open-restores.ts';
+import { isAimedAt, selectedDatabase, withRestore } from '#backups/past-restores.ts';
+import { planNameOf } from '#backups/plan-backups.ts';
+import { BACKUP } from '#backups/resources.ts';
+import { restorePointOf } from '#backups/restore-point.ts';
+import type { DriverInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
+import { type AnnotateChange, preconditionOf } from '#core/model/change.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import { keyOf } from '#core/object/key.ts';
+import type { JsonObject, KubeObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import { textMember } from '#core/object/value-at.ts';
+
+const OrderRecord = z.object({
+  name: z.string(),
+  uid: z.string(),
+  phase: z.string(),
+  startedAt: z.optional(z.string()),
+  completedAt: z.optional(z.string()),
+  /** For a restore, the Plan of its Backup. */
+  plan: z.optional(z.string()),
+});
+export type OrderRecord = z.infer<typeof OrderRecord>;
+
+/** Ignores a record that was copied from an object with another name. */
+export function recordOf({ metadata }: KubeObject): OrderRecord | undefined {
+  const text = metadata.annotations?.[RECORD_ANNOTATION];
+  const record = text === undefined ? undefined : OrderRecord.safeParse(parseJson(text)).data;
+  return record?.name === metadata.name ? record : undefined;
+}
+
+export function annotation(
+  type: ResourceType,
+  object: KubeObject,
+  name: string,
+  value: string | null,
+): AnnotateChange {
+  const precondition = preconditionOf(object);
+  const annotations = { [name]: value };
+  return { verb: 'annotate', type, key: keyOf(object), reason: 'Recorded', precondition, annotations };
+}
+
+/** Returns the Backup of a RestoreJob, if it exists and belongs to this driver. */
+export function sourceBackup(
+  { object, namespace, kindInfo: sort }: Order,
+  { referents }: DriverInput,
+): KubeObject | undefined {
+  if (sort.mode !== 'restore') return undefined;
+  const found = referents.find(BACKUP, namespace, backupNameOf(object));
+  return found.state === 'found' && isJobBackup(found.object) ? found.object : undefined;
+}
+
+/**
+ * Records a restore on its Backup, which outlives the RestoreJob. The write also changes the Backup's resourceVersion,
+ * so a restore and a deletion that were decided from the same version cannot both start.
+ */
+export function claimSteps({ name, uid = '' }: Order, backup: KubeObject | undefined): readonly OrderStep[] {
+  const key = restoreAnnotation(name);
+  if (backup === undefined || backup.metadata.annotations?.[key] === uid) return [];
+  const change = annotation(BACKUP, backup, key, uid);
+  return [{ verb: 'annotate', change, isStill: (fresh) => !isMarkedDeleting(fresh) }];
+}
+
+/** Records a success on the Backup, because retention needs it after the RestoreJob is deleted. */
+function successSteps(
+  { object }: Order,
+  status: JsonObject,
+  backup: KubeObject | undefined,
+  { referents }: DriverInput,
+): readonly OrderStep[] {
+  const startedAt = timeOf(readTime(status, 'startedAt'));
+  if (backup === undefined || startedAt === undefined || status['phase'] !== 'Succeeded') return [];
+  if (!isAimedAt(object, restorePointOf(backup), referents)) return [];
+  const times = withRestore(backup, { startedAt, database: selectedDatabase(object) });
+  if (backup.metadata.annotations?.[RESTORED_AT_ANNOTATION] === times) return [];
+  const change = annotation(BACKUP, backup, RESTORED_AT_ANNOTATION, times);
+  return [{ verb: 'annotate', change, isStill: () => true }];
+}
+
+export function recordSteps(order: Order, status: JsonObject, input: DriverInput): readonly OrderStep[] {
+  const { object, kindInfo: sort, name, uid } = order;
+  const backup = sourceBackup(order, input);
+  const text = canonicalJson({
+    name,
+    uid,
+    phase: textMember(status, 'phase'),
+    startedAt: textMember(status, 'startedAt'),
+    completedAt: textMember(status, 'completedAt'),
+    plan: backup === undefined ? recordOf(object)?.plan : planNameOf(backup),
+  });
+  const claims = [...claimSteps(order, backup), ...successSteps(order, status, backup, input)];
+  if (object.metadata.annotations?.[RECORD_ANNOTATION] === text) return claims;
+  const change = annotation(sort.type, object, RECORD_ANNOTATION, text);
+  // Older roles and admission policies deny this write. The annotation on the Backup is enough to prevent a second
+  // restore.
+  return [...claims, { verb: 'annotate', change, optional: true }];
+}
+
+/** Writes the record before a restore's Job is created, and before any final status. */
+export function withRecordSteps(order: Order, work: OrderPlan, input: DriverInput): OrderPlan {
+  const { state, steps } = work;
+  // A Job with a work claim is deleted after the final status.
+  const last = steps.findLast(({ verb }) => verb !== 'remove');
+  const starts = state === 'started' && order.kindInfo.mode === 'restore';
+  if (last?.verb !== 'apply' || !(starts || state === 'succeeded' || state === 'failed')) return work;
+  const index = starts ? steps.findIndex(({ verb }) => verb === 'create') : steps.indexOf(last);
+  return { ...work, steps: steps.toSpliced(index, 0, ...recordSteps(order, last.change.fields, input)) };
+}

@@ -1,0 +1,101 @@
+import { grouped } from '#core/text/plural.ts';
+import { spanText } from '#core/text/span-text.ts';
+import type { Explanation, RulesExplanation, TimingExplanation } from '#explain/explanation/explanation.ts';
+import type { Fact } from '#render/plan/verdict-text.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { isUtc } from '#render/text/moment-text.ts';
+
+function zoneText({ zoneName, zoneProblem, zoneOrigin }: TimingExplanation): string {
+  const name = zoneProblem === undefined ? escapeText(zoneName) : `none: ${escapeText(zoneProblem)}`;
+  switch (zoneOrigin.from) {
+    case 'field':
+      return `${name}, from ${zoneOrigin.path.join('.')}`;
+    case 'prefix':
+      return `${name}, from the prefix of the schedule`;
+    case 'referent':
+      return `${name}, ${escapeText(zoneOrigin.words)}`;
+    case 'default':
+      return `${name}, the default for this kind`;
+  }
+}
+
+const CLOCK_CHANGES = {
+  clean: 'a time skipped by a clock change does not run, and a repeated time runs twice',
+  safe: 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once',
+};
+
+export function timingFacts(timing: TimingExplanation): readonly Fact[] {
+  return [
+    { label: 'schedule', text: scheduleText(timing) },
+    { label: 'zone', text: zoneText(timing) },
+    ...(isUtc(timing.zone) ? [] : [{ label: 'clocks', text: CLOCK_CHANGES[timing.dst] }]),
+    ...jitterFacts(timing),
+  ];
+}
+
+function scheduleText({ expression, resolved, provisional, refused }: TimingExplanation): string {
+  if (refused !== undefined) {
+    const what = escapeText(refused.what);
+    return expression === '' ? `none: ${what}` : `${escapeText(expression)}, not checked: ${what}`;
+  }
+  if (resolved !== undefined)
+    return `${escapeText(expression)}, which is ${escapeText(resolved)} for the uid of this object`;
+  return `${escapeText(expression)}${provisional ? ', determined once the object has a uid' : ''}`;
+}
+
+function jitterFacts({ jitterSeconds, jitterFrom }: TimingExplanation): readonly Fact[] {
+  const from = jitterFrom === undefined ? '' : `, ${escapeText(jitterFrom)}`;
+  if (jitterSeconds === 0 && jitterFrom === undefined) return [];
+  const spread = jitterSeconds === 0 ? 'none' : `slots are spread over ${spanText(jitterSeconds)}`;
+  return [{ label: 'jitter', text: `${spread}${from}` }];
+}
+
+function deadlineText({ deadlineSeconds, graceSeconds, exactlyOnDeadline }: RulesExplanation): string {
+  if (deadlineSeconds === undefined) return 'none, the latest slot starts however late it is';
+  if (deadlineSeconds < 0) return 'negative: every slot is skipped';
+  const span = spanText(deadlineSeconds);
+  if (deadlineSeconds < graceSeconds) {
+    return `${span}, shorter than the grace period of ${spanText(graceSeconds)}, which applies instead`;
+  }
+  const strict = graceSeconds === 0 && exactlyOnDeadline === 'expired';
+  return strict ? `a slot can start if it is less than ${span} late` : `a slot can start up to ${span} late`;
+}
+
+function concurrencyText({ concurrency, heldSlots, deadlineSeconds }: RulesExplanation): string {
+  switch (concurrency) {
+    case 'Allow':
+      return 'a slot starts even if earlier runs are unfinished (Allow)';
+    case 'Replace':
+      return 'a slot deletes unfinished runs and starts its own (Replace)';
+    case 'Forbid': {
+      if (heldSlots === 'consumed') return 'a slot is skipped if a run is unfinished (Forbid)';
+      const end = deadlineSeconds === undefined ? '' : ' or the deadline passes';
+      return `a slot is held until the unfinished run ends${end} (Forbid)`;
+    }
+  }
+}
+
+const SUSPENSION = {
+  consumed: 'slots that pass while suspended do not run later',
+  owed: 'the latest missed slot runs on resume, if it is within its deadline',
+  none: 'this kind cannot be suspended',
+};
+
+function historyText({ history }: RulesExplanation): string {
+  if (history.length === 0) return 'finished runs are kept';
+  const pools = history.map(
+    ({ phases, limit }) =>
+      `the latest ${grouped(limit)} that ${phases.join(' or ').replace('inert', 'were superseded')}`,
+  );
+  return `keeps ${pools.join(' and ')}`;
+}
+
+/** A Plan shows only the rules that it sets. Its history limits count BackupJobs, and not Backups. */
+export function ruleFacts({ rules, backup, suspended }: Explanation): readonly Fact[] {
+  return [
+    { label: 'deadline', text: deadlineText(rules), isSet: rules.deadlineSeconds !== undefined },
+    { label: 'concurrency', text: concurrencyText(rules), isSet: rules.concurrency !== 'Allow' },
+    { label: 'suspension', text: SUSPENSION[rules.suspendedSlots], isSet: suspended },
+    { label: backup ? 'BackupJobs' : 'history', text: historyText(rules), isSet: rules.history.length > 0 },
+  ].filter(({ isSet }) => isSet || !backup);
+}

@@ -1,0 +1,29 @@
+import { formatInstant, instant } from '#core/time/instant.ts';
+import type { CalendarDay } from '#explain/timeline/days.ts';
+import { MONTHS, weekdayOf } from '#render/text/moment-text.ts';
+
+/** `date` has the form `2026-11-30`. */
+export function dayParts({ number }: Pick<CalendarDay, 'number'>) {
+  const date = formatInstant(instant(number * 86_400)).slice(0, 10);
+  return {
+    date,
+    weekday: weekdayOf(number),
+    day: Number(date.slice(8)),
+    month: MONTHS[Number(date.slice(5, 7)) - 1] ?? '',
+    year: date.slice(0, 4),
+  };
+}
+
+/** `Mon 30 Nov 2026` */
+export function dayText(of: Pick<CalendarDay, 'number'>): string {
+  const { weekday, day, month, year } = dayParts(of);
+  return `${weekday} ${day} ${month} ${year}`;
+}
+
+/** `Mon 30 Nov 2026 to Sun 6 Dec 2026`, or the one day. */
+export function dayRangeText(days: readonly Pick<CalendarDay, 'number'>[]): string {
+  const first = days[0];
+  const last = days.at(-1);
+  if (first === undefined || last === undefined) return 'empty window';
+  return first === last ? dayText(first) : `${dayText(first)} to ${dayText(last)}`;
+}

@@ -1,0 +1,47 @@
+import { keyText } from '#core/object/key.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { hasZonePrefix } from '#core/slot/prefix.ts';
+import { plural } from '#core/text/plural.ts';
+import type { Timeline, TimelineRow } from '#explain/timeline/timeline.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+
+/** `harbor/nightly`, safe to print. */
+export function namespacedNameText(key: ObjectKey): string {
+  return escapeText(keyText(key).slice(key.kind.length + 1));
+}
+
+/** `3 schedules, 20 slots` */
+export function countsText({ rows }: Timeline): string {
+  const count = rows.reduce((sum, row) => sum + row.count, 0);
+  return `${plural(rows.length, 'schedule')}, ${plural(count, 'slot')}`;
+}
+
+/** For example `0 3 * * * Europe/Berlin`, or only the zone if the expression is unknown. The result is escaped. */
+export function timingText({ expression, zone }: TimelineRow): string {
+  const parts =
+    expression !== undefined && hasZonePrefix(expression) ? [expression] : [expression, zone?.name];
+  return parts.flatMap((part) => (part === undefined ? [] : [escapeText(part)])).join(' ');
+}
+
+/** Describes how slots are handled while suspended. Empty if the kind cannot be suspended. */
+export const SUSPENDED_SLOTS = {
+  consumed: 'slots that pass while suspended do not run later',
+  owed: 'the latest missed slot runs on resume',
+  none: '',
+};
+
+/** Returns escaped notes that apply to the whole schedule. */
+export function scheduleNotes(row: TimelineRow): readonly string[] {
+  return [
+    ...(row.suspended ? [['suspended', SUSPENDED_SLOTS[row.suspendedSlots]].filter(Boolean).join(': ')] : []),
+    ...row.notes.map(escapeText),
+  ];
+}
+
+/** Why a schedule has no slot in the window, safe to print. */
+export function noSlotReasonText({ why = '', verdict }: TimelineRow): string {
+  const escaped = escapeText(why);
+  if (verdict === 'invalid') return why === 'invalid' ? 'invalid' : `invalid: ${escaped}`;
+  if (verdict === 'unreadable') return why === 'unreadable' ? 'unreadable' : `unreadable: ${escaped}`;
+  return why === 'none within this time' ? 'no slot in this window' : escaped;
+}

@@ -1,0 +1,89 @@
+import { isRejection } from '#core/change/rejections.ts';
+import { maskText, newMask } from '#core/mask/mask.ts';
+import { ALERT_AFTER_ANNOTATION } from '#core/object/annotations.ts';
+import { keyId } from '#core/object/key.ts';
+import { MUTE_ANNOTATION, mutedUntil } from '#core/object/mute.ts';
+import { parseDuration } from '#core/time/duration.ts';
+import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { type HealthState, isUnhealthy, type ScheduleHealth } from '#health/status/health.ts';
+import type { TickOutcome } from '#health/telemetry/tick-record.ts';
+import { writeErrors } from '#health/telemetry/write-errors.ts';
+
+/** A schedule's health as notifications use it. */
+export interface HealthObservation
+  extends Pick<
+    ScheduleHealth,
+    'key' | 'message' | 'cause' | 'logs' | 'logTail' | 'isLongUnknown' | 'since' | 'latestLoss'
+  > {
+  readonly health: HealthState;
+  readonly reason: string;
+  readonly warnings?: readonly string[] | undefined;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly isMuted: boolean;
+  /** The last success, or else the creation. */
+  readonly succeededAt: number;
+  /** The schedule's own wait, in seconds. */
+  readonly alertAfter: number | undefined;
+}
+
+export function needsAttention({ health, isLongUnknown = false }: HealthObservation): boolean {
+  return isUnhealthy(health) || isLongUnknown;
+}
+
+export function rejectedWrites(outcome: TickOutcome): ReadonlyMap<string, string> {
+  return writeErrors(outcome, isRejection);
+}
+
+const REJECTED = {
+  health: 'failing',
+  reason: 'WriteRejected',
+  message: 'the API server rejected a write for this schedule',
+} as const;
+
+/** Indexes the rows by `keyId`. A rejected write makes its schedule unhealthy at once. */
+export function toHealthObservations(
+  rows: readonly ScheduleHealth[],
+  rejected: ReadonlyMap<string, string>,
+  now: Instant,
+): ReadonlyMap<string, HealthObservation> {
+  return new Map(
+    rows.map((row) => {
+      const {
+        key,
+        state: health,
+        reason,
+        message,
+        cause,
+        logs,
+        logTail,
+        metadata,
+        isLongUnknown,
+        since,
+      } = row;
+      const rejection = health === 'suspended' ? undefined : rejected.get(keyId(key));
+      const observation = {
+        key,
+        ...(rejection === undefined || isUnhealthy(health) ? { health, reason, message } : REJECTED),
+        cause: rejection ?? cause,
+        logs: rejection === undefined ? logs : undefined,
+        logTail: rejection === undefined ? logTail : undefined,
+        labels: metadata?.labels ?? {},
+        isMuted: now < (mutedUntil(metadata?.annotations?.[MUTE_ANNOTATION]) ?? now),
+        isLongUnknown,
+        since,
+        warnings: row.warnings,
+        latestLoss: row.latestLoss,
+        succeededAt: row.lastSuccess ?? parseInstant(metadata?.creationTimestamp ?? '') ?? 0,
+        alertAfter: parseDuration(metadata?.annotations?.[ALERT_AFTER_ANNOTATION] ?? ''),
+      };
+      return [keyId(key), observation];
+    }),
+  );
+}
+
+/** Returns a masked and shortened description of the problem, which is safe to store. */
+export function noteOf({ message, cause, logTail }: HealthObservation): string {
+  const text = maskText(cause ?? message, newMask()).slice(0, 200);
+  const log = logTail?.lines.join(' ').slice(0, 240);
+  return (log ? `${text}; its log had ${log}` : text).toWellFormed();
+}

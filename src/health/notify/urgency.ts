@@ -1,0 +1,36 @@
+/** Decides whether a problem is worth a message yet. */
+
+import type { Instant } from '#core/time/instant.ts';
+import type { Diagnosis } from '#health/status/health.ts';
+import type { HealthObservation } from './observation.ts';
+
+/** The problems that the next successful run ends. One failing schedule can alternate between them. */
+const RUN_REASONS: readonly string[] = [
+  'RunFailed',
+  'NoRecentSuccess',
+  'FailingIntermittently',
+  'PodCannotStart',
+  'RunPending',
+  'RunTooLong',
+  'SlotNotStarted',
+] satisfies Diagnosis['reason'][];
+
+/** Whether the last run has succeeded, although the schedule may still count as unhealthy. */
+export function hasJustSucceeded({ health, reason }: HealthObservation): boolean {
+  return health === 'healthy' || reason === 'FailingIntermittently';
+}
+
+export function isSameProblem(reason: string, other: string): boolean {
+  return reason === other || (RUN_REASONS.includes(reason) && RUN_REASONS.includes(other));
+}
+
+/**
+ * Whether a schedule has had no success for as long as the sink waits. Other problems are due at once.
+ * @param since when the problem was first seen. A K8up check can keep failing while the backups succeed.
+ */
+export function isDue(seen: HealthObservation, alertAfter: number, now: Instant, since = now): boolean {
+  const wait = seen.alertAfter ?? alertAfter;
+  if (wait === 0 || !RUN_REASONS.includes(seen.reason)) return true;
+  const start = hasJustSucceeded(seen) ? seen.succeededAt : Math.min(seen.succeededAt, since);
+  return now - start >= wait;
+}

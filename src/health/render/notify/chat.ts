@@ -1,0 +1,144 @@
+import { grouped } from '#core/text/plural.ts';
+import type { AlertEvent } from '#health/notify/outbox.ts';
+import { type Entry, entriesOf } from './entries.ts';
+import { entryText, type Quote } from './entry-text.ts';
+import {
+  alertSubjectText,
+  type EventDocument,
+  eventDocument,
+  jsonRequest,
+  type Notification,
+  type SinkRequest,
+  summaryOf,
+  untrackedText,
+} from './notification.ts';
+
+/** Bytes for events, without the summary and footer. ntfy turns a message over 4,096 bytes into an attachment. */
+const EVENTS_BYTES = 3200;
+/** A sink may have rejected a message for its length, so the one that replaces it is short. */
+const BRIEF_BYTES = 500;
+/** Discord has the lowest limit among the services that accept Slack's format. */
+const COMPATIBLE_LENGTH = 2000;
+/** An upper bound for the lines after the events. */
+const FOOTER_LENGTH = 200;
+const GOOGLE_CHAT_PATH = /\/v1\/spaces\/[^/]+\/messages$/;
+
+interface ShownEntry {
+  readonly named: Entry;
+  readonly optional: readonly string[];
+  text: string;
+}
+
+interface ChatBody {
+  readonly lines: readonly string[];
+  /** The events for which the message has no room. */
+  readonly unnamed: readonly AlertEvent[];
+}
+
+/** Keeps the schedules whose names fit into this many bytes, and at least one. */
+function withinBytes([first, ...others]: Entry, quote: Quote, bytes: number): Entry {
+  let left = bytes;
+  const fitting = others.filter((event) => {
+    left -= sizeOf(quote(alertSubjectText(event))) + 1;
+    return left >= 0;
+  });
+  return [first, ...fitting];
+}
+
+function sizeOf(text: string): number {
+  return new TextEncoder().encode(text).length + 1;
+}
+
+/** Appends each part that fits. */
+function extended(start: string, parts: readonly string[], bytes: number): string {
+  return parts.reduce((text, part) => (sizeOf(text + part) <= bytes ? text + part : text), start);
+}
+
+/** Every entry gets one optional part before any gets a second. */
+function addOptionalParts(shown: readonly ShownEntry[], spareBytes: number): void {
+  let left = spareBytes;
+  const most = Math.max(0, ...shown.map(({ optional }) => optional.length));
+  for (let index = 0; index < most; index++) {
+    for (const one of shown) {
+      const part = one.optional[index];
+      if (part === undefined || sizeOf(part) > left) continue;
+      left -= sizeOf(part);
+      one.text += part;
+    }
+  }
+}
+
+/** Returns the entries that fit with their errors. An entry is shortened only if it exceeds a whole message. */
+function shownEntries(
+  events: readonly EventDocument[],
+  quote: Quote,
+  bytes: number,
+  isBrief: boolean,
+): readonly ShownEntry[] {
+  const shown: ShownEntry[] = [];
+  let left = bytes;
+  for (const whole of entriesOf(events)) {
+    // The other half is for the cause, and for further entries.
+    const named = withinBytes(whole, quote, left / 2);
+    const { head, essential, optional } = entryText(whole, named, quote);
+    const text = isBrief ? head : extended(head, essential, bytes);
+    if (shown.length > 0 && sizeOf(text) > left) continue;
+    left -= sizeOf(text);
+    shown.push({ named, optional, text });
+  }
+  if (!isBrief) addOptionalParts(shown, left);
+  return shown;
+}
+
+function chatBody(
+  { events, untracked, isTest, isBrief = false }: Notification,
+  quote: Quote,
+  bytes: number,
+): ChatBody {
+  if (isTest) return { lines: ['Notifications reach this destination. No action is needed.'], unnamed: [] };
+  const remaining = new Map(events.map((event) => [eventDocument(event), event]));
+  const shown = shownEntries([...remaining.keys()], quote, isBrief ? BRIEF_BYTES : bytes, isBrief);
+  for (const document of shown.flatMap(({ named }) => named)) remaining.delete(document);
+  const lines = shown.map(({ text }) => text);
+  const omitted = remaining.size;
+  if (omitted > 0) lines.push(`${grouped(omitted)} more are not shown.`);
+  if (untracked > 0) lines.push(`${untrackedText(untracked)}.`);
+  if (omitted + untracked > 0) lines.push(`For the full list, run ${quote('minutehand status -A')}.`);
+  return { lines, unnamed: [...remaining.values()] };
+}
+
+/** @param maxLength the limit of the whole message, with its summary */
+export function plainBody(notification: Notification, maxLength = Infinity): ChatBody {
+  const bytes = Math.min(EVENTS_BYTES, maxLength - FOOTER_LENGTH - summaryOf(notification).length);
+  return chatBody(notification, (text) => text, bytes);
+}
+
+/** Slack requires these three entities. A code span also disables formatting and Markdown links. */
+function slackQuote(text: string): string {
+  return `\`${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('`', "'")}\``;
+}
+
+export function slackRequest(notification: Notification, url: string): SinkRequest {
+  const { hostname, pathname } = new URL(url);
+  const title = `*${summaryOf(notification)}*`;
+  const bytes =
+    hostname === 'hooks.slack.com' ? EVENTS_BYTES : COMPATIBLE_LENGTH - FOOTER_LENGTH - title.length;
+  const { lines, unnamed } = chatBody(notification, slackQuote, bytes);
+  const text = [title, ...lines].join('\n');
+  // Google Chat rejects unknown fields.
+  const isTextOnly = notification.isBrief || GOOGLE_CHAT_PATH.test(pathname);
+  const body = isTextOnly ? { text } : { text, unfurl_links: false, unfurl_media: false };
+  return { ...jsonRequest(url, body), unnamed };
+}
+
+export function ntfyRequest(notification: Notification, url: string): SinkRequest {
+  const { events, untracked } = notification;
+  const isBad = untracked > 0 || events.some(({ endedAt }) => endedAt === undefined);
+  const headers = {
+    'Content-Type': 'text/plain; charset=utf-8',
+    Title: summaryOf(notification),
+    ...(isBad && { Priority: 'high', Tags: 'warning' }),
+  };
+  const { lines, unnamed } = plainBody(notification);
+  return { url, headers, body: lines.join('\n') || headers.Title, unnamed };
+}

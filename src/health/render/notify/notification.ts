@@ -1,0 +1,113 @@
+import type { PushRequest } from '#core/model/push.ts';
+import type { Shard } from '#core/reconcile/shard.ts';
+import { grouped, plural } from '#core/text/plural.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
+import type { AlertEvent, NotificationMessage } from '#health/notify/outbox.ts';
+import { escapeText } from '#render/text/escape-text.ts';
+import { escapedLogLines } from '#render/text/log-lines.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+
+export interface Notification extends NotificationMessage {
+  readonly now: Instant;
+  readonly cluster?: string | undefined;
+  readonly shard?: Shard | undefined;
+  readonly isTest?: boolean;
+  /** The sink rejected the full message, so this one has only the summary, and for a chat the names. */
+  readonly isBrief?: boolean;
+}
+
+export interface SinkRequest extends Required<Pick<PushRequest, 'url' | 'headers' | 'body'>> {
+  /** The events that the body only counts. */
+  readonly unnamed?: readonly AlertEvent[];
+}
+
+export function jsonRequest(url: string, body: unknown): SinkRequest {
+  return { url, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+}
+
+/** Any sink may forward text to a chat, so a zero-width space breaks `@channel`, `<!here>` and `<URL|label>`. */
+function inert(escaped: string): string {
+  // Truncate in the middle: a cause starts with the container name, and a log ends with the error.
+  const short =
+    escaped.length > 300 ? `${escaped.slice(0, 99)}…${escaped.slice(-200)}`.toWellFormed() : escaped;
+  return short.replace(/@(?!sha256:)|<(?=[!@#]|\w+:)/g, '$&\u200b');
+}
+
+/** With more, one entry could exceed the shortest limit of a chat service. */
+const MAX_WARNINGS = 2;
+
+/** An event with masked, shortened and escaped texts. Every format is built from it. */
+export function eventDocument(event: AlertEvent) {
+  const { status, key, health, reason, message, cause, logs, since, endedAt, flapping, missed } = event;
+  // Masking would mistake generated names for secrets.
+  const name = (text: string): string => inert(escapeText(text));
+  const logTail = escapedLogLines(event.logTail).map(inert);
+  const warnings = (event.warnings ?? []).slice(0, MAX_WARNINGS).map((one) => inert(maskedText(one)));
+  return {
+    status,
+    group: name(key.group),
+    kind: name(key.kind),
+    namespace: name(key.namespace),
+    name: name(key.name),
+    health,
+    reason: name(reason),
+    message: message === undefined ? null : inert(maskedText(message)),
+    cause: cause === undefined ? null : inert(maskedText(cause)),
+    ...(warnings.length > 0 && { warnings }),
+    logs: logs === undefined ? null : name(logs),
+    ...(logTail.length > 0 && { logTail }),
+    since: formatInstant(since),
+    endedAt: endedAt === undefined ? null : formatInstant(endedAt),
+    flapping,
+    missed,
+  };
+}
+
+export type EventDocument = ReturnType<typeof eventDocument>;
+
+export function alertSubjectText({ kind, namespace, name }: EventDocument): string {
+  return `${kind} ${namespace === '' ? '' : `${namespace}/`}${name}`;
+}
+
+export function untrackedText(count: number): string {
+  return `${plural(count, 'unhealthy schedule is', 'unhealthy schedules are')} not tracked, because the notification state is full`;
+}
+
+/** One line of ASCII, which contains no text from watched objects. */
+export function summaryOf({ events, untracked, cluster, isTest }: Notification): string {
+  const count = (...statuses: readonly string[]) =>
+    events.filter(({ status }) => statuses.includes(status)).length;
+  const [firing, reminded, recovered] = [count('firing'), count('reminder'), count('recovered')];
+  const counts = [
+    [firing, 'unhealthy'],
+    [reminded, 'still unhealthy'],
+    [untracked, 'unhealthy and not tracked'],
+    [recovered, 'recovered'],
+    [events.length - firing - reminded - recovered, 'no longer reported'],
+  ] as const;
+  const parts = counts
+    .filter(([number]) => number > 0)
+    .map(
+      ([number, words], index) => `${index === 0 ? plural(number, 'schedule') : grouped(number)} ${words}`,
+    );
+  const text = isTest ? 'test message' : parts.join(', ') || 'all unhealthy schedules are tracked again';
+  return `Minutehand${cluster === undefined ? '' : ` (${cluster})`}: ${text}`;
+}
+
+export function notificationDocument(notification: Notification) {
+  const { now, cluster = null, shard = null, isTest = false, events, untracked } = notification;
+  return {
+    formatVersion: 1,
+    time: formatInstant(now),
+    cluster,
+    shard,
+    test: isTest,
+    summary: summaryOf(notification),
+    untracked,
+    events: notification.isBrief ? [] : events.map(eventDocument),
+  };
+}
+
+export function webhookRequest(notification: Notification, url: string): SinkRequest {
+  return jsonRequest(url, notificationDocument(notification));
+}

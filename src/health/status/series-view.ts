@@ -1,0 +1,136 @@
+import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
+import type { AnyEntry } from '#core/forecast/entries.ts';
+import { editedAt } from '#core/kind/edited-at.ts';
+import type { Verdict } from '#core/model/verdict.ts';
+import { isFinished } from '#core/run/phase.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
+import type { SlotRecord } from '#health/history/records.ts';
+import { judgeActiveRuns } from './active-runs.ts';
+import { deletedJobWarning, explainRun } from './causes.ts';
+import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
+import { findOverdue } from './judge.ts';
+import { deletedFailureSlots } from './streak.ts';
+import { outcomesOf, type RunSeries } from './track.ts';
+
+/** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
+export interface AppliedVerdict extends Verdict {
+  readonly started: readonly (Instant | undefined)[];
+  /** The minutes before this tick in which none ran. */
+  readonly withoutTicks?: { readonly first: Instant; readonly last: Instant } | undefined;
+}
+
+export interface Assessed {
+  readonly entry: AnyEntry;
+  readonly diagnosis: Diagnosis;
+  /** Another controller runs the schedule. */
+  readonly isObserved: boolean;
+  /** Set at the end of a tick. */
+  readonly applied: AppliedVerdict | undefined;
+  readonly context: HealthContext;
+}
+
+const SUSPENDED: NoRun = { outcome: 'skipped', cause: 'the schedule was suspended' };
+export const TICKS_STOPPED = 'ticks had stopped';
+const BUSY: NoRun = { outcome: 'skipped', cause: 'an earlier run was still active' };
+
+function notStarted(isLatest: boolean, startError: string | undefined): NoRun {
+  const limit = isLatest ? 'its deadline' : 'the next slot';
+  return { outcome: 'missed', cause: startError ?? `it did not start before ${limit}` };
+}
+
+/** Says why the tick passed over a slot, if it did. */
+function byVerdict(
+  slot: Instant,
+  verdict: AppliedVerdict | undefined,
+  wasBusy: boolean,
+  startError: string | undefined,
+): NoRun | undefined {
+  if (verdict?.slot === undefined || slot > verdict.slot || verdict.started.includes(slot)) return undefined;
+  const { code, detail, expired, superseded } = verdict;
+  const isLatest = slot === verdict.slot;
+  if (isLatest && code === 'empty') return { outcome: 'skipped', cause: detail };
+  const isPassed = isLatest
+    ? code === 'expired' || code === 'suspended'
+    : slot >= ((expired ?? superseded)?.oldest ?? Infinity);
+  if (!isPassed) return undefined;
+  if (code === 'suspended') return SUSPENDED;
+  const { first = Infinity, last = 0 } = verdict.withoutTicks ?? {};
+  if (!wasBusy && slot >= first && slot <= last) return { outcome: 'missed', cause: TICKS_STOPPED };
+  return wasBusy ? BUSY : notStarted(isLatest, startError);
+}
+
+function forbidsOverlap(entry: AnyEntry): boolean {
+  return entry.decision !== undefined && entry.schedule.concurrency === 'Forbid';
+}
+
+/** Whether a recorded run began before the slot and lasted until `end`. */
+function lasted(records: readonly SlotRecord[], slot: Instant, end: number): boolean {
+  return records.some(({ startedAt = slot, seconds = 0 }) => startedAt < slot && startedAt + seconds >= end);
+}
+
+/** Whether an earlier run was active at the slot, and may have kept it from starting. */
+function isHeld({ runs }: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
+  if (entry.decision !== undefined && !forbidsOverlap(entry)) return false;
+  const isActive = runs.some((run) => !isFinished(run) && (startOfRun(run) ?? slot) < slot);
+  // Durations are whole seconds, so a run that lasted beyond the slot lasted a second longer.
+  return isActive || lasted(records, slot, slot + 1);
+}
+
+/** Finds a run under Forbid that lasted until the following slot. After a shorter one, a late run may have gone unseen. */
+function heldThroughout({ next }: RunSeries, entry: AnyEntry, slot: Instant, records: readonly SlotRecord[]) {
+  return forbidsOverlap(entry) && lasted(records, slot, next(slot) ?? Infinity) ? BUSY : undefined;
+}
+
+function bySupersededRun({ runs }: RunSeries, slot: Instant): NoRun | undefined {
+  const cause = runs.find((run) => run.slot === slot)?.superseded;
+  return cause === undefined ? undefined : { outcome: 'skipped', cause };
+}
+
+function whyNoRun(
+  track: RunSeries,
+  { entry, diagnosis, applied, context }: Assessed,
+  slot: Instant,
+  records: readonly SlotRecord[],
+): NoRun | undefined {
+  const wasBusy = isHeld(track, entry, slot, records);
+  const isBeforeSuspension = entry.schedule.suspended && slot <= (editedAt(track.object, context.now) ?? 0);
+  const passed = isBeforeSuspension ? undefined : byVerdict(slot, applied, wasBusy, context.startError);
+  if (passed !== undefined || slot <= (track.handled ?? 0))
+    return passed ?? heldThroughout(track, entry, slot, records);
+  if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;
+  const overdue = isUnhealthyReason(diagnosis) ? findOverdue(track, context) : undefined;
+  if (overdue?.since !== undefined && slot >= overdue.since)
+    return { outcome: 'missed', cause: overdue.cause ?? diagnosis.cause };
+  return wasBusy ? BUSY : undefined;
+}
+
+/** Presents a judged series to the run history. */
+export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
+  const { context, diagnosis } = assessed;
+  const { now, tolerance, evidence } = context;
+  return {
+    name: track.name,
+    now,
+    tolerance,
+    runs: track.runs.filter(({ recorded }) => !recorded?.isGone),
+    next: track.next,
+    previous: track.previous,
+    handled: track.handled ?? createdAt(track.object) ?? now,
+    success: track.recordedSuccess,
+    successSeconds: track.recordedSeconds,
+    totals: track.totals,
+    // Ticks miss a run that a TTL deletes between two of them.
+    recordsEverySuccess: track.absence === 'failure' && assessed.isObserved,
+    whyNoRun: (slot, records) => bySupersededRun(track, slot) ?? whyNoRun(track, assessed, slot, records),
+    causeOf: (run) =>
+      run.phase === 'failed'
+        ? explainRun(track, run, evidence)
+        : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context),
+    readsLogs: evidence.logTail !== undefined,
+    deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(track, context) : []),
+    causeOfDeleted: (slot) =>
+      deletedJobWarning(track.object, evidence, instant(slot - 1)) ??
+      (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),
+  };
+}

@@ -1,0 +1,77 @@
+import { toObjectDocument } from '#core/change/change-document.ts';
+import { toVerificationDocument } from '#core/kind/restore-evidence.ts';
+import { maskText, newMask } from '#core/mask/mask.ts';
+import { toLogTailDocument } from '#core/model/container-log.ts';
+import { apiVersionOf } from '#core/object/resource.ts';
+import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
+import { toHistoryDocument } from '#health/history/history-document.ts';
+import type { HistoryState } from '#health/history/records.ts';
+import { countHealth, type Diagnosis, type ScheduleHealth } from './health.ts';
+import type { HealthDocument, StatusDocument } from './status-schema.ts';
+
+export interface HealthReport {
+  readonly rows: readonly ScheduleHealth[];
+  readonly now: Instant;
+  readonly complete: boolean;
+  /** The cluster that was read, if any. */
+  readonly source?: string | undefined;
+  /** The cron expressions of each schedule, by `keyId`. */
+  readonly expressions?: ReadonlyMap<string, string>;
+  /** Undefined for input that cannot have a run history. */
+  readonly history?: HistoryState | undefined;
+  /** The document lists every record, and not only the recent ones. */
+  readonly isWhole?: boolean | undefined;
+}
+
+export function toHealthDocument(
+  { state, reason, message, since, cause, logs, logTail }: Diagnosis & Pick<ScheduleHealth, 'state'>,
+  mask = newMask(),
+): HealthDocument {
+  return {
+    health: state,
+    reason,
+    message: maskText(message, mask),
+    since: formatOrNull(since),
+    ...(cause && { cause: maskText(cause, mask) }),
+    ...(logs && { logs }),
+    ...toLogTailDocument(logTail),
+  };
+}
+
+export function* scheduleDocuments({
+  rows,
+  now,
+  isWhole = false,
+}: HealthReport): Generator<StatusDocument['schedules'][number]> {
+  const mask = newMask();
+  for (const { lastSuccess, activeRun, ...row } of rows)
+    yield {
+      ...toObjectDocument(apiVersionOf(row.type), row.key),
+      ...toHealthDocument(row, mask),
+      lastSuccess: formatOrNull(lastSuccess),
+      lastSuccessAgeSeconds: lastSuccess === undefined ? null : now - lastSuccess,
+      consecutiveFailures: row.consecutiveFailures ?? null,
+      ...(row.isFailureCountLowerBound && { isFailureCountLowerBound: true }),
+      ...(row.slotsWithoutSuccess && { slotsWithoutSuccess: row.slotsWithoutSuccess }),
+      activeRun: activeRun ? { name: activeRun.name ?? null, since: formatOrNull(activeRun.since) } : null,
+      next: formatOrNull(row.next),
+      ...(row.verification && { verification: toVerificationDocument(row.verification) }),
+      ...(row.warnings?.length ? { warnings: row.warnings } : {}),
+      ...toHistoryDocument(row.history, isWhole),
+    };
+}
+
+export function toStatusDocument(
+  report: HealthReport,
+  schedules = [...scheduleDocuments(report)],
+): StatusDocument {
+  const { rows, now, complete, history } = report;
+  return {
+    formatVersion: 1,
+    now: formatInstant(now),
+    complete,
+    ...(history && { history }),
+    counts: countHealth(rows),
+    schedules,
+  };
+}

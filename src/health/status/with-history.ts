@@ -1,0 +1,156 @@
+/** The health rules that need the run history. */
+
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { recordSlots } from '#health/history/record-slots.ts';
+import {
+  RECENT_RECORDS,
+  type ScheduleHistory,
+  type SlotRecord,
+  seriesNamed,
+  shortUid,
+} from '#health/history/records.ts';
+import { isPlausible, toTestRecord, withTests } from '#health/history/restore-tests.ts';
+import { type Diagnosis, type HistoryFacts, isUnhealthyReason, STATE_BY_REASON } from './health.ts';
+import { type Assessed, TICKS_STOPPED, viewOf } from './series-view.ts';
+import type { RunSeries, SlotSearch } from './track.ts';
+
+/** A second failure within this many slots of a recovery already counts as a pattern. */
+const SHORT_GAP = 2;
+const MIN_CALM = 3;
+const UNKNOWN_SLOTS = 3;
+const UNKNOWN_SECONDS = 1800;
+/** Nobody can fix a kind that records no outcomes. A moving queue and a running backup need no fix. */
+const NEEDS_NO_FIX: readonly Diagnosis['reason'][] = ['NotRecorded', 'Queued', 'AwaitingBackup'];
+
+/** Counts the slots in (after, upTo], up to the limit. */
+function countSlots(next: SlotSearch, after: Instant, upTo: Instant, limit: number): number {
+  let count = 0;
+  for (let slot = next(after); slot !== undefined && slot <= upTo && count < limit; slot = next(slot))
+    count += 1;
+  return count;
+}
+
+/**
+ * Finds failures that return after each recovery. The problem lasts until the schedule has succeeded for more than
+ * twice as long as it did between them.
+ */
+function findIntermittentFailures(records: readonly SlotRecord[], next: SlotSearch): Diagnosis | undefined {
+  const isFailure = ({ outcome, isManual }: SlotRecord): boolean => outcome === 'failed' && !isManual;
+  const [last, ...earlier] = records.filter(isFailure).reverse();
+  if (last === undefined || earlier.length === 0) return undefined;
+  // Slots that nobody observed neither lengthen a pause nor count towards a recovery.
+  const successes = (after: Instant, before = Infinity): number =>
+    records
+      .filter(
+        ({ outcome, isManual, slot }) =>
+          outcome === 'succeeded' && !isManual && slot > after && slot < before,
+      )
+      .reduce((sum, { count }) => sum + count, 0);
+  const gaps: number[] = [];
+  let [first, failures] = [last, last.count];
+  for (const failure of earlier) {
+    if (countSlots(next, failure.last, last.slot, RECENT_RECORDS + 1) > RECENT_RECORDS) break;
+    const gap = successes(failure.last, first.slot);
+    if (gap > 0) gaps.push(gap);
+    [first, failures] = [failure, failures + failure.count];
+  }
+  if (gaps.length < 2 && (gaps[0] ?? Infinity) > SHORT_GAP) return undefined;
+  const needed = Math.max(MIN_CALM, 2 * Math.max(...gaps) + 1);
+  const calm = successes(last.last);
+  if (calm >= needed) return undefined;
+  const slots = countSlots(next, instant(first.slot), last.last, RECENT_RECORDS + 1) + 1 + calm;
+  return {
+    reason: 'FailingIntermittently',
+    message: `${failures} of the last ${Math.max(slots, failures)} slots failed; it recovers after ${needed} successes in a row`,
+    since: first.slot,
+    cause: last.cause,
+    logTail: last.logTail,
+  };
+}
+
+/** Whether the health has been unknown for so long that it is worth a notification. */
+function isLongUnknown(since: Instant, next: SlotSearch, now: Instant): boolean {
+  return now - since >= UNKNOWN_SECONDS && countSlots(next, since, now, UNKNOWN_SLOTS) >= UNKNOWN_SLOTS;
+}
+
+/** Ticks record a slot at most two tolerances late. */
+const STALE_TOLERANCES = 3;
+
+/** The first slot that ticks should have recorded by now, and have not. */
+function staleSince(
+  stored: ScheduleHistory,
+  tracks: readonly RunSeries[],
+  { context }: Assessed,
+): Instant | undefined {
+  const limit = context.now - STALE_TOLERANCES * context.tolerance;
+  return stored.series.find(
+    ({ name, through, next = Infinity }) =>
+      next < limit && tracks.find((track) => track.name === name)?.next(through) === next,
+  )?.next;
+}
+
+/** Slots that passed without a tick are not failures of the schedule. */
+function afterOutage(diagnosis: Diagnosis, records: readonly SlotRecord[]): Diagnosis {
+  if (diagnosis.reason !== 'NoRecentSuccess') return diagnosis;
+  const lost = records.filter(({ last, outcome }) => last >= (diagnosis.since ?? 0) && outcome !== 'running');
+  if (lost[0] === undefined || lost.some(({ cause }) => cause !== TICKS_STOPPED)) return diagnosis;
+  const message = `${TICKS_STOPPED}, so the slots from ${formatInstant(lost[0].slot)} on had no run; ticks have resumed`;
+  return { ...diagnosis, reason: 'NoOutcome', message, cause: undefined };
+}
+
+function recordTests(
+  stored: ScheduleHistory | undefined,
+  { entry, context }: Assessed,
+): ScheduleHistory['tests'] {
+  const seen = entry.decision && entry.schedule.restoreTests?.();
+  const valid = seen?.filter((test) => isPlausible(test, context.now));
+  return valid && withTests(stored?.tests, valid.map(toTestRecord));
+}
+
+/** Adds what was just seen to a schedule's history, and applies the rules that need a stored one. */
+export function withHistory(
+  stored: ScheduleHistory | undefined,
+  seen: readonly RunSeries[],
+  assessed: Assessed,
+  doubts: ScheduleHistory['doubts'],
+): Partial<Diagnosis> & HistoryFacts {
+  const { entry, context } = assessed;
+  const isMain = ({ name }: RunSeries): number => Number(name === entry.kind.backups?.trigger);
+  const tracks = seen.toSorted((a, b) => isMain(b) - isMain(a));
+  const series = tracks.map((track) => recordSlots(seriesNamed(stored, track.name), viewOf(track, assessed)));
+  const diagnosis = afterOutage(assessed.diagnosis, series[0]?.records ?? []);
+  const isJudged = stored && !isUnhealthyReason(diagnosis) && !entry.schedule.suspended;
+  const [problem] = isJudged
+    ? tracks.flatMap(({ next }, index) => findIntermittentFailures(series[index]?.records ?? [], next) ?? [])
+    : [];
+  const { reason } = problem ?? diagnosis;
+  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && !NEEDS_NO_FIX.includes(reason);
+  const unknownSince = isUnknown ? (stored?.unknownSince ?? context.now) : undefined;
+  const { uid, resourceVersion = '' } = entry.schedule.object.metadata;
+  const version = reason === 'Succeeded' || reason === 'Suspended' ? resourceVersion : '';
+  const tests = recordTests(stored, assessed);
+  const isSame =
+    stored?.version === version &&
+    stored.unknownSince === unknownSince &&
+    stored.doubts === doubts &&
+    stored.tests === tests &&
+    stored.series.length === series.length &&
+    series.every((one, index) => one === stored.series[index]);
+  return {
+    ...diagnosis,
+    ...(problem && { ...problem, logs: undefined }),
+    history: isSame
+      ? stored
+      : {
+          uid: shortUid(uid),
+          version,
+          unknownSince,
+          series,
+          ...(doubts && { doubts }),
+          tests,
+        },
+    isHistoryNew: !isSame,
+    historyStaleSince: stored && staleSince(stored, tracks, assessed),
+    isLongUnknown: unknownSince && tracks.some(({ next }) => isLongUnknown(unknownSince, next, context.now)),
+  };
+}

@@ -1,0 +1,140 @@
+/** Collects from the objects of all kinds what `findMistake` needs to know about a reference. */
+
+import type { Manifest } from '#core/model/manifest.ts';
+import { leavesOf, type UnusedDeclaration } from '#core/model/unresolved.ts';
+import { memoized } from '#core/object/memoized.ts';
+import type { ObjectKey } from '#core/object/object.ts';
+import { textAt } from '#core/object/value-at.ts';
+import { isReferenceTo, type UnrenderedInput } from '#review/coverage/unrendered.ts';
+import { fieldOf, type Inventory, isSameObject } from '#review/merge/inventory.ts';
+import type { Absence, Peers, Purpose, Sibling } from './absence.ts';
+import type { Declaration, Declarations } from './declarations.ts';
+import { isProvided } from './other-creators.ts';
+
+/** What is known about a cluster or overlay in addition to its rendered objects. */
+export interface Surroundings {
+  readonly unrendered: () => readonly UnrenderedInput[];
+  readonly findUnused?: (user: Manifest, key: ObjectKey) => UnusedDeclaration | undefined;
+  /** Whether another overlay, which may be applied to the same cluster, declares the object. */
+  readonly isInOtherTarget?: (user: Manifest, key: ObjectKey) => boolean;
+}
+
+export interface Side {
+  readonly inventory: Inventory;
+  readonly declarations: Declarations;
+}
+
+export interface ManifestSet extends Side, Surroundings {
+  /** The state before the change. The caller has checked that the base does not have the reference. */
+  readonly base?: Side;
+}
+
+/** One need of one user. */
+interface Use {
+  readonly user: Manifest;
+  readonly name: string;
+  readonly isDeclared: boolean;
+}
+
+const NO_PEERS: Peers = { declared: 0, undeclared: 0, isShared: false };
+
+const usesBySide = new WeakMap<Declarations, Map<string, readonly Use[]>>();
+
+function mentions(user: Manifest, name: string): boolean {
+  if (!user.text.includes(name)) return false;
+  return leavesOf(user.value['spec'] ?? null).some(({ value }) => value === name);
+}
+
+function refersTo({ text, value }: Manifest, key: ObjectKey): boolean {
+  return text.includes(key.name) && leavesOf(value['spec'] ?? null).some(isReferenceTo(key));
+}
+
+function isUsedByChart(key: ObjectKey, { unrendered }: Surroundings): boolean {
+  return unrendered().some((one) => one.uses(key));
+}
+
+function siblingOf(
+  { key, source }: Declaration,
+  user: Manifest,
+  set: ManifestSet,
+): Omit<Sibling, 'isVisible'> {
+  const { inventory, declarations, base } = set;
+  return {
+    key,
+    isAdded: base !== undefined && base.inventory.get(source) === undefined,
+    isOfSameBuild: source.output === user.output || isSameObject(source.parent, user.parent),
+    isNamedByUser: () => mentions(user, key.name),
+    isUsed: () =>
+      declarations.users.some((other) => mentions(other, key.name)) ||
+      inventory.all.some((other) => refersTo(other, key)) ||
+      isUsedByChart(key, set),
+  };
+}
+
+/** The needs of a workload leave out its account, because only those of schedules are checked. */
+function neededNames(user: Manifest, kind: string, declarations: Declarations): readonly string[] {
+  const names = declarations
+    .needsOf(user)
+    .flatMap((need) => (need.kind === kind ? (need.names[0] ?? []) : []));
+  if (names.length > 0 || kind !== 'ServiceAccount') return names;
+  const account = textAt(fieldOf(user, 'spec.template.spec'), 'serviceAccountName');
+  return account ? [account] : [];
+}
+
+function usesOf(cluster: string, { group, kind }: ObjectKey, declarations: Declarations): readonly Use[] {
+  const usesOfUser = (user: Manifest): readonly Use[] =>
+    neededNames(user, kind, declarations).flatMap((name) => {
+      const key = { group, kind, namespace: user.key.namespace, name };
+      return isProvided(key) ? [] : { user, name, isDeclared: declarations.find(user, key).length > 0 };
+    });
+  const known = memoized(usesBySide, declarations, () => new Map());
+  return memoized(known, `${cluster} ${kind}`, () => {
+    const users = declarations.users.filter((one) => one.cluster === cluster);
+    return users.flatMap(usesOfUser);
+  });
+}
+
+function peersOf(user: Manifest, key: ObjectKey, declarations: Declarations): Peers {
+  const uses = usesOf(user.cluster, key, declarations);
+  const isWanted = (use: Use): boolean => use.name === key.name && use.user.key.namespace === key.namespace;
+  const others = uses.filter((use) => !isWanted(use));
+  const countNames = (some: readonly Use[]): number => new Set(some.map(({ name }) => name)).size;
+  return {
+    declared: countNames(others.filter(({ isDeclared }) => isDeclared)),
+    undeclared: countNames(others.filter(({ isDeclared }) => !isDeclared)),
+    isShared: uses.some((use) => isWanted(use) && !isSameObject(use.user, user)),
+  };
+}
+
+/** A workload or a chart that needs a missing object fails at once, so someone would have noticed. */
+function isUsedByRunningPod(key: ObjectKey, set: ManifestSet): boolean {
+  const isInNamespace = (namespace: string | undefined): boolean =>
+    key.namespace === '' || (namespace ?? key.namespace) === key.namespace;
+  const { workloads } = set.declarations;
+  if (workloads.some((one) => isInNamespace(one.key.namespace) && refersTo(one, key))) return true;
+  return set.unrendered().some((one) => isInNamespace(one.destination) && one.uses(key));
+}
+
+export function absenceIn(set: ManifestSet, user: Manifest, key: ObjectKey, purpose: Purpose): Absence {
+  const { declarations, base, unrendered, findUnused, isInOtherTarget } = set;
+  const visible = new Set(declarations.visible(user, key));
+  const declared = declarations.ofKind(user.cluster, key.kind);
+  const siblings = declared
+    .filter((one) => visible.has(one) || one.key.name === key.name)
+    .map((one) => ({ ...siblingOf(one, user, set), isVisible: visible.has(one) }));
+  const isOfPod = purpose === 'run' || purpose === 'workload';
+  const isNew = base !== undefined;
+  return {
+    key,
+    purpose,
+    siblings,
+    unrendered,
+    isNew,
+    isKindDeclared: declared.length > 0,
+    userName: user.key.name,
+    isWholeCluster: user.parent !== undefined,
+    peers: () => (isOfPod ? peersOf(user, key, (base ?? set).declarations) : NO_PEERS),
+    findUnused: () => findUnused?.(user, key),
+    existsElsewhere: () => isInOtherTarget?.(user, key) === true || (!isNew && isUsedByRunningPod(key, set)),
+  };
+}

@@ -1,0 +1,129 @@
+import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
+import { listed, plural } from '#core/text/plural.ts';
+import { maskedText } from '#render/text/masked-text.ts';
+import { type CoverageChange, coverageSentence } from '#review/coverage/changes.ts';
+import type { CoverageRow } from '#review/coverage/coverage.ts';
+import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
+import type { Diff } from '#review/diff/diff.ts';
+import { coverageRowName } from '#review/render/coverage/coverage-table.ts';
+import { acrossTargets } from './condense.ts';
+
+type Finding = DeletedObject['effect'] | CoverageChange['change'];
+
+/** The label of each finding, and its text after a count of one and of several. The most serious come first. */
+export const DATA_FINDINGS = {
+  'loses-data': ['Data loss', 'volume or database loses its data', 'volumes or databases lose their data'],
+  'deletes-data': ['Deleted data', 'volume or database is deleted', 'volumes or databases are deleted'],
+  'overwrites-data': ['Overwritten data', 'restore overwrites data', 'restores overwrite data'],
+  'shortens-retention': [
+    'Shorter retention',
+    'retention rule keeps fewer backups',
+    'retention rules keep fewer backups',
+  ],
+  lost: ['Unprotected', 'volume or database loses its backup', 'volumes or databases lose their backup'],
+  source: ['Unprotected', 'backup loses its source', 'backups lose their source'],
+  broken: ['Unprotected', 'backup schedule will fail', 'backup schedules will fail'],
+  gap: [
+    'Unprotected',
+    'volume or database exceeds its backup gap',
+    'volumes or databases exceed their backup gap',
+  ],
+  invalid: ['Unprotected', 'backup annotation becomes invalid', 'backup annotations become invalid'],
+  'left-behind': [
+    'Left behind',
+    'claim is replaced without its CronJob',
+    'claims are replaced without their CronJobs',
+  ],
+  'releases-volume': ['Retained volume', 'volume is released', 'volumes are released'],
+  'resets-schedule': ['Re-created', 'schedule is re-created', 'schedules are re-created'],
+  longer: [
+    'Longer gap',
+    'volume or database is backed up less often',
+    'volumes or databases are backed up less often',
+  ],
+  new: ['New data', 'new volume or database is not protected', 'new volumes or databases are not protected'],
+} as const satisfies Record<Finding, readonly [label: string, one: string, many: string]>;
+
+const ORDER = Object.keys(DATA_FINDINGS) as readonly Finding[];
+
+interface CoverageLine {
+  readonly label: string;
+  /** A guard of the preset matches it. */
+  readonly isSerious: boolean;
+  /** The texts are safe for a terminal. */
+  readonly name?: string;
+  readonly place?: string;
+  readonly text: string;
+}
+
+export function coverageHeadline({ coverage = [], deletions = [] }: Diff): readonly string[] {
+  const all = [...deletions.map(({ effect }) => effect), ...coverage.map(({ change }) => change)];
+  return ORDER.flatMap((finding) => {
+    const [, one, many] = DATA_FINDINGS[finding];
+    const { length } = all.filter((other) => other === finding);
+    return length > 0 ? `${plural(length, one, many)}.` : [];
+  });
+}
+
+function lineOf(
+  finding: Finding,
+  one: Pick<CoverageRow, 'key' | 'volume' | 'target' | 'place'>,
+  text: string,
+): CoverageLine {
+  return {
+    label: DATA_FINDINGS[finding][0],
+    isSerious: ORDER.indexOf(finding) < ORDER.indexOf('releases-volume'),
+    name: maskedText(coverageRowName(one) + (one.target === undefined ? '' : ` in ${one.target}`)),
+    ...(one.place && { place: maskedText(`${one.place.file}:${one.place.line}`) }),
+    text: maskedText(text),
+  };
+}
+
+/** From this number of rows, a shared cause is stated once. */
+const MIN_GROUPED = 4;
+const MAX_NAMED = 30;
+const REMEDY = `. Add a backup, or the annotation ${BACKUP_ANNOTATION}: exempt.`;
+
+/** The finding without the names of the schedules, which often differ only because each claim has its own. */
+function causeOf({ change, message, target }: CoverageChange): string {
+  return JSON.stringify([change, target, message.replace(/\b[A-Z]\w+ [\w.-]+\/[\w.-]+: /g, '')]);
+}
+
+function linesOfCause(changes: readonly CoverageChange[]): readonly CoverageLine[] {
+  const isGrouped = changes.length >= MIN_GROUPED;
+  const others = changes.slice(1).map(coverageRowName);
+  const more = isGrouped
+    ? `. The same cause affects ${others.length} more: ${listed(others, MAX_NAMED)}`
+    : '';
+  return (isGrouped ? changes.slice(0, 1) : changes).map((one) =>
+    lineOf(one.change, one, coverageSentence(one) + more + (one.reason === 'NoBackup' ? REMEDY : '')),
+  );
+}
+
+function deletionLine(one: DeletedObject): CoverageLine {
+  const goal = one.effect === 'releases-volume' ? 'To use it again' : 'To keep the data';
+  return lineOf(one.effect, one, one.fix ? `${one.message}. ${goal}, ${one.fix}.` : one.message);
+}
+
+export function coverageLines(
+  { coverage = [], deletions = [] }: Diff,
+  limit: number,
+): readonly CoverageLine[] {
+  const causes = [
+    ...Map.groupBy(
+      acrossTargets(coverage, ({ key, volume, change, message }) => [key, volume, change, message]),
+      causeOf,
+    ).values(),
+  ];
+  const lines = ORDER.flatMap((finding) => [
+    ...acrossTargets(deletions.filter(({ effect }) => effect === finding)).map(deletionLine),
+    ...causes.filter(([first]) => first?.change === finding).flatMap(linesOfCause),
+  ]);
+  const [next] = lines.slice(limit);
+  return next
+    ? [
+        ...lines.slice(0, limit),
+        { label: next.label, isSerious: next.isSerious, text: `and ${lines.length - limit} more` },
+      ]
+    : lines;
+}

@@ -1,0 +1,290 @@
+import { describe, expect, test } from 'vitest';
+import { formatInstant, instant } from '#core/time/instant.ts';
+import type { View } from '#health/notify/alerts.ts';
+import { toHealthObservations } from '#health/notify/observation.ts';
+import { planOutbox, type SinkPolicy, type SinkState } from '#health/notify/outbox.ts';
+import { type ScheduleHealth, STATE_BY_REASON } from '#health/status/health.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+
+const START = 1_800_000_000;
+const CHAT: SinkPolicy = { repeats: false, remindSeconds: 86_400 };
+const ALERTMANAGER: SinkPolicy = { ...CHAT, repeats: true };
+
+function row(
+  reason: string,
+  { name = 'a', namespace = 'shop', mute = 'false', team = 'ours' } = {},
+): ScheduleHealth {
+  const known = reason as ScheduleHealth['reason'];
+  return {
+    type: CRON_JOB,
+    key: { group: 'batch', kind: 'CronJob', namespace, name },
+    state: STATE_BY_REASON[known],
+    reason: known,
+    message: 'a message',
+    cause: 'a cause',
+    next: undefined,
+    metadata: { name, labels: { team }, annotations: { 'minutehand.dev/mute': mute } },
+  };
+}
+
+/** Returns a function that runs a tick for one sink at the given minute. */
+function sink(policy = CHAT, bytes = 100_000, settings = {}) {
+  let state: SinkState = { alerts: [] };
+  return (minute: number, rows: readonly ScheduleHealth[], { isDown = false, isWhole = true } = {}) => {
+    const now = instant(START + minute * 60);
+    const view: View = {
+      now,
+      observations: toHealthObservations(rows, new Map(), now),
+      isRouted: ({ labels }) => labels['team'] === 'ours',
+      covers: () => isWhole,
+      bytes,
+      alertAfter: 0,
+      ...settings,
+    };
+    const { unsent, sent, message } = planOutbox(state, view, policy, isWhole);
+    state = isDown ? unsent : sent;
+    return { state, message: isDown ? undefined : message };
+  };
+}
+
+const ROWS: Readonly<Record<string, readonly ScheduleHealth[]>> = {
+  gone: [],
+  unread: [],
+  muted: [row('RunFailed', { mute: 'true' })],
+  mutedTo10: [row('RunFailed', { mute: formatInstant(instant(START + 600)) })],
+  mistyped: [row('RunFailed', { mute: 'yes' })],
+  theirs: [row('RunFailed', { team: 'theirs' })],
+};
+
+/** A step is `[MINUTE:]REASON`, with `!` if the sink is down. Returns each step's event, or `-`. */
+function play(steps: string, policy = CHAT): string {
+  const tick = sink(policy);
+  let minute = -1;
+  const results = steps.split(' ').map((step) => {
+    const [, at, word = '', down] = /^(?:(\d+):)?(\w+)(!)?$/.exec(step) ?? [];
+    minute = at === undefined ? minute + 1 : Number(at);
+    const { message } = tick(minute, ROWS[word] ?? [row(word)], {
+      isDown: !!down,
+      isWhole: word !== 'unread',
+    });
+    const words = message?.events.map(
+      (one) => one.status + (one.missed ? '+missed' : '') + (one.flapping ? '~' : ''),
+    );
+    return words?.join() ?? '-';
+  });
+  return results.join(' ');
+}
+
+test.each([
+  ['a schedule that never breaks', 'NoOutcome Succeeded Suspended Unreadable gone', '- - - - -'],
+  ['a failure and a recovery', 'RunFailed RunFailed Succeeded Succeeded', 'firing - recovered -'],
+  ['a change of reason', 'RunPending RunFailed SlotNotStarted Invalid', 'firing - - -'],
+  ['unknown health', 'RunFailed Unreadable NoOutcome RunFailed Succeeded', 'firing - - - recovered'],
+  ['a kind without outcomes', 'Invalid NotRecorded NotRecorded', 'firing unknown -'],
+  ['an incomplete read', 'RunFailed unread RunFailed unread gone gone', 'firing - - - deleted -'],
+  ['a deletion in progress', 'RunFailed Deleting gone', 'firing deleted -'],
+  ['a suspension', 'RunFailed Suspended Suspended RunFailed', 'firing suspended - firing'],
+  ['a mute', 'muted RunFailed muted muted Succeeded', '- firing muted - -'],
+  ['a mute that expires', 'mutedTo10 9:mutedTo10 mutedTo10', '- - firing'],
+  ['an invalid mute', 'mistyped', 'firing'],
+  ['a change of labels', 'theirs RunFailed theirs Succeeded', '- firing unrouted -'],
+  [
+    'reminders',
+    'RunFailed 1439:RunFailed RunFailed RunFailed 2880:NoOutcome',
+    'firing - reminder - reminder',
+  ],
+  [
+    'a new failure after days of health',
+    'RunFailed Succeeded 9000:RunFailed RunFailed',
+    'firing recovered firing -',
+  ],
+  [
+    'a sink that is down',
+    'RunFailed! RunFailed Succeeded! 500:Succeeded Succeeded',
+    '- firing - recovered -',
+  ],
+  [
+    'a failure and recovery while the sink is down',
+    'RunFailed! Succeeded! 500:Succeeded Succeeded',
+    '- - recovered+missed -',
+  ],
+  ['a reminder while the sink is down', 'RunFailed 1440:RunFailed! RunFailed', 'firing - reminder'],
+  ['a brief recovery while the sink is down', 'RunFailed Succeeded! RunFailed', 'firing - -'],
+  [
+    'flapping',
+    'RunFailed Succeeded RunFailed Succeeded RunFailed Succeeded 64:Succeeded Succeeded',
+    'firing recovered firing~ - - - - recovered~',
+  ],
+  [
+    'a failure an hour after a recovery',
+    'RunFailed Succeeded 61:RunFailed Succeeded',
+    'firing recovered firing recovered',
+  ],
+])('a chat sink gets the expected notifications for %s', (_, steps, expected) =>
+  expect(play(steps)).toBe(expected),
+);
+
+test.each([
+  [
+    'gets an open alert in every tick',
+    'RunFailed RunPending Unreadable unread',
+    'firing reminder reminder reminder',
+  ],
+  [
+    'gets a recovery repeatedly for five minutes',
+    'RunFailed Succeeded 5:Succeeded Succeeded',
+    'firing recovered recovered -',
+  ],
+  [
+    'gets an alert that it missed before the recovery',
+    'RunFailed! Succeeded! 30:Succeeded Succeeded Succeeded',
+    '- - recovered+missed recovered -',
+  ],
+])('Alertmanager %s', (_, steps, expected) => expect(play(steps, ALERTMANAGER)).toBe(expected));
+
+test('a job that flaps every minute causes three messages in a day', () => {
+  const tick = sink();
+  const statuses = Array.from({ length: 1440 }, (_, minute) => {
+    const lastSuccess = instant(START + (minute - 1) * 60);
+    const { message } = tick(minute, [{ ...row(minute % 2 ? 'Succeeded' : 'RunFailed'), lastSuccess }]);
+    return message?.events.map(({ status }) => status) ?? [];
+  });
+  expect(statuses.flat()).toEqual(['firing', 'recovered', 'firing']);
+});
+
+test('an alert that was missed while the sink was down keeps its cause', () => {
+  const tick = sink();
+  tick(0, [row('RunFailed')], { isDown: true });
+  expect(tick(1, []).message?.events).toMatchObject([
+    { status: 'deleted', reason: 'RunFailed', cause: 'a cause' },
+  ]);
+});
+
+test('alerts that began at different times share one reminder', () => {
+  const tick = sink();
+  const rows = Array.from({ length: 24 }, (_, index) => row('RunFailed', { name: `job-${index}` }));
+  const sizes = Array.from(
+    { length: 48 },
+    (_, hour) => tick(hour * 60, rows.slice(0, hour + 1)).message?.events.length,
+  );
+  expect(sizes.filter(Boolean)).toEqual([...Array(24).fill(1), 24]);
+});
+
+test.each([
+  ['Succeeded', { health: 'failing', reason: 'WriteRejected', cause: 'exceeded quota' }],
+  ['SlotNotStarted', { health: 'overdue', reason: 'SlotNotStarted', cause: 'exceeded quota' }],
+  ['Suspended', { health: 'suspended', cause: 'a cause' }],
+])(
+  'a rejected write gives the expected alert state for a schedule with the reason %s',
+  (reason, expected) => {
+    const rejected = new Map([['batch/CronJob/shop/a', 'exceeded quota']]);
+    expect([...toHealthObservations([row(reason)], rejected, instant(START)).values()]).toMatchObject([
+      expected,
+    ]);
+  },
+);
+
+describe('with 10,000 broken schedules', () => {
+  const rows = (reason: string, length = 10_000) =>
+    Array.from({ length }, (_, index) => row(reason, { name: `job-${index}` }));
+
+  test('one message counts all of them, and later ticks are silent', () => {
+    const tick = sink();
+    const { events = [], untracked = 0 } = tick(0, rows('RunFailed')).message ?? {};
+    expect(events.length).toBeGreaterThan(500);
+    expect(events.length + untracked).toBe(10_000);
+    expect(tick(1, rows('RunFailed')).message).toBeUndefined();
+    expect(tick(2, [], { isWhole: false }).message).toBeUndefined();
+    expect(tick(3, rows('Succeeded')).message).toMatchObject({ untracked: 0, wasTruncated: true });
+    expect(tick(64, rows('Succeeded'))).toMatchObject({
+      message: undefined,
+      state: { alerts: [], overflow: undefined },
+    });
+  });
+
+  test('a growing count of failures is reported only once an hour', () => {
+    const tick = sink();
+    tick(0, rows('RunFailed', 9000));
+    expect(tick(59, rows('RunFailed')).message).toBeUndefined();
+    expect(tick(60, rows('RunFailed')).message).toMatchObject({ events: [] });
+  });
+
+  test('another namespace still gets its alert', () => {
+    const tick = sink();
+    tick(0, rows('RunFailed'));
+    const { message } = tick(1, [...rows('RunFailed'), row('RunFailed', { namespace: 'vault' })]);
+    expect(message?.events).toMatchObject([{ key: { namespace: 'vault' } }]);
+  });
+});
+
+describe('a sink that waits for 15 minutes', () => {
+  const at = (minute: number) => instant(START + minute * 60);
+  const failing = (name: string, success: number, reason = 'RunFailed', wait?: string): ScheduleHealth => ({
+    ...row(reason, { name }),
+    lastSuccess: at(success),
+    metadata: {
+      name,
+      labels: { team: 'ours' },
+      annotations: wait ? { 'minutehand.dev/alert-after': wait } : {},
+    },
+  });
+  /** Runs a tick in each minute, and returns the messages as `MINUTE STATUS NAME…`. */
+  function messages(minutes: number, rowsAt: (minute: number) => ScheduleHealth[]) {
+    const tick = sink({ ...CHAT, collects: true }, undefined, { alertAfter: 900 });
+    return Array.from({ length: minutes }, (_, minute) => {
+      const events = tick(minute, rowsAt(minute)).message?.events;
+      return events ? `${minute} ${events.map(({ status, key }) => `${status} ${key.name}`).join()}` : [];
+    }).flat();
+  }
+
+  test.each<[string, (minute: number) => ScheduleHealth, string[]]>([
+    ['one failure of a frequent job', (minute) => (minute < 5 ? failing('a', -5) : row('Succeeded')), []],
+    ['a lasting failure of a frequent job', () => failing('a', -5), ['10 firing a']],
+    ['a nightly job', () => failing('a', -1440), ['0 firing a']],
+    ['an invalid schedule', () => failing('a', -1, 'Invalid'), ['0 firing a']],
+    ['intermittent failures', (minute) => failing('a', minute - 2, 'FailingIntermittently'), []],
+    ['a check that fails while backups succeed', (minute) => failing('a', minute), ['15 firing a']],
+    ['alert-after: 1h', () => failing('a', -5, 'RunFailed', '1h'), ['55 firing a']],
+    ['alert-after: 0s', () => failing('a', -5, 'RunFailed', '0s'), ['0 firing a']],
+    ['an invalid alert-after', () => failing('a', -5, 'RunFailed', 'soon'), ['10 firing a']],
+    [
+      'another problem while the alert is open',
+      (minute) => failing('a', -1440, minute < 70 ? 'RunFailed' : 'AnchorInFuture'),
+      ['0 firing a', '70 firing a'],
+    ],
+    [
+      'a lasting failure after a success while the alert is open',
+      (minute) => {
+        if (minute >= 70) return failing('a', 65);
+        return minute < 10 ? failing('a', -1440) : failing('a', minute, 'FailingIntermittently');
+      },
+      ['0 firing a', '80 firing a'],
+    ],
+  ])('%s gives the expected messages', (_, rowAt, expected) => {
+    expect(messages(120, (minute) => [rowAt(minute)])).toEqual(expected);
+  });
+
+  test('of six jobs that fail one by one, three alert at once, and their recoveries are collected', () => {
+    const rowsAt = (minute: number) =>
+      [...'abcdef'].map((name, index) =>
+        minute >= index && minute < 60 + 10 * index ? failing(name, -1440) : row('Succeeded', { name }),
+      );
+    expect(messages(120, rowsAt)).toEqual([
+      '0 firing a',
+      '1 firing b',
+      '2 firing c',
+      '18 firing d,firing e,firing f',
+      '90 recovered a,recovered b,recovered c,recovered d',
+      '110 recovered e,recovered f',
+    ]);
+  });
+});
+
+test("the end of a deleted schedule's alert has the labels of its start", () => {
+  const tick = sink(ALERTMANAGER, undefined, { labelKeys: ['team', 'absent'] });
+  const events = [tick(0, [row('RunFailed')]), tick(1, [])].flatMap(({ message }) => message.events);
+  expect(events.map(({ status, labels }) => [status, labels])).toEqual([
+    ['firing', { team: 'ours' }],
+    ['deleted', { team: 'ours' }],
+  ]);
+});
