@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { EXTENSION_CLASSES } from '#backups/driver/extension-advice.ts';
+import { EXTENSION_CLASSES } from '#backups/driver/job/extension-advice.ts';
 import { helmChart } from '#test/support/helm.ts';
 import { list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

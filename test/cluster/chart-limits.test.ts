@@ -5,7 +5,7 @@ import { createServer } from 'node:https';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { podCause } from '#core/decide/pod-cause.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { installation, storedBackups } from '#test/support/installation.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { FIRST_TYPES } from '#test/support/cluster-lists.ts';

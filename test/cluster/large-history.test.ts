@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { type Instant, instant } from '#core/time/instant.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { BACKUP_CLASS, BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import { BACKUP_CLASS, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import type { Json, JsonObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant, parseInstant } from '#core/time/instant.ts';

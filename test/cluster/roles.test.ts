@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
 import { ALL_TYPES, FIRST_TYPES, isReferred } from '#test/support/cluster-lists.ts';
 import { CLUSTER } from '#test/system/examples/cluster-files.ts';

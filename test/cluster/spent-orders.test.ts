@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import { BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';

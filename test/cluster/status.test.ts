@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP, BACKUP_CLASS } from '#backups/resources.ts';
+import { BACKUP, BACKUP_CLASS } from '#backups/api/resources.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';

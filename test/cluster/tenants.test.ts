@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';

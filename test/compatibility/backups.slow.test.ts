@@ -6,7 +6,7 @@ import { cp, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import { MISSING, PATH, startServices } from '#test/cluster/backups/services.ts';
 import { installSite, SERVER_OPTIONS } from '#test/cluster/backups/site.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';

@@ -3,7 +3,7 @@ import { chmod, mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { parseAllDocuments } from 'yaml';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { locate, PATH, startServices, UNPRIVILEGED } from '#test/cluster/backups/services.ts';
 import type { Site } from '#test/cluster/backups/site.ts';
 import { type ApiServer, startApiServer } from '#test/cluster/support/api-server.ts';

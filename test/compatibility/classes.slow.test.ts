@@ -3,7 +3,7 @@
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import { locate, MISSING, PATH } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { stringify } from 'yaml';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, DESK, PLANS, plan, startClassSite } from './class-site.ts';
 

@@ -1,6 +1,6 @@
 /** Takes Backups of MariaDB whose contents records together have every field. */
 import assert from 'node:assert/strict';
-import type { Contents } from '#backups/contents.ts';
+import type { Contents } from '#backups/storage/contents.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { PASSWORD, type Server } from '#test/system/strategies/contract/mysql-server.ts';
 import type { Setup } from '#test/system/strategies/contract/site.ts';

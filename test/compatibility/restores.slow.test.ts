@@ -1,6 +1,6 @@
 /** Uses the Backups that the releases took of PostgreSQL 17, and reads the results of their restores. */
 import { expect, test } from 'vitest';
-import { recordedRestores } from '#backups/past-restores.ts';
+import { recordedRestores } from '#backups/restore/past-restores.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { runOnObjects } from '#test/support/run-on-objects.ts';
 import { succeeds } from '#test/system/strategies/contract/contract.ts';

@@ -6,8 +6,8 @@ import {
   STORAGE_CHECK_ANNOTATION,
   VERIFICATION_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
-} from '#backups/annotations.ts';
-import { BACKUP, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+} from '#backups/api/annotations.ts';
+import { BACKUP, BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';

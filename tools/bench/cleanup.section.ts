@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+import { BACKUP_JOB, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';

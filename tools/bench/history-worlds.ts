@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
-import { type BackupFields, newBackup } from '#backups/backup.ts';
+import { type BackupFields, newBackup } from '#backups/api/backup.ts';
+import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
 import * as plans from '#backups/plan/runs.ts';
-import { BACKUP, BACKUP_JOB, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';

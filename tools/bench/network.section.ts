@@ -1,6 +1,6 @@
 /** Measures ticks and `status` behind a proxy that delays each request. */
 
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import {

@@ -2,13 +2,13 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Document, isCollection, visit } from 'yaml';
 import { CONNECTION_PARAMETERS } from '#backups/database/target.ts';
-import { scriptsNamedIn } from '#backups/driver/pod-settings.ts';
+import { scriptsNamedIn } from '#backups/driver/job/pod-settings.ts';
+import { NODE_DISK_ADVICE } from '#backups/driver/job/work-volume.ts';
 import {
   IGNORED_DEADLINE_ANNOTATION,
   RETRY_INTERRUPTIONS_ANNOTATION,
   TARGET_ANNOTATION,
 } from '#backups/driver/resources.ts';
-import { NODE_DISK_ADVICE } from '#backups/driver/work-volume.ts';
 import { DISK_ADVICE_ANNOTATION } from '#core/decide/disk-advice.ts';
 import type { Generated } from './generated.ts';
 import {

@@ -1,9 +1,9 @@
 /** Decides whether `delete` may remove a Backup and its files. */
 
 import type { StorageLayout } from '#app/import/destinations.ts';
-import { IMPORTED_ANNOTATION, PINNED_ANNOTATION } from '#backups/annotations.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
-import { backupsInUse, isPinnedBackup } from '#backups/retention.ts';
+import { IMPORTED_ANNOTATION, PINNED_ANNOTATION } from '#backups/api/annotations.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { backupsInUse, isPinnedBackup } from '#backups/retention/retention.ts';
 import type { Referents } from '#core/model/referents.ts';
 
 export interface BackupInventory {

@@ -5,7 +5,7 @@ import type { Optional, WriteOptions } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, notice, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { listed } from '#core/text/plural.ts';
 import { type BackupInventory, whyNotDeletable } from './delete-rules.ts';
 import {

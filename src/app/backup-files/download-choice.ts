@@ -4,8 +4,8 @@ import { findReadyBackup } from '#app/manual/find-backup.ts';
 import { findPlan } from '#app/manual/find-plan.ts';
 import { type Selected, selectForPlan } from '#app/manual/restore/select.ts';
 import { warnOutsideContext } from '#app/query/object-ref.ts';
-import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import type { ChoiceFilter } from '#backups/restore-choice.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
+import type { ChoiceFilter } from '#backups/restore/restore-choice.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { keyOf } from '#core/object/key.ts';
 

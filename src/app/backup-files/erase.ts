@@ -2,10 +2,10 @@
 
 import { removeBackup } from '#app/import/replace-backup.ts';
 import type { Session } from '#app/load/session.ts';
-import { ACTIVE_LABEL, DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from '#backups/annotations.ts';
-import { isMarkedDeleting } from '#backups/backup-status.ts';
-import { BACKUP } from '#backups/resources.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import { ACTIVE_LABEL, DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from '#backups/api/annotations.ts';
+import { isMarkedDeleting } from '#backups/api/backup-status.ts';
+import { BACKUP } from '#backups/api/resources.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';

@@ -1,7 +1,7 @@
-import { backupsIn, planNameOf } from '#backups/plan-backups.ts';
-import { PLAN } from '#backups/resources.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
-import { type Judgement, judgeApplications, type VerdictInput } from '#backups/verdict.ts';
+import { backupsIn, planNameOf } from '#backups/api/plan-backups.ts';
+import { PLAN } from '#backups/api/resources.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { type Judgement, judgeApplications, type VerdictInput } from '#backups/retention/verdict.ts';
 
 function judgePlan(namespace: string, name: string | undefined, input: VerdictInput): readonly Judgement[] {
   const found = input.referents.find(PLAN, namespace, name ?? '');

@@ -9,10 +9,10 @@ import {
 import { loadTemplates } from '#app/import/find-destinations.ts';
 import { listAll } from '#app/import/list-all.ts';
 import type { Session } from '#app/load/session.ts';
-import { artifactDirectory, artifactFile } from '#backups/artifact-uri.ts';
-import { effectiveParameters, type Parameters } from '#backups/parameters.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import { effectiveParameters, type Parameters } from '#backups/api/parameters.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { artifactDirectory, artifactFile } from '#backups/storage/artifact-uri.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { StorageDirectory } from '#source/backup-storage.ts';

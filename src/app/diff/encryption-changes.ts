@@ -1,10 +1,10 @@
 /** The parameter that encrypts backups is one line of a class, so the report states its effect on each Plan. */
 
 import type { Tick } from '#app/tick/tick.ts';
-import { resolveBackupClass } from '#backups/backup-class.ts';
-import { annotatedParameters } from '#backups/parameters.ts';
-import { applicationOf, looseReference } from '#backups/reference.ts';
-import { BACKUP_CLASS, PLAN } from '#backups/resources.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { annotatedParameters } from '#backups/api/parameters.ts';
+import { applicationOf, looseReference } from '#backups/api/reference.ts';
+import { BACKUP_CLASS, PLAN } from '#backups/api/resources.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';

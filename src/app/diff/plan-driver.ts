@@ -1,6 +1,6 @@
-import { resolveBackupClass } from '#backups/backup-class.ts';
-import { applicationIn } from '#backups/reference.ts';
-import { BACKUP_CLASS } from '#backups/resources.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { BACKUP_CLASS } from '#backups/api/resources.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';

@@ -1,8 +1,8 @@
 /** A Backup belongs to a Plan by name, so a renamed Plan starts without Backups. */
 
 import type { Tick } from '#app/tick/tick.ts';
-import { isOfSameApplication } from '#backups/plan-backups.ts';
-import { JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
+import { isOfSameApplication } from '#backups/api/plan-backups.ts';
+import { JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
 import { referentsOf } from '#core/model/referents.ts';

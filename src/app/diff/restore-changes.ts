@@ -1,9 +1,9 @@
 /** Finds the restores that a change starts or cancels. */
 
 import { isSelected, type Selection } from '#app/load/select.ts';
-import { strategyRefOf } from '#backups/backup-status.ts';
-import { orderPhase } from '#backups/order-phase.ts';
-import { JOB_DRIVER_GROUP, RESTORE_JOB } from '#backups/resources.ts';
+import { strategyRefOf } from '#backups/api/backup-status.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { JOB_DRIVER_GROUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { allObjects, type Observed, typeId } from '#core/model/observed.ts';
 import { observedOf, type Referents, referentsOf } from '#core/model/referents.ts';

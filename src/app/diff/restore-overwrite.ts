@@ -1,11 +1,11 @@
 /** Describes the data that a RestoreJob overwrites, as far as the compared objects show it. */
 
-import { annotatedParameters, type Parameters } from '#backups/parameters.ts';
-import { planNameOf, planOfRunName } from '#backups/plan-backups.ts';
-import { applicationIn } from '#backups/reference.ts';
-import { BACKUP, PLAN } from '#backups/resources.ts';
-import { plannedDestination } from '#backups/restore-destination.ts';
-import { restoreTargetOf } from '#backups/restore-job.ts';
+import { annotatedParameters, type Parameters } from '#backups/api/parameters.ts';
+import { planNameOf, planOfRunName } from '#backups/api/plan-backups.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { BACKUP, PLAN } from '#backups/api/resources.ts';
+import { restoreTargetOf } from '#backups/api/restore-job.ts';
+import { plannedDestination } from '#backups/restore/restore-destination.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,9 +1,9 @@
 import type { Session } from '#app/load/session.ts';
 import { notice } from '#app/result.ts';
-import { EARLIER_BACKUPS_ANNOTATION, IMPORTED_ANNOTATION } from '#backups/annotations.ts';
-import { earlierBackupsOn } from '#backups/earlier-backups.ts';
-import { planNameOf } from '#backups/plan-backups.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { EARLIER_BACKUPS_ANNOTATION, IMPORTED_ANNOTATION } from '#backups/api/annotations.ts';
+import { planNameOf } from '#backups/api/plan-backups.ts';
+import { BACKUP } from '#backups/api/resources.ts';
+import { earlierBackupsOn } from '#backups/storage/earlier-backups.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

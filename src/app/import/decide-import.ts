@@ -1,9 +1,9 @@
 /** Decides what an import does with each artifact of a directory. */
 
-import { IMPORTED_ANNOTATION, RECOVERED_ANNOTATION } from '#backups/annotations.ts';
-import { artifactDirectory } from '#backups/artifact-uri.ts';
-import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
-import { NO_WRITER } from '#backups/writers.ts';
+import { IMPORTED_ANNOTATION, RECOVERED_ANNOTATION } from '#backups/api/annotations.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
+import { artifactDirectory } from '#backups/storage/artifact-uri.ts';
+import { NO_WRITER } from '#backups/storage/writers.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { annotated, copyNamed } from './annotated.ts';

@@ -1,10 +1,10 @@
 import type { Session } from '#app/load/session.ts';
 import type { Environment } from '#app/sinks/sink.ts';
-import { resolveBackupClass } from '#backups/backup-class.ts';
-import { withFormatOf } from '#backups/formats.ts';
-import { annotatedParameters, annotatedProblem, withoutJobSettings } from '#backups/parameters.ts';
-import { applicationOf, looseReference, type TypedReference } from '#backups/reference.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { annotatedParameters, annotatedProblem, withoutJobSettings } from '#backups/api/parameters.ts';
+import { applicationOf, looseReference, type TypedReference } from '#backups/api/reference.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
+import { withFormatOf } from '#backups/storage/formats.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';

@@ -1,7 +1,7 @@
 /** Pairs the artifacts of a directory with the Backups of a namespace. */
 
-import { artifactDirectory, artifactFile } from '#backups/artifact-uri.ts';
-import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
+import { artifactDirectory, artifactFile } from '#backups/storage/artifact-uri.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { StoredFiles } from '#source/backup-storage.ts';
 import type { Destination } from './destinations.ts';

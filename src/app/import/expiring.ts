@@ -1,7 +1,7 @@
 import type { Session } from '#app/load/session.ts';
-import { STORAGE_CHECK_ANNOTATION } from '#backups/annotations.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
-import { expiredBackups } from '#backups/verdict.ts';
+import { STORAGE_CHECK_ANNOTATION } from '#backups/api/annotations.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { expiredBackups } from '#backups/retention/verdict.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { SUSPEND_ANNOTATION } from '#core/object/annotations.ts';

@@ -1,8 +1,8 @@
 import { isSelected } from '#app/load/select.ts';
 import type { Session } from '#app/load/session.ts';
 import { notice } from '#app/result.ts';
-import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
-import { writerIdOf } from '#backups/writers.ts';
+import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
+import { writerIdOf } from '#backups/storage/writers.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -12,11 +12,11 @@ import {
   STORAGE_CHECK_ANNOTATION,
   VERIFICATION_ANNOTATION,
   VERIFY_QUEUE_ANNOTATION,
-} from '#backups/annotations.ts';
-import { provenanceOf } from '#backups/provenance.ts';
-import { applicationIn } from '#backups/reference.ts';
-import { PARAMETER_PREFIX } from '#backups/resources.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+} from '#backups/api/annotations.ts';
+import { provenanceOf } from '#backups/api/provenance.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { PARAMETER_PREFIX } from '#backups/api/resources.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';

@@ -4,7 +4,7 @@ import { type Call, type Session, withSession } from '#app/load/session.ts';
 import type { Ports } from '#app/ports.ts';
 import { invalidOptions, MinutehandError, parseOption, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
-import { writerText } from '#backups/writers.ts';
+import { writerText } from '#backups/storage/writers.ts';
 import { listed } from '#core/text/plural.ts';
 import { findDestinations } from './find-destinations.ts';
 import { type ImportDocument, IN_ORDER } from './import-document.ts';

@@ -1,5 +1,5 @@
-import { isRecovered } from '#backups/origin.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { isRecovered } from '#backups/storage/origin.ts';
 import { formatOrNull } from '#core/time/instant.ts';
 import type { StoredBackup } from './stored-backups.ts';
 

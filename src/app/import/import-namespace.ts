@@ -1,9 +1,9 @@
 import type { Session } from '#app/load/session.ts';
 import { MinutehandError, notice } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
-import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
+import { backupNameOf, isOpenOrder } from '#backups/restore/open-restores.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { applyStep, changesBackup, clearEarlierBackups } from './apply-import.ts';

@@ -1,9 +1,9 @@
 /** Puts imported Backups under retention, unless that would mix the Backups of two clusters. */
 
-import { IMPORTED_ANNOTATION } from '#backups/annotations.ts';
-import { wasTakenHere } from '#backups/origin.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
-import { clashingBackups, concurrentWriters, NO_WRITER } from '#backups/writers.ts';
+import { IMPORTED_ANNOTATION } from '#backups/api/annotations.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { wasTakenHere } from '#backups/storage/origin.ts';
+import { clashingBackups, concurrentWriters, NO_WRITER } from '#backups/storage/writers.ts';
 import { listed } from '#core/text/plural.ts';
 import { annotated } from './annotated.ts';
 import type { ImportStep } from './decide-import.ts';

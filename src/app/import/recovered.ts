@@ -1,6 +1,6 @@
-import { earlierBackupsOn } from '#backups/earlier-backups.ts';
-import { isRecovered, wasTakenHere } from '#backups/origin.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { earlierBackupsOn } from '#backups/storage/earlier-backups.ts';
+import { isRecovered, wasTakenHere } from '#backups/storage/origin.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import type { Directory } from './directory.ts';

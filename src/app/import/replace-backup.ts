@@ -4,9 +4,9 @@
  */
 
 import * as z from 'zod/mini';
-import { IMPORTED_ANNOTATION, MOVING_ANNOTATION } from '#backups/annotations.ts';
-import { BACKUP_FINALIZERS, matchingFinalizers } from '#backups/finalizers.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { IMPORTED_ANNOTATION, MOVING_ANNOTATION } from '#backups/api/annotations.ts';
+import { BACKUP_FINALIZERS, matchingFinalizers } from '#backups/api/finalizers.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';

@@ -4,13 +4,13 @@ import {
   IMPORTED_ANNOTATION,
   WRITER_ANNOTATION,
   WRITER_NAME_ANNOTATION,
-} from '#backups/annotations.ts';
-import { newBackup } from '#backups/backup.ts';
-import { Contents, shortcomingsOf } from '#backups/contents.ts';
-import { formatOf } from '#backups/formats.ts';
-import { MAX_BACKUP_JOB_NAME } from '#backups/name-limits.ts';
-import { applicationOf, LocalReference, TypedReference } from '#backups/reference.ts';
-import { undoName } from '#backups/undo-backup.ts';
+} from '#backups/api/annotations.ts';
+import { newBackup } from '#backups/api/backup.ts';
+import { MAX_BACKUP_JOB_NAME } from '#backups/api/name-limits.ts';
+import { applicationOf, LocalReference, TypedReference } from '#backups/api/reference.ts';
+import { undoName } from '#backups/restore/undo-backup.ts';
+import { Contents, shortcomingsOf } from '#backups/storage/contents.ts';
+import { formatOf } from '#backups/storage/formats.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';

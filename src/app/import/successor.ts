@@ -1,10 +1,10 @@
 /** Finds the new name of a Backup's Plan. */
 
-import { formatOf } from '#backups/formats.ts';
-import { wasTakenHere } from '#backups/origin.ts';
-import { recordedParameters } from '#backups/parameters.ts';
-import { applicationIn } from '#backups/reference.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import { recordedParameters } from '#backups/api/parameters.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { formatOf } from '#backups/storage/formats.ts';
+import { wasTakenHere } from '#backups/storage/origin.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';

@@ -1,5 +1,5 @@
-import { compareRestorePoints } from '#backups/restore-point.ts';
-import { clashingBackups, concurrentWriters, NO_WRITER } from '#backups/writers.ts';
+import { compareRestorePoints } from '#backups/restore/restore-point.ts';
+import { clashingBackups, concurrentWriters, NO_WRITER } from '#backups/storage/writers.ts';
 import { formatOrNull } from '#core/time/instant.ts';
 import type { Directory } from './directory.ts';
 import type { WriterRow } from './import-document.ts';

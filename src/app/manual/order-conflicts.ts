@@ -1,12 +1,12 @@
 import { objectsIn } from '#app/load/list.ts';
 import type { OpenedStore } from '#app/ports.ts';
 import { MinutehandError } from '#app/result.ts';
-import { backupNameOf, isHeldRepeat, isOpenOrder } from '#backups/open-restores.ts';
-import { isQueueReason, readyReasonOf } from '#backups/ready-reasons.ts';
-import { type Application, applicationOf, looseReference, referenceText } from '#backups/reference.ts';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
-import { targetOf } from '#backups/restore-job.ts';
-import { type RestorePoint, restorePointOf } from '#backups/restore-point.ts';
+import { isQueueReason, readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { type Application, applicationOf, looseReference, referenceText } from '#backups/api/reference.ts';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
+import { targetOf } from '#backups/api/restore-job.ts';
+import { backupNameOf, isHeldRepeat, isOpenOrder } from '#backups/restore/open-restores.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { type Optional, toInstant } from '#app/options.ts';
 import { invalidOptions, notice, type ResultStatus, type UseCaseResult } from '#app/result.ts';
-import type { ChoiceFilter } from '#backups/restore-choice.ts';
+import type { ChoiceFilter } from '#backups/restore/restore-choice.ts';
 import { findTargetPlan } from './restore/backup-first.ts';
 import type { RestoreDocument, RestoreRow } from './restore/document.ts';
 import { checkRestoreOptions, type RestoreOptions, withRestoreSession } from './restore/request.ts';

@@ -1,8 +1,8 @@
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { warnOutsideContext } from '#app/query/object-ref.ts';
 import { notice, rejected, type UseCaseResult } from '#app/result.ts';
-import { orderPhase } from '#backups/order-phase.ts';
-import { referenceText } from '#backups/reference.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { referenceText } from '#backups/api/reference.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { findReadyBackup } from './find-backup.ts';
 import {

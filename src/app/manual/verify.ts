@@ -8,14 +8,14 @@ import {
   VERIFY_HINT_ANNOTATION,
   VERIFY_PARAMETERS_ANNOTATION,
   VERIFY_REQUEST_ANNOTATION,
-} from '#backups/annotations.ts';
-import type { Parameters } from '#backups/parameters.ts';
-import { backupsOfPlan } from '#backups/plan-backups.ts';
-import { planSettings } from '#backups/plan-settings.ts';
-import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
-import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#backups/restore-point.ts';
-import { withoutUndo } from '#backups/undo-backup.ts';
-import { testParameters } from '#backups/verification.ts';
+} from '#backups/api/annotations.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
+import { backupsOfPlan } from '#backups/api/plan-backups.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import { BACKUP, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
+import { type RestorePoint, restorePointOf, toRestorePointDocument } from '#backups/restore/restore-point.ts';
+import { withoutUndo } from '#backups/restore/undo-backup.ts';
+import { testParameters } from '#backups/restore-test/verification.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';

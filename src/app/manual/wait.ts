@@ -4,7 +4,7 @@ import type { Optional, WriteOptions } from '#app/options.ts';
 import { readOrderPods } from '#app/query/order-job.ts';
 import { listWarnings } from '#app/query/read-health.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
 /** Answers what `nextRun` asks for from manifests. */
 
-import { APPLICATION_GROUP, applicationIn } from '#backups/reference.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/resources.ts';
+import { APPLICATION_GROUP, applicationIn } from '#backups/api/reference.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
 import { isChart } from '#core/kind/backup-rules.ts';
 import type { Live } from '#core/kind/driver.ts';

@@ -1,10 +1,10 @@
 /** Adds the verdicts to the Backups that a command shows. */
 
-import { backupsIn, planNameOf } from '#backups/plan-backups.ts';
-import { PLAN, RESTORE_JOB } from '#backups/resources.ts';
-import { type RestorePoint, toRestorePointDocument } from '#backups/restore-point.ts';
-import { type BackupVerdict, judgeApplications, type VerdictInput } from '#backups/verdict.ts';
-import { KEEP_REASONS } from '#backups/verdict-codes.ts';
+import { backupsIn, planNameOf } from '#backups/api/plan-backups.ts';
+import { PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
+import { type RestorePoint, toRestorePointDocument } from '#backups/restore/restore-point.ts';
+import { type BackupVerdict, judgeApplications, type VerdictInput } from '#backups/retention/verdict.ts';
+import { KEEP_REASONS } from '#backups/retention/verdict-codes.ts';
 import type { OrderPlan } from '#core/kind/driver.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { distinctBy } from '#core/object/distinct.ts';

@@ -2,8 +2,8 @@
 
 import { objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
-import { RESTORE_JOB } from '#backups/resources.ts';
-import { testJobName, verificationOf } from '#backups/verification.ts';
+import { RESTORE_JOB } from '#backups/api/resources.ts';
+import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
 import { jobCause } from '#core/decide/pod-cause.ts';
 import { workloadName } from '#core/kind/workload.ts';
 import type { LogTail } from '#core/model/container-log.ts';

@@ -1,9 +1,9 @@
 import type { Session } from '#app/load/session.ts';
 import { referred } from '#app/tick/read-for-drivers.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
 import { SERVICE } from '#backups/database/address.ts';
 import { engineOf, protocolOf } from '#backups/database/engine.ts';
 import { connectionOf } from '#backups/database/target.ts';
-import type { Parameters } from '#backups/parameters.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 
 export interface ServerRequest {

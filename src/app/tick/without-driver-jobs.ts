@@ -1,7 +1,7 @@
 /** The Job driver's Jobs carry their scripts, so each has about 100 KB. No schedule's decision or health uses them. */
 
 import type { Reader } from '#app/load/list.ts';
-import { JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
+import { JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import type { SourcedObject } from '#core/object/object.ts';

@@ -1,7 +1,7 @@
 import type { TickSettings } from '#app/config/settings.ts';
 import { judgeFinding, type ReferenceCheck } from '#app/next-run/reference-check.ts';
 import type { Registry } from '#app/ports.ts';
-import { TEMPLATE_FIELDS } from '#backups/resources.ts';
+import { TEMPLATE_FIELDS } from '#backups/api/resources.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
 import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-entry.ts';

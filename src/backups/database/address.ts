@@ -1,6 +1,6 @@
 /** Chooses the Service through which a pod reaches an application's server. */
 
-import type { Parameters } from '#backups/parameters.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';

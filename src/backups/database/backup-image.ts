@@ -1,6 +1,6 @@
 /** Chooses the image that reads a Backup. The Backup gives the version, and one of today's classes gives the rest. */
 
-import type { Parameters } from '#backups/formats.ts';
+import type { Parameters } from '#backups/storage/formats.ts';
 import { followsServer, imageFor, isSameProduct, recordedVersion, versionOfImage } from './class-image.ts';
 import { isNewerVersion, oldestRelease, parseImage, serverImage } from './server-image.ts';
 

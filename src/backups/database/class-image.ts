@@ -1,6 +1,6 @@
 /** Fits the image of a class to the version of a server or of a Backup. */
 
-import type { Parameters } from '#backups/formats.ts';
+import type { Parameters } from '#backups/storage/formats.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Engine } from './engine.ts';
 import { serverFor } from './server.ts';

@@ -1,4 +1,4 @@
-import { type Parameters, shippedFormat } from '#backups/formats.ts';
+import { type Parameters, shippedFormat } from '#backups/storage/formats.ts';
 
 export type Engine = 'postgres' | 'redis' | 'mariadb' | 'mysql' | 'sqlite' | 'mongodb';
 

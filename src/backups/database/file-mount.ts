@@ -1,6 +1,6 @@
 /** Finds out how an application mounts the SQLite file that a Plan names. */
 
-import type { Parameters } from '#backups/parameters.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt, textMember, valueAt } from '#core/object/value-at.ts';
 

@@ -1,6 +1,6 @@
 /** Orders the logins that a pod tries. It takes the first whose user and password exist, which only it can see. */
 
-import type { Parameters } from '#backups/parameters.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
 import type { Protocol } from './engine.ts';
 import { type Source, textSource, type WorkloadLogin } from './variables.ts';
 

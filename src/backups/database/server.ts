@@ -1,6 +1,6 @@
 /** Finds the database server in an application. */
 
-import type { Parameters } from '#backups/formats.ts';
+import type { Parameters } from '#backups/storage/formats.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt, valueAt } from '#core/object/value-at.ts';
 import { type Engine, engineIn, isDataPath, type Protocol, protocolOf, STANDARD_PORTS } from './engine.ts';

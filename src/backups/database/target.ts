@@ -1,5 +1,5 @@
-import { SHIPPED_FORMATS, shippedFormat } from '#backups/formats.ts';
-import type { Parameters } from '#backups/parameters.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
+import { SHIPPED_FORMATS, shippedFormat } from '#backups/storage/formats.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { type Address, addressOf } from './address.ts';
 import { capacityOf, memoryOf } from './capacity.ts';

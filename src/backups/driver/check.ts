@@ -1,4 +1,4 @@
-import { BackupSpec } from '#backups/backup.ts';
+import { BackupSpec } from '#backups/api/backup.ts';
 import {
   absentApplication,
   absentBackupReferents,
@@ -6,9 +6,9 @@ import {
   BackupJobSpec,
   mistypedParameters,
   unmatchedApplication,
-} from '#backups/backup-class.ts';
-import { JOB_PARAMETER } from '#backups/parameters.ts';
-import { LocalReference, looseReference, TypedReference } from '#backups/reference.ts';
+} from '#backups/api/backup-class.ts';
+import { JOB_PARAMETER } from '#backups/api/parameters.ts';
+import { LocalReference, looseReference, TypedReference } from '#backups/api/reference.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -16,8 +16,8 @@ import {
   JOB_BACKUP_STRATEGY,
   JOB_DRIVER_GROUP,
   RESTORE_JOB,
-} from '#backups/resources.ts';
-import { RestoreJobSpec, targetOf } from '#backups/restore-job.ts';
+} from '#backups/api/resources.ts';
+import { RestoreJobSpec, targetOf } from '#backups/api/restore-job.ts';
 import { absentReferent } from '#core/checks/absent-referent.ts';
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -29,9 +29,9 @@ import type { FieldPath, Json, KubeObject } from '#core/object/object.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseSpec } from '#kubernetes/api/zod-findings.ts';
-import { nameFindings } from './inactive-orders.ts';
-import { BACKUP_ORDER, RESTORE_ORDER } from './order.ts';
-import { jobSettingsOf, PodSettings } from './pod-settings.ts';
+import { jobSettingsOf, PodSettings } from './job/pod-settings.ts';
+import { nameFindings } from './order/inactive-orders.ts';
+import { BACKUP_ORDER, RESTORE_ORDER } from './order/order.ts';
 import { cozystackNotes } from './recovery/cozystack.ts';
 import { JobBackupStrategySpec, StrategyArtifact, strategyFindings } from './strategy.ts';
 import { trialFindings } from './templates/trial.ts';

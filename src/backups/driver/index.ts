@@ -1,9 +1,8 @@
-import { ACTIVE_LABEL } from '#backups/annotations.ts';
-import { isJobBackup, isMarkedDeleting } from '#backups/backup-status.ts';
-import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
-import { planNameOf } from '#backups/plan-backups.ts';
-import { PLAN_LABEL } from '#backups/provenance.ts';
-import { applicationIn } from '#backups/reference.ts';
+import { ACTIVE_LABEL } from '#backups/api/annotations.ts';
+import { isJobBackup, isMarkedDeleting } from '#backups/api/backup-status.ts';
+import { planNameOf } from '#backups/api/plan-backups.ts';
+import { PLAN_LABEL } from '#backups/api/provenance.ts';
+import { applicationIn } from '#backups/api/reference.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -11,8 +10,9 @@ import {
   JOB_BACKUP_STRATEGY,
   PLAN,
   RESTORE_JOB,
-} from '#backups/resources.ts';
-import { restoreTargetOf } from '#backups/restore-job.ts';
+} from '#backups/api/resources.ts';
+import { restoreTargetOf } from '#backups/api/restore-job.ts';
+import { backupNameOf, isOpenOrder } from '#backups/restore/open-restores.ts';
 import type { Driver, DriverInput, OrderInput, OrderPlan, Wants } from '#core/kind/driver.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import type { Referents } from '#core/model/referents.ts';
@@ -20,9 +20,8 @@ import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { backupReads, needsWork, planBackups } from './backup-decisions.ts';
-import { evaluateBackupJob } from './backup-order.ts';
-import { heldByCancelledRestore, restorePodReads } from './cancelled-restores.ts';
+import { evaluateBackupJob } from './backup/backup-order.ts';
+import { backlogReads, collapseBacklogs } from './backup/collapse.ts';
 import { checkObject, checkReferences, KNOWN_FIELDS } from './check.ts';
 import {
   awaitedJobsOf,
@@ -35,21 +34,22 @@ import {
 } from './cleanup/finished-jobs.ts';
 import { planFinishedRestore, surplusRestores } from './cleanup/restore-history.ts';
 import { checkExpiry } from './cleanup/self-check.ts';
-import { backlogReads, collapseBacklogs } from './collapse.ts';
-import { causeReads } from './job-cause.ts';
-import { isTerminating } from './job-state.ts';
+import { causeReads } from './job/job-cause.ts';
+import { isTerminating } from './job/job-state.ts';
+import { podsOf } from './job/pod-reports.ts';
 import { lookups, plansNeededInFull } from './lookups.ts';
-import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order.ts';
-import { podsOf } from './pod-reports.ts';
+import { BACKUP_ORDER, orderOf, RESTORE_ORDER } from './order/order.ts';
+import { needsJobPods, planRunning } from './order/running.ts';
+import { applicationReference, type OrderEvaluation, planStart } from './order/start.ts';
+import { targetReads } from './order/target-reads.ts';
 import { holderReads } from './queue/holders.ts';
 import { limitStarts } from './queue/limit.ts';
 import { withRecordSteps } from './recovery/record.ts';
 import { rehearseBackup } from './rehearsal/rehearse.ts';
 import { DRIVER_ID } from './resources.ts';
-import { evaluateRestoreJob } from './restore-order.ts';
-import { needsJobPods, planRunning } from './running.ts';
-import { applicationReference, type OrderEvaluation, planStart } from './start.ts';
-import { targetReads } from './target-reads.ts';
+import { heldByCancelledRestore, restorePodReads } from './restore/cancelled-restores.ts';
+import { evaluateRestoreJob } from './restore/restore-order.ts';
+import { backupReads, needsWork, planBackups } from './stored/backup-decisions.ts';
 
 function evaluateOrders(input: DriverInput): readonly OrderEvaluation[] {
   const { observed } = input;

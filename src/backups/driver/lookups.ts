@@ -1,11 +1,11 @@
 /** Names the Jobs and Backups that a tick needs if there are too many to list. */
 
-import { isBeingChecked, storageStateOf } from '#backups/artifact-state.ts';
-import { backupStatus } from '#backups/backup-status.ts';
-import { mayHaveUnknownPast } from '#backups/earlier-backups.ts';
-import { backupNameOf, isOpenOrder } from '#backups/open-restores.ts';
-import { knownBackupsOf, planNameOf } from '#backups/plan-backups.ts';
-import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { backupStatus } from '#backups/api/backup-status.ts';
+import { knownBackupsOf, planNameOf } from '#backups/api/plan-backups.ts';
+import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
+import { backupNameOf, isOpenOrder } from '#backups/restore/open-restores.ts';
+import { isBeingChecked, storageStateOf } from '#backups/storage/artifact-state.ts';
+import { mayHaveUnknownPast } from '#backups/storage/earlier-backups.ts';
 import type { Lookup } from '#core/kind/driver.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
 import { listingOf, type Observed, objectsOf } from '#core/model/observed.ts';
@@ -15,11 +15,11 @@ import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
-import { isTerminating } from './job-state.ts';
-import { BACKUP_ORDER, RESTORE_ORDER } from './order.ts';
-import { hasScript } from './pod-settings.ts';
-import { hintedBackup } from './restore-test.ts';
-import { checkJobName } from './storage-check.ts';
+import { isTerminating } from './job/job-state.ts';
+import { hasScript } from './job/pod-settings.ts';
+import { BACKUP_ORDER, RESTORE_ORDER } from './order/order.ts';
+import { hintedBackup } from './stored/restore-test.ts';
+import { checkJobName } from './stored/storage-check.ts';
 
 /** Finished orders need no further reads, unless they are terminating and may have a finalizer. */
 function lookupsOfOrders(observed: Observed): readonly Lookup[] {

@@ -1,4 +1,4 @@
-import { JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 
 /** The driver's name in the configuration. */
 export const DRIVER_ID = 'job-driver';

@@ -5,7 +5,7 @@ import type { Referent } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { asObject } from '#core/object/value-at.ts';
 import { type ParsedSpec, parseSpec } from '#kubernetes/api/zod-findings.ts';
-import { PodSettings } from './pod-settings.ts';
+import { PodSettings } from './job/pod-settings.ts';
 import { templateRuleFindings } from './templates/template-rules.ts';
 
 const MAX_INT32 = 2_147_483_647;

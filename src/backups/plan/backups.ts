@@ -1,12 +1,17 @@
-import { resolveBackupClass } from '#backups/backup-class.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { annotatedParameters, type Parameters } from '#backups/api/parameters.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import {
+  APPLICATION_GROUP,
+  type Application,
+  applicationOf,
+  looseReference,
+} from '#backups/api/reference.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
 import { dataVolumeOf } from '#backups/database/data-volume.ts';
 import { engineIn, engineOf, type Protocol, protocolOf } from '#backups/database/engine.ts';
 import { databasesBeyondSecret, POSTGRES_DATABASE } from '#backups/database/operators/cloudnative-pg.ts';
 import { operatorOwner } from '#backups/database/operators/index.ts';
-import { annotatedParameters, type Parameters } from '#backups/parameters.ts';
-import { planSettings } from '#backups/plan-settings.ts';
-import { APPLICATION_GROUP, type Application, applicationOf, looseReference } from '#backups/reference.ts';
-import { BACKUP_CLASS, JOB_DRIVER_GROUP, PLAN } from '#backups/resources.ts';
 import {
   type BackupCaveat,
   type BackupRules,

@@ -1,8 +1,8 @@
-import { DELETING_ANNOTATION } from '#backups/annotations.ts';
-import { isMarkedDeleting } from '#backups/backup-status.ts';
-import { backupsIn, type ReadyBackup, readyBackups } from '#backups/plan-backups.ts';
-import { type PlanSettings, planSettingText } from '#backups/plan-settings.ts';
-import { expiredBackups } from '#backups/verdict.ts';
+import { DELETING_ANNOTATION } from '#backups/api/annotations.ts';
+import { isMarkedDeleting } from '#backups/api/backup-status.ts';
+import { backupsIn, type ReadyBackup, readyBackups } from '#backups/api/plan-backups.ts';
+import { type PlanSettings, planSettingText } from '#backups/api/plan-settings.ts';
+import { expiredBackups } from '#backups/retention/verdict.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import type { OpenContext } from '#core/kind/kind.ts';

@@ -3,15 +3,15 @@ import {
   DATA_BYTES_ANNOTATION,
   RECORD_ANNOTATION,
   VERIFICATION_ANNOTATION,
-} from '#backups/annotations.ts';
-import { resolveBackupClass } from '#backups/backup-class.ts';
-import { strategyRefOf } from '#backups/backup-status.ts';
-import { backupsIn, readyBackups } from '#backups/plan-backups.ts';
-import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
-import { applicationOf } from '#backups/reference.ts';
-import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/resources.ts';
-import { isUndoBackup } from '#backups/undo-backup.ts';
-import { expiredBackups } from '#backups/verdict.ts';
+} from '#backups/api/annotations.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { strategyRefOf } from '#backups/api/backup-status.ts';
+import { backupsIn, readyBackups } from '#backups/api/plan-backups.ts';
+import { type PlanSettings, planSettings } from '#backups/api/plan-settings.ts';
+import { applicationOf } from '#backups/api/reference.ts';
+import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
+import { isUndoBackup } from '#backups/restore/undo-backup.ts';
+import { expiredBackups } from '#backups/retention/verdict.ts';
 import type { OpenContext, RetentionForecast } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';

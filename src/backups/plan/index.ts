@@ -1,10 +1,9 @@
-import { BACKFILL_ANNOTATION } from '#backups/annotations.ts';
-import { absentBackupReferents } from '#backups/backup-class.ts';
-import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#backups/name-limits.ts';
-import { restoreBlocker } from '#backups/open-restores.ts';
-import { knownBackupsOf } from '#backups/plan-backups.ts';
-import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#backups/plan-settings.ts';
-import { APPLICATION_GROUP, applicationOf, TypedReference } from '#backups/reference.ts';
+import { BACKFILL_ANNOTATION } from '#backups/api/annotations.ts';
+import { absentBackupReferents } from '#backups/api/backup-class.ts';
+import { MAX_BACKUP_JOB_NAME, MAX_PLAN_NAME } from '#backups/api/name-limits.ts';
+import { knownBackupsOf } from '#backups/api/plan-backups.ts';
+import { PLAN_DEFAULTS, PLAN_KIND_ID, type PlanSettings, planSettings } from '#backups/api/plan-settings.ts';
+import { APPLICATION_GROUP, applicationOf, TypedReference } from '#backups/api/reference.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -12,8 +11,9 @@ import {
   JOB_BACKUP_STRATEGY,
   PLAN,
   RESTORE_JOB,
-} from '#backups/resources.ts';
-import { verificationOf } from '#backups/verification.ts';
+} from '#backups/api/resources.ts';
+import { restoreBlocker } from '#backups/restore/open-restores.ts';
+import { verificationOf } from '#backups/restore-test/verification.ts';
 import { type Anchor, anchorOf } from '#core/kind/anchor.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from '#core/kind/kind.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';

@@ -1,8 +1,8 @@
 /** Turns the losses of a Plan's application into its health. */
 
-import { type LossReport, lossReports } from '#backups/data-loss-findings.ts';
+import { type LossReport, lossReports } from '#backups/data-loss/data-loss-findings.ts';
 import { engineIn } from '#backups/database/engine.ts';
-import type { Judgement } from '#backups/verdict.ts';
+import type { Judgement } from '#backups/retention/verdict.ts';
 import type { BackupProblem, RestoreEvidence } from '#core/kind/restore-evidence.ts';
 import { plural } from '#core/text/plural.ts';
 

@@ -1,10 +1,10 @@
 /** Describes the Job driver's queue to the simulation. */
 
-import { resolveBackupClass } from '#backups/backup-class.ts';
-import { LIMIT_SETTING } from '#backups/queue-mark.ts';
-import { applicationIn } from '#backups/reference.ts';
-import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/resources.ts';
-import { scheduledSlotOf } from '#backups/scheduled-slot.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { LIMIT_SETTING } from '#backups/api/queue-mark.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { BACKUP_CLASS, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
+import { scheduledSlotOf } from '#backups/api/scheduled-slot.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';

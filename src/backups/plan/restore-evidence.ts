@@ -1,6 +1,5 @@
-import { backupStatus } from '#backups/backup-status.ts';
-import { backupNameOf } from '#backups/open-restores.ts';
-import { orderPhase } from '#backups/order-phase.ts';
+import { backupStatus } from '#backups/api/backup-status.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
 import {
   backupsIn,
   backupsOfPlan,
@@ -8,13 +7,14 @@ import {
   planNameOf,
   planOfRunName,
   type ReadyBackup,
-} from '#backups/plan-backups.ts';
-import type { PlanSettings } from '#backups/plan-settings.ts';
-import { restoreTestMark } from '#backups/queue-mark.ts';
-import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { withoutUndo } from '#backups/undo-backup.ts';
-import { type Judgement, judgeBackups } from '#backups/verdict.ts';
-import { type VerifySchedule, verificationDueAt } from '#backups/verify-schedule.ts';
+} from '#backups/api/plan-backups.ts';
+import type { PlanSettings } from '#backups/api/plan-settings.ts';
+import { restoreTestMark } from '#backups/api/queue-mark.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
+import { backupNameOf } from '#backups/restore/open-restores.ts';
+import { withoutUndo } from '#backups/restore/undo-backup.ts';
+import { type VerifySchedule, verificationDueAt } from '#backups/restore-test/verify-schedule.ts';
+import { type Judgement, judgeBackups } from '#backups/retention/verdict.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
 import type {

@@ -1,8 +1,8 @@
-import { orderPhase } from '#backups/order-phase.ts';
-import { backupJobMark } from '#backups/queue-mark.ts';
-import { BACKUP_REJECTED, JOB_REJECTED, readyReasonOf, SUPERSEDED } from '#backups/ready-reasons.ts';
-import { applicationOf } from '#backups/reference.ts';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { backupJobMark } from '#backups/api/queue-mark.ts';
+import { BACKUP_REJECTED, JOB_REJECTED, readyReasonOf, SUPERSEDED } from '#backups/api/ready-reasons.ts';
+import { applicationOf } from '#backups/api/reference.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { phaseText, slotFromMinuteName, slotMark } from '#core/kind/run-fields.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';

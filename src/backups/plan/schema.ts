@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { TypedReference } from '#backups/reference.ts';
+import { TypedReference } from '#backups/api/reference.ts';
 import type { TimingSource } from '#core/model/timing-source.ts';
 import { DST_ANNOTATION } from '#core/object/annotations.ts';
 import { DIALECTS, type DstRule } from '#core/slot/dialect.ts';

@@ -1,6 +1,6 @@
-import { openRestoresInto } from '#backups/open-restores.ts';
-import { NO_READY_POD } from '#backups/ready-reasons.ts';
-import { applicationIn } from '#backups/reference.ts';
+import { NO_READY_POD } from '#backups/api/ready-reasons.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { openRestoresInto } from '#backups/restore/open-restores.ts';
 import type { OpenContext } from '#core/kind/kind.ts';
 import type { BackupProblem } from '#core/kind/restore-evidence.ts';
 import { objectsIfRead } from '#core/model/observed.ts';

@@ -3,7 +3,7 @@ import type { DeleteSubjects } from '#app/backup-files/delete-selection.ts';
 import { readText } from '#app/config/parsers.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, notice } from '#app/result.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import {
   clusterFlags,
   decisionFlags,

@@ -4,7 +4,7 @@ import { listBackups } from '#app/query/backups.ts';
 import { listHandovers } from '#app/query/handovers.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import {
   clusterFlags,
   inputFlags,

@@ -2,7 +2,7 @@ import { readText } from '#app/config/parsers.ts';
 import { importBackups } from '#app/import/import-backups.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import {
   clusterFlags,
   decisionFlags,

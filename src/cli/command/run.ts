@@ -6,9 +6,9 @@ import { type RunResult, runSchedule } from '#app/manual/run.ts';
 import { runSchedules } from '#app/manual/run-many.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions, type UseCaseResult } from '#app/result.ts';
-import { isOpenOrder } from '#backups/open-restores.ts';
-import { orderPhase } from '#backups/order-phase.ts';
-import { RESTORE_JOB } from '#backups/resources.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { RESTORE_JOB } from '#backups/api/resources.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import {
   clusterFlags,
   dryRunFlag,

@@ -1,8 +1,8 @@
 import { verifyBackup } from '#app/manual/verify.ts';
 import { matchesType } from '#app/query/object-ref.ts';
 import { invalidOptions } from '#app/result.ts';
-import { BACKUP, PLAN } from '#backups/resources.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import { BACKUP, PLAN } from '#backups/api/resources.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import {
   type CommonFlags,
   clusterFlags,

@@ -1,8 +1,8 @@
 import type { ImportDocument, ImportRow, WriterRow } from '#app/import/import-document.ts';
 import { muchLargerRow, rowsToRestore } from '#app/import/rows-to-restore.ts';
-import { isService } from '#backups/reference.ts';
-import { isUndoName } from '#backups/undo-backup.ts';
-import { clashingBackups, NO_WRITER, writerText } from '#backups/writers.ts';
+import { isService } from '#backups/api/reference.ts';
+import { isUndoName } from '#backups/restore/undo-backup.ts';
+import { clashingBackups, NO_WRITER, writerText } from '#backups/storage/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { plural } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';

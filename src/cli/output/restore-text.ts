@@ -1,6 +1,6 @@
 import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/manual/restore/document.ts';
-import { isService } from '#backups/reference.ts';
-import { writerText } from '#backups/writers.ts';
+import { isService } from '#backups/api/reference.ts';
+import { writerText } from '#backups/storage/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { listed } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';

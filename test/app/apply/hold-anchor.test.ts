@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { applyChangeSet } from '#app/apply/apply.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { backupPlan } from '#backups/plan/index.ts';
-import { PLAN } from '#backups/resources.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { reconcile } from '#core/reconcile/reconcile.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { decideImport } from '#app/import/decide-import.ts';
 import { artifactsIn } from '#app/import/directory.ts';
-import { newBackup } from '#backups/backup.ts';
-import { recordedParameters } from '#backups/parameters.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+import { newBackup } from '#backups/api/backup.ts';
+import { recordedParameters } from '#backups/api/parameters.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 
 const day = (number: number) => instant(1_740_000_000 + number * 86_400);

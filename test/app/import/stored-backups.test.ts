@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { storedBackups } from '#app/import/stored-backups.ts';
-import { recordedParameters } from '#backups/parameters.ts';
-import { isUndoName, undoName } from '#backups/undo-backup.ts';
+import { recordedParameters } from '#backups/api/parameters.ts';
+import { isUndoName, undoName } from '#backups/restore/undo-backup.ts';
 import { instant } from '#core/time/instant.ts';
 
 const applicationRef = { apiGroup: 'apps', kind: 'Deployment', name: 'wiki' };

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { isOpenOrder } from '#backups/open-restores.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { nameOf } from '#test/backups/driver/support/site.ts';
 import { modeOf, SHIPPED, StorageCluster, variablesOf } from '#test/backups/driver/support/storage-site.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

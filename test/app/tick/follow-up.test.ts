@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { verificationOf } from '#backups/verification.ts';
+import { verificationOf } from '#backups/restore-test/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import { isOrderOfShard } from '#core/reconcile/shard.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';

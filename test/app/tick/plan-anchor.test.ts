@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { minuteRunName } from '#core/kind/run-fields.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';

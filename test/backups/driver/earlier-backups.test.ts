@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { earlierBackupsOn } from '#backups/earlier-backups.ts';
+import { earlierBackupsOn } from '#backups/storage/earlier-backups.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { largeStore } from '#test/fakes/large-store.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { verificationOf } from '#backups/verification.ts';
+import { verificationOf } from '#backups/restore-test/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { StorageCluster } from './support/storage-site.ts';

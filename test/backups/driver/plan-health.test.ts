@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { BackupCluster } from './support/site.ts';

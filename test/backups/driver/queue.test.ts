@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assertNoConflictingOrder } from '#app/manual/order-conflicts.ts';
-import { readyReasonOf } from '#backups/ready-reasons.ts';
-import { verificationOf } from '#backups/verification.ts';
+import { readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { verificationOf } from '#backups/restore-test/verification.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';

@@ -1,6 +1,6 @@
-import { lossReports } from '#backups/data-loss-findings.ts';
-import { backupsOfPlan } from '#backups/plan-backups.ts';
-import { expiredBackups, judgeBackups } from '#backups/verdict.ts';
+import { backupsOfPlan } from '#backups/api/plan-backups.ts';
+import { lossReports } from '#backups/data-loss/data-loss-findings.ts';
+import { expiredBackups, judgeBackups } from '#backups/retention/verdict.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { SETTINGS } from '#test/system/properties/support/tick.ts';

@@ -1,7 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { RESTORE_JOB } from '#backups/resources.ts';
+import { RESTORE_JOB } from '#backups/api/resources.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 import { withRepetitions } from '#test/support/test-length.ts';

@@ -4,8 +4,8 @@ import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { newBackup } from '#backups/backup.ts';
-import { BACKUP, JOB_DRIVER_GROUP } from '#backups/resources.ts';
+import { newBackup } from '#backups/api/backup.ts';
+import { BACKUP, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { create } from '#test/cluster/world/api.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';

@@ -1,6 +1,6 @@
 /** Cancels restores with the real Job controller and garbage collector. The test stands in for the kubelet. */
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP_JOB, PARAMETER_PREFIX, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB, PARAMETER_PREFIX, RESTORE_JOB } from '#backups/api/resources.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

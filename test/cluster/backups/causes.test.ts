@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB, PARAMETER_PREFIX, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB, PARAMETER_PREFIX, RESTORE_JOB } from '#backups/api/resources.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { needsKubernetes, SINCE } from '#test/cluster/support/server-version.ts';
 import { until } from '#test/cluster/support/until.ts';

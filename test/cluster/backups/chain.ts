@@ -1,4 +1,4 @@
-import { BACKUP_CLASS, PLAN } from '#backups/resources.ts';
+import { BACKUP_CLASS, PLAN } from '#backups/api/resources.ts';
 import { endJobs } from '#test/cluster/built-in/end-pods.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { MERGE, mustRequest, pathOf, remove } from '#test/cluster/world/api.ts';

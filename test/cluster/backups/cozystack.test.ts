@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import { OTHER_CONTROLLERS } from '#test/cluster/built-in/worlds.ts';
 import { mustKubectl, POLICIES } from '#test/cluster/support/install-policies.ts';
 import { request } from '#test/cluster/support/request.ts';

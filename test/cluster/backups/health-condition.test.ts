@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { APPLY, MERGE, mustRequest, pathOf, read } from '#test/cluster/world/api.ts';

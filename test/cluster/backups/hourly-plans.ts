@@ -3,8 +3,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { readyReasonOf } from '#backups/ready-reasons.ts';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-plans.ts';

@@ -1,7 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { BACKUP } from '#backups/resources.ts';
+import { BACKUP } from '#backups/api/resources.ts';
 import { readAssets } from '#test/cluster/support/assets.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import

@@ -1,7 +1,7 @@
 /** Evictions, failed tests and waiting pods with the real Job controller. The test stands in for the kubelet. */
 
 import { beforeAll, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

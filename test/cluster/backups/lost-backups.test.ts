@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { compareRestorePoints } from '#backups/restore-point.ts';
+import { compareRestorePoints } from '#backups/restore/restore-point.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { until } from '#test/cluster/support/until.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { compareRestorePoints } from '#backups/restore-point.ts';
+import { compareRestorePoints } from '#backups/restore/restore-point.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';

@@ -1,8 +1,8 @@
 import { copyFile, readdir, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { BACKUP, RESTORE_JOB } from '#backups/resources.ts';
-import { compareRestorePoints } from '#backups/restore-point.ts';
+import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
+import { compareRestorePoints } from '#backups/restore/restore-point.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';

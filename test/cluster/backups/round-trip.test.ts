@@ -3,7 +3,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';

@@ -7,7 +7,7 @@ import {
   JOB_BACKUP_STRATEGY,
   PLAN,
   RESTORE_JOB,
-} from '#backups/resources.ts';
+} from '#backups/api/resources.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { KINDS } from '#kinds.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';

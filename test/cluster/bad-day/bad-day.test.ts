@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { conditionOf } from '#core/object/condition.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';

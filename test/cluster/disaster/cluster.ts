@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
-import { isOpenOrder } from '#backups/open-restores.ts';
-import { parameterAnnotations } from '#backups/parameters.ts';
+import { parameterAnnotations } from '#backups/api/parameters.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { databaseWorkload, guideCommands } from '#test/cluster/backups/guide.ts';
 import { runJobs } from '#test/cluster/backups/kubelet.ts';

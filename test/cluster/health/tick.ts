@@ -1,4 +1,4 @@
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
 import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
 import { SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';

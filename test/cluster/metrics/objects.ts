@@ -1,4 +1,4 @@
-import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';

@@ -1,8 +1,8 @@
 /** Stands in for the Job controller, the kubelet and the passing of a day. */
 
 import { hash } from 'node:crypto';
+import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
 import { CHECKED_BACKUPS_ANNOTATION, MODE_LABEL } from '#backups/driver/resources.ts';
-import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';

@@ -2,7 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';

@@ -5,7 +5,7 @@ import {
   JOB_BACKUP_STRATEGY,
   PLAN,
   RESTORE_JOB,
-} from '#backups/resources.ts';
+} from '#backups/api/resources.ts';
 import { EVENT } from '#core/object/resource.ts';
 import { instant } from '#core/time/instant.ts';
 import type { CreateBody } from '#test/cluster/world/api.ts';

@@ -1,4 +1,4 @@
-import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import { BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, OwnerReference } from '#core/object/object.ts';
 import { EVENT } from '#core/object/resource.ts';

@@ -1,4 +1,4 @@
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { DEFRAG } from '#schedules/etcd-defrag-policy/resources.ts';
 import { SNAPSHOT } from '#schedules/snapshot-schedule/resources.ts';

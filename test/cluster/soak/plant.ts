@@ -1,4 +1,4 @@
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';

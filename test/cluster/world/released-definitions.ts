@@ -1,4 +1,4 @@
-import { PLAN } from '#backups/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { SCHEDULE } from '#schedules/snapshot-schedule/resources.ts';
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
-import { BACKUP_JOB } from '#backups/resources.ts';
 import type { OrderChanges } from '#core/change/change-set.ts';
 import { checkChangeSet } from '#core/change/check.ts';
 import type { OrderApply, OrderChange, OrderCreate } from '#core/model/change.ts';

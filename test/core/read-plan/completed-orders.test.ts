@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
 import { JOB_DRIVER } from '#backups/driver/index.ts';
 import { backupPlan } from '#backups/plan/index.ts';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import type { Driver } from '#core/kind/driver.ts';
 import { typeId } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import { JOB_DRIVER } from '#backups/driver/index.ts';
 import { backupPlan } from '#backups/plan/index.ts';
-import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
 import {
   incompleteReason,
   isDeferred,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
 import { SERVICE } from '#backups/database/address.ts';
 import { JOB_DRIVER } from '#backups/driver/index.ts';
-import { BACKUP, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { typesOf } from '#core/kind/types-of.ts';
 import type { JsonObject } from '#core/object/object.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { verificationOf } from '#backups/verification.ts';
+import { verificationOf } from '#backups/restore-test/verification.ts';
 import { BackupCluster, nameOf, statusField } from '#test/backups/driver/support/site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { matrix, RANDOM_FACTOR } from '#test/support/test-length.ts';

@@ -5,7 +5,7 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { artifactLossInMessage } from '#backups/artifact-state.ts';
+import { artifactLossInMessage } from '#backups/storage/artifact-state.ts';
 import { readBackupStorage } from '#source/backup-storage.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';

@@ -1,5 +1,5 @@
 import { resolveTarget } from '#backups/database/target.ts';
-import { renderJobSpec } from '#backups/driver/job.ts';
+import { renderJobSpec } from '#backups/driver/job/job.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';

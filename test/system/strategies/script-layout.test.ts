@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { scriptsNamedIn } from '#backups/driver/pod-settings.ts';
+import { scriptsNamedIn } from '#backups/driver/job/pod-settings.ts';
 import { allScripts, shippedStrategies } from '#tools/gen/strategies.ts';
 
 const SCRIPTS = allScripts();

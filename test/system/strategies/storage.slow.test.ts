@@ -5,7 +5,7 @@ import { createServer as createHttpServer, request as forward } from 'node:http'
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { type ArtifactState, artifactLossInMessage } from '#backups/artifact-state.ts';
+import { type ArtifactState, artifactLossInMessage } from '#backups/storage/artifact-state.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { chmod, mkdir, readdir, rm, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { restorePointOf } from '#backups/restore-point.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { backupJob } from '#test/backups/driver/support/given.ts';

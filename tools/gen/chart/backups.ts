@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { SHIPPED_FORMATS } from '#backups/formats.ts';
+import { SHIPPED_FORMATS } from '#backups/storage/formats.ts';
 import { STORAGE_IMAGE, shippedStrategies } from '#tools/gen/strategies.ts';
 
 /** The strategy and default parameters of each type of class in the value `backups.classes`. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { SINK_TYPES } from '#app/config/parsers.ts';
-import { BUCKET_SYNTAX } from '#backups/bucket.ts';
+import { BUCKET_SYNTAX } from '#backups/storage/bucket.ts';
 import { CUSTOM_RESOURCES } from '#tools/gen/crd/files.ts';
 import { CLASS_TYPES } from './backups.ts';
 import { SUBCHARTS } from './crds.ts';

@@ -1,9 +1,9 @@
 /** Corrects a Plan's Backups. No write here touches their stored data. */
 
 import type { Session } from '#app/load/session.ts';
-import { ARTIFACT_ANNOTATION } from '#backups/annotations.ts';
-import type { BackupCorrection } from '#backups/future-backups.ts';
-import { BACKUP } from '#backups/resources.ts';
+import { ARTIFACT_ANNOTATION } from '#backups/api/annotations.ts';
+import { BACKUP } from '#backups/api/resources.ts';
+import type { BackupCorrection } from '#backups/retention/future-backups.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { sameValue } from '#core/object/canonical.ts';

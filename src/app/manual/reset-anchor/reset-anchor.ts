@@ -3,8 +3,8 @@
 import type { Session } from '#app/load/session.ts';
 import { referred } from '#app/tick/read-for-drivers.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
-import { backupCorrections } from '#backups/future-backups.ts';
-import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
+import { backupCorrections } from '#backups/retention/future-backups.ts';
 import { futureStatusEdits, isFutureRun } from '#core/decide/future-anchor.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { writableFields } from '#core/kind/handover.ts';

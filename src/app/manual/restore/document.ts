@@ -1,7 +1,7 @@
-import type { Parameters } from '#backups/parameters.ts';
-import type { JudgedBackup } from '#backups/restore-choice.ts';
-import type { RestoreOutcome } from '#backups/restore-outcome.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import type { Parameters } from '#backups/api/parameters.ts';
+import type { JudgedBackup } from '#backups/restore/restore-choice.ts';
+import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { formatOrNull, type Instant } from '#core/time/instant.ts';
 
 export interface BackupSummary {

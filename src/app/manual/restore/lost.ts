@@ -1,13 +1,13 @@
 /** Decides which Plans `restore --lost` leaves alone. */
 
-import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
-import { openRestoresInto } from '#backups/open-restores.ts';
-import { isRecovered } from '#backups/origin.ts';
-import { pastRestores } from '#backups/past-restores.ts';
-import { backupsOfPlan, knownBackupsOf } from '#backups/plan-backups.ts';
-import { applicationIn, isService } from '#backups/reference.ts';
-import { unresolvedLosses } from '#backups/restore-choice.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+import { backupsOfPlan, knownBackupsOf } from '#backups/api/plan-backups.ts';
+import { applicationIn, isService } from '#backups/api/reference.ts';
+import { openRestoresInto } from '#backups/restore/open-restores.ts';
+import { pastRestores } from '#backups/restore/past-restores.ts';
+import { unresolvedLosses } from '#backups/restore/restore-choice.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
+import { isRecovered } from '#backups/storage/origin.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -13,19 +13,19 @@ import {
   rejected,
   type UseCaseResult,
 } from '#app/result.ts';
-import { lossText } from '#backups/artifact-state.ts';
-import { lacksDatabase } from '#backups/contents.ts';
+import { MAX_RESTORE_JOB_NAME } from '#backups/api/name-limits.ts';
+import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
+import { isOfSameApplication } from '#backups/api/plan-backups.ts';
+import { type Application, applicationIn, referenceText } from '#backups/api/reference.ts';
+import { PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
+import { restoreTargetOf } from '#backups/api/restore-job.ts';
 import { engineIn } from '#backups/database/engine.ts';
-import { hasReplacedRestore } from '#backups/formats.ts';
-import { MAX_RESTORE_JOB_NAME } from '#backups/name-limits.ts';
-import { annotatedParameters, type Parameters, recordedParameters } from '#backups/parameters.ts';
-import { recordedRestores } from '#backups/past-restores.ts';
-import { isOfSameApplication } from '#backups/plan-backups.ts';
-import { type Application, applicationIn, referenceText } from '#backups/reference.ts';
-import { PLAN, RESTORE_JOB } from '#backups/resources.ts';
-import { plannedDestination } from '#backups/restore-destination.ts';
-import { restoreTargetOf } from '#backups/restore-job.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+import { recordedRestores } from '#backups/restore/past-restores.ts';
+import { plannedDestination } from '#backups/restore/restore-destination.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { lossText } from '#backups/storage/artifact-state.ts';
+import { lacksDatabase } from '#backups/storage/contents.ts';
+import { hasReplacedRestore } from '#backups/storage/formats.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { sameValue } from '#core/object/canonical.ts';

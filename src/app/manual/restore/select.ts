@@ -13,18 +13,18 @@ import {
   warnOutsideContext,
 } from '#app/query/object-ref.ts';
 import { didYouMean, invalidOptions, MinutehandError, notice } from '#app/result.ts';
-import { unknownEarlierBackups } from '#backups/earlier-backups.ts';
-import { isOfSameApplication, knownBackupsOf } from '#backups/plan-backups.ts';
-import { applicationIn } from '#backups/reference.ts';
-import { BACKUP, PLAN, RESTORE_JOB } from '#backups/resources.ts';
+import { isOfSameApplication, knownBackupsOf } from '#backups/api/plan-backups.ts';
+import { applicationIn } from '#backups/api/reference.ts';
+import { BACKUP, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import {
   type ChoiceFilter,
   chooseBackup,
   type RestoreChoice,
   unresolvedLosses,
-} from '#backups/restore-choice.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+} from '#backups/restore/restore-choice.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';

@@ -3,10 +3,10 @@
 import type { Session } from '#app/load/session.ts';
 import { awaitObjects } from '#app/manual/wait.ts';
 import { MinutehandError, notice, rejected } from '#app/result.ts';
-import { isOpenOrder } from '#backups/open-restores.ts';
-import { orderPhase } from '#backups/order-phase.ts';
-import { RESTORE_JOB } from '#backups/resources.ts';
-import { restoreOutcomeOf } from '#backups/restore-outcome.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { RESTORE_JOB } from '#backups/api/resources.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
+import { restoreOutcomeOf } from '#backups/restore/restore-outcome.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { textMember } from '#core/object/value-at.ts';

@@ -3,17 +3,17 @@ import type { Session } from '#app/load/session.ts';
 import { assertNoConflictingOrder } from '#app/manual/order-conflicts.ts';
 import { awaitObjects } from '#app/manual/wait.ts';
 import { MinutehandError, notice, rejected } from '#app/result.ts';
-import { isMarkedDeleting } from '#backups/backup-status.ts';
+import { isMarkedDeleting } from '#backups/api/backup-status.ts';
 import {
   NEEDS_RESTORE_POLICY,
   RESTORE_POLICY,
   usesCozystackStrategy,
   wasFailedByOtherController,
-} from '#backups/cozystack.ts';
-import { BACKUP_FINALIZERS, matchingFinalizers } from '#backups/finalizers.ts';
-import { isOpenOrder } from '#backups/open-restores.ts';
-import { BACKUP, BACKUP_CLASS, JOB_DRIVER_GROUP, RESTORE_JOB } from '#backups/resources.ts';
-import type { RestorePoint } from '#backups/restore-point.ts';
+} from '#backups/api/cozystack.ts';
+import { BACKUP_FINALIZERS, matchingFinalizers } from '#backups/api/finalizers.ts';
+import { BACKUP, BACKUP_CLASS, JOB_DRIVER_GROUP, RESTORE_JOB } from '#backups/api/resources.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { RestoreOptions, RestoreRequest } from './request.ts';
 

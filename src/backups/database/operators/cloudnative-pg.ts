@@ -1,6 +1,6 @@
 import { parseImage, type ServerImage, unnamedPostgres, versionIn } from '#backups/database/server-image.ts';
 import { bytesAt, requestOf } from '#backups/database/sizes.ts';
-import type { Parameters } from '#backups/formats.ts';
+import type { Parameters } from '#backups/storage/formats.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { groupOf } from '#core/object/resource.ts';
 import { memberAt, textAt, valueAt } from '#core/object/value-at.ts';

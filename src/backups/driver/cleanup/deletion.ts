@@ -1,6 +1,11 @@
-import { DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from '#backups/annotations.ts';
-import type { Observation } from '#backups/artifact-state.ts';
-import { isMarkedDeleting } from '#backups/backup-status.ts';
+import { DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from '#backups/api/annotations.ts';
+import { isMarkedDeleting } from '#backups/api/backup-status.ts';
+import { backupsIn, isOfSameApplication, type ReadyBackup } from '#backups/api/plan-backups.ts';
+import { BACKUP } from '#backups/api/resources.ts';
+import { observationIn } from '#backups/data-loss/observed-losses.ts';
+import { causeOnBackup, failureCause, trackArtifactJob } from '#backups/driver/job/job-cause.ts';
+import { isTerminating, jobEnd } from '#backups/driver/job/job-state.ts';
+import { annotation } from '#backups/driver/recovery/record.ts';
 import {
   artifactJobName,
   artifactJobsOf,
@@ -9,23 +14,18 @@ import {
   createJobStep,
   ownArtifactJobs,
   waitForStrategy,
-} from '#backups/driver/artifact-job.ts';
-import type { BackupGroup } from '#backups/driver/backup-groups.ts';
-import { replacementContext } from '#backups/driver/context.ts';
-import { causeOnBackup, failureCause, trackArtifactJob } from '#backups/driver/job-cause.ts';
-import { isTerminating, jobEnd } from '#backups/driver/job-state.ts';
-import { annotation } from '#backups/driver/recovery/record.ts';
-import { observationIn } from '#backups/observed-losses.ts';
-import { backupsIn, isOfSameApplication, type ReadyBackup } from '#backups/plan-backups.ts';
-import { BACKUP } from '#backups/resources.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+} from '#backups/driver/stored/artifact-job.ts';
+import type { BackupGroup } from '#backups/driver/stored/backup-groups.ts';
+import { replacementContext } from '#backups/driver/templates/context.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import {
   backupsInUse,
   isPinnedBackup,
   isUnderRetention,
   isUsableBackup,
   replacementsOf,
-} from '#backups/retention.ts';
+} from '#backups/retention/retention.ts';
+import type { Observation } from '#backups/storage/artifact-state.ts';
 import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';
 import { orderDelete } from '#core/kind/order-parts.ts';

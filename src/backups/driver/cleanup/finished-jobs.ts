@@ -1,16 +1,16 @@
 /** Deletes surplus Jobs once their owners have recorded the result. A time to live would not wait for that. */
 
-import { isBeingChecked, storageStateOf } from '#backups/artifact-state.ts';
-import { ownArtifactJobs } from '#backups/driver/artifact-job.ts';
-import { isTerminating } from '#backups/driver/job-state.ts';
-import { BACKUP_ORDER, RESTORE_ORDER } from '#backups/driver/order.ts';
+import { planOfRunName } from '#backups/api/plan-backups.ts';
+import { PLAN_LABEL } from '#backups/api/provenance.ts';
+import { BACKUP } from '#backups/api/resources.ts';
+import { isTerminating } from '#backups/driver/job/job-state.ts';
+import { BACKUP_ORDER, RESTORE_ORDER } from '#backups/driver/order/order.ts';
 import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from '#backups/driver/resources.ts';
-import { checkJobName } from '#backups/driver/storage-check.ts';
-import { openOrdersIn } from '#backups/open-restores.ts';
-import { planOfRunName } from '#backups/plan-backups.ts';
-import { PLAN_LABEL } from '#backups/provenance.ts';
-import { BACKUP } from '#backups/resources.ts';
-import { testJobName, verificationOf } from '#backups/verification.ts';
+import { ownArtifactJobs } from '#backups/driver/stored/artifact-job.ts';
+import { checkJobName } from '#backups/driver/stored/storage-check.ts';
+import { openOrdersIn } from '#backups/restore/open-restores.ts';
+import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
+import { isBeingChecked, storageStateOf } from '#backups/storage/artifact-state.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { orderDelete, planOf } from '#core/kind/order-parts.ts';
 import { objectsIfRead } from '#core/model/observed.ts';

@@ -1,8 +1,8 @@
-import { isLost } from '#backups/artifact-state.ts';
-import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#backups/plan-backups.ts';
-import { type PlanSettings, planSettings } from '#backups/plan-settings.ts';
-import { PLAN } from '#backups/resources.ts';
-import { isPinnedBackup } from '#backups/retention.ts';
+import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#backups/api/plan-backups.ts';
+import { type PlanSettings, planSettings } from '#backups/api/plan-settings.ts';
+import { PLAN } from '#backups/api/resources.ts';
+import { isPinnedBackup } from '#backups/retention/retention.ts';
+import { isLost } from '#backups/storage/artifact-state.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -3,10 +3,10 @@
  * kubelet cannot list more than 16 MiB for a whole node, so an age limit alone is not enough.
  */
 
-import { jobEnd } from '#backups/driver/job-state.ts';
+import { planOfRunName } from '#backups/api/plan-backups.ts';
+import { jobEnd } from '#backups/driver/job/job-state.ts';
+import { hasWorkClaim } from '#backups/driver/job/work-volume.ts';
 import { MODE_LABEL } from '#backups/driver/resources.ts';
-import { hasWorkClaim } from '#backups/driver/work-volume.ts';
-import { planOfRunName } from '#backups/plan-backups.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';

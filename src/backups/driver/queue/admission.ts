@@ -1,10 +1,10 @@
 /** Decides which backups and restore tests get one of the places of `budgets.maxRunningBackups`. */
 
-import { backupJobMark, type QueueMark, restoreTestMark } from '#backups/queue-mark.ts';
-import { isQueueReason, JOB_REJECTED, readyReasonOf } from '#backups/ready-reasons.ts';
-import { BACKUP, BACKUP_JOB } from '#backups/resources.ts';
-import { scheduledSlotOf } from '#backups/scheduled-slot.ts';
-import { verificationOf } from '#backups/verification.ts';
+import { backupJobMark, type QueueMark, restoreTestMark } from '#backups/api/queue-mark.ts';
+import { isQueueReason, JOB_REJECTED, readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
+import { scheduledSlotOf } from '#backups/api/scheduled-slot.ts';
+import { verificationOf } from '#backups/restore-test/verification.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { DriverInput, OrderInput } from '#core/kind/driver.ts';
 import { listingOf, objectsOf } from '#core/model/observed.ts';

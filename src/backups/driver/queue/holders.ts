@@ -1,18 +1,18 @@
 /** Finds the backups and restore tests that use the limit, including those that this tick does not select. */
 
-import { artifactJobsOf } from '#backups/driver/artifact-job.ts';
-import { causeOnBackup, readJobPods } from '#backups/driver/job-cause.ts';
-import { findJob } from '#backups/driver/job-state.ts';
-import { BACKUP_ORDER, orderOf } from '#backups/driver/order.ts';
-import { waitingSince } from '#backups/driver/pod-wait.ts';
-import { jobOfTest, TEST_STARTED } from '#backups/driver/restore-test.ts';
-import { startedAt, storedCause, wasJobCreated } from '#backups/driver/status.ts';
-import { isOpenOrder } from '#backups/open-restores.ts';
-import { planNameOf } from '#backups/plan-backups.ts';
-import { LIMIT_SETTING, restoreTestMark } from '#backups/queue-mark.ts';
-import { BACKUP_REJECTED, readyReasonOf } from '#backups/ready-reasons.ts';
-import { BACKUP, BACKUP_JOB, PLAN } from '#backups/resources.ts';
-import { testJobName, verificationOf } from '#backups/verification.ts';
+import { planNameOf } from '#backups/api/plan-backups.ts';
+import { LIMIT_SETTING, restoreTestMark } from '#backups/api/queue-mark.ts';
+import { BACKUP_REJECTED, readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { BACKUP, BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
+import { causeOnBackup, readJobPods } from '#backups/driver/job/job-cause.ts';
+import { findJob } from '#backups/driver/job/job-state.ts';
+import { waitingSince } from '#backups/driver/job/pod-wait.ts';
+import { BACKUP_ORDER, orderOf } from '#backups/driver/order/order.ts';
+import { startedAt, storedCause, wasJobCreated } from '#backups/driver/order/status.ts';
+import { artifactJobsOf } from '#backups/driver/stored/artifact-job.ts';
+import { jobOfTest, TEST_STARTED } from '#backups/driver/stored/restore-test.ts';
+import { isOpenOrder } from '#backups/restore/open-restores.ts';
+import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
 import { namesExit, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, LabelledReference, OrderInput } from '#core/kind/driver.ts';
 import { objectsOf } from '#core/model/observed.ts';

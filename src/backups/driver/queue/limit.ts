@@ -1,15 +1,15 @@
 /** Turns the starts that exceed `budgets.maxRunningBackups` into waits. */
 
-import type { BackupDecision } from '#backups/driver/artifact-job.ts';
-import { groupBackups } from '#backups/driver/backup-groups.ts';
-import { evaluateBackupJob } from '#backups/driver/backup-order.ts';
-import { BACKUP_ORDER, orderOf } from '#backups/driver/order.ts';
-import { orderPlan } from '#backups/driver/order-plan.ts';
-import { decideRestoreTest, restoreTestsOf, waitSteps } from '#backups/driver/restore-test.ts';
-import { planStart } from '#backups/driver/start.ts';
-import { orderWithStatus, renewedStatus, statusOf, statusSteps } from '#backups/driver/status.ts';
-import { hasUnconfirmedCreate, QUEUE_BLOCKED, QUEUED } from '#backups/ready-reasons.ts';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { hasUnconfirmedCreate, QUEUE_BLOCKED, QUEUED } from '#backups/api/ready-reasons.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
+import { evaluateBackupJob } from '#backups/driver/backup/backup-order.ts';
+import { BACKUP_ORDER, orderOf } from '#backups/driver/order/order.ts';
+import { orderPlan } from '#backups/driver/order/order-plan.ts';
+import { planStart } from '#backups/driver/order/start.ts';
+import { orderWithStatus, renewedStatus, statusOf, statusSteps } from '#backups/driver/order/status.ts';
+import type { BackupDecision } from '#backups/driver/stored/artifact-job.ts';
+import { groupBackups } from '#backups/driver/stored/backup-groups.ts';
+import { decideRestoreTest, restoreTestsOf, waitSteps } from '#backups/driver/stored/restore-test.ts';
 import type { OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type Postponement, postponeOverLimit } from './admission.ts';

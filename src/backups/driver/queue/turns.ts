@@ -1,6 +1,6 @@
 /** Orders the backups and restore tests that are ready to start. */
 
-import type { Attempts, QueueMark } from '#backups/queue-mark.ts';
+import type { Attempts, QueueMark } from '#backups/api/queue-mark.ts';
 import { compareKeys, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { RENEW_SECONDS } from '#core/run/queue-wait.ts';

@@ -3,9 +3,9 @@ import {
   RESTORE_POLICY,
   usesCozystackStrategy,
   wasFailedByOtherController,
-} from '#backups/cozystack.ts';
-import type { Order } from '#backups/driver/order.ts';
-import { BACKUP_CLASS } from '#backups/resources.ts';
+} from '#backups/api/cozystack.ts';
+import { BACKUP_CLASS } from '#backups/api/resources.ts';
+import type { Order } from '#backups/driver/order/order.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { FieldPath } from '#core/object/object.ts';

@@ -1,20 +1,20 @@
-import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#backups/annotations.ts';
-import { isJobBackup } from '#backups/backup-status.ts';
-import type { Order } from '#backups/driver/order.ts';
-import { eventOf, orderPlan, planFailure, planUnreadable } from '#backups/driver/order-plan.ts';
-import { statusOf, statusSteps } from '#backups/driver/status.ts';
+import { CONFIRM_ANNOTATION, RECORD_ANNOTATION, restoreAnnotation } from '#backups/api/annotations.ts';
+import { isJobBackup } from '#backups/api/backup-status.ts';
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { planNameOf } from '#backups/api/plan-backups.ts';
+import { readyReasonOf } from '#backups/api/ready-reasons.ts';
+import { BACKUP, PLAN } from '#backups/api/resources.ts';
+import type { Order } from '#backups/driver/order/order.ts';
+import { eventOf, orderPlan, planFailure, planUnreadable } from '#backups/driver/order/order-plan.ts';
+import { statusOf, statusSteps } from '#backups/driver/order/status.ts';
 import {
   ALREADY_REQUESTED,
   isConfirmed,
   PREDATES_BACKUP,
   predatesImport,
   RESTORE_IN_DOUBT,
-} from '#backups/open-restores.ts';
-import { orderPhase } from '#backups/order-phase.ts';
-import { planNameOf } from '#backups/plan-backups.ts';
-import { readyReasonOf } from '#backups/ready-reasons.ts';
-import { BACKUP, PLAN } from '#backups/resources.ts';
-import { restorePointOf } from '#backups/restore-point.ts';
+} from '#backups/restore/open-restores.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import type { DriverInput, OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { LAST_APPLIED_ANNOTATION, OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';

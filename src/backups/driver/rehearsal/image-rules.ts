@@ -1,5 +1,8 @@
 /** Compares the image of a class with the server's. An image that is not recognised fits. */
 
+import { planNameOf } from '#backups/api/plan-backups.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import { BACKUP_CLASS, PLAN } from '#backups/api/resources.ts';
 import { isService } from '#backups/database/address.ts';
 import { followsOnlyNewer, followsServer, isSameProduct } from '#backups/database/class-image.ts';
 import { type Engine, engineOf, protocolOf } from '#backups/database/engine.ts';
@@ -14,12 +17,9 @@ import {
   type ServerImage,
   serverImage,
 } from '#backups/database/server-image.ts';
-import { extensionFix } from '#backups/driver/extension-advice.ts';
-import type { StartableOrder } from '#backups/driver/start.ts';
-import { parametersFor } from '#backups/driver/target-reads.ts';
-import { planNameOf } from '#backups/plan-backups.ts';
-import { planSettings } from '#backups/plan-settings.ts';
-import { BACKUP_CLASS, PLAN } from '#backups/resources.ts';
+import { extensionFix } from '#backups/driver/job/extension-advice.ts';
+import type { StartableOrder } from '#backups/driver/order/start.ts';
+import { parametersFor } from '#backups/driver/order/target-reads.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';

@@ -1,10 +1,10 @@
 import { engineOf } from '#backups/database/engine.ts';
 import type { TargetSource } from '#backups/database/target.ts';
-import { serverCapacity } from '#backups/driver/claim-floor.ts';
-import { jobSettingsOf } from '#backups/driver/pod-settings.ts';
-import type { StartableOrder } from '#backups/driver/start.ts';
-import { claimsOf } from '#backups/driver/target-reads.ts';
-import { GIB, USE_STORAGE_CLASS, usesDefaultDisk } from '#backups/driver/work-volume.ts';
+import { serverCapacity } from '#backups/driver/job/claim-floor.ts';
+import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
+import { GIB, USE_STORAGE_CLASS, usesDefaultDisk } from '#backups/driver/job/work-volume.ts';
+import type { StartableOrder } from '#backups/driver/order/start.ts';
+import { claimsOf } from '#backups/driver/order/target-reads.ts';
 import type { Live } from '#core/kind/driver.ts';
 import type { StartProblem } from '#core/run/start-problem.ts';
 import { usesScripts } from './script-rules.ts';

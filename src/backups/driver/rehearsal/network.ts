@@ -12,7 +12,7 @@ import {
   serviceSelector,
 } from '#backups/database/routes.ts';
 import type { Connection, TargetSource } from '#backups/database/target.ts';
-import type { StartableOrder } from '#backups/driver/start.ts';
+import type { StartableOrder } from '#backups/driver/order/start.ts';
 import type { Live } from '#core/kind/driver.ts';
 import { lastWrittenAt } from '#core/kind/edited-at.ts';
 import { compareText } from '#core/object/key.ts';

@@ -5,12 +5,12 @@ import {
   mistypedParameters,
   resolveBackupClass,
   unmatchedApplication,
-} from '#backups/backup-class.ts';
+} from '#backups/api/backup-class.ts';
+import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
 import { connectionOf } from '#backups/database/target.ts';
-import { evaluateBackupJob } from '#backups/driver/backup-order.ts';
-import { applicationReference, planStart, type StartableOrder } from '#backups/driver/start.ts';
-import { targetReads, targetSourceOf } from '#backups/driver/target-reads.ts';
-import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+import { evaluateBackupJob } from '#backups/driver/backup/backup-order.ts';
+import { applicationReference, planStart, type StartableOrder } from '#backups/driver/order/start.ts';
+import { targetReads, targetSourceOf } from '#backups/driver/order/target-reads.ts';
 import { keyIn } from '#core/kind/backup-rules.ts';
 import type { OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';

@@ -1,6 +1,6 @@
 /** The conditions that the chart's scripts check in the pod, as far as objects show them beforehand. */
 
-import { BUCKET_SYNTAX } from '#backups/bucket.ts';
+import { JOB_PARAMETER, type Parameters } from '#backups/api/parameters.ts';
 import { engineOf } from '#backups/database/engine.ts';
 import { fileMountOf } from '#backups/database/file-mount.ts';
 import { needsPassword } from '#backups/database/logins.ts';
@@ -8,9 +8,9 @@ import { operatorOwner } from '#backups/database/operators/index.ts';
 import { containersIn } from '#backups/database/server.ts';
 import type { Connection } from '#backups/database/target.ts';
 import type { WorkloadLogin } from '#backups/database/variables.ts';
-import { jobSettingsOf } from '#backups/driver/pod-settings.ts';
-import type { StartableOrder } from '#backups/driver/start.ts';
-import { JOB_PARAMETER, type Parameters } from '#backups/parameters.ts';
+import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
+import type { StartableOrder } from '#backups/driver/order/start.ts';
+import { BUCKET_SYNTAX } from '#backups/storage/bucket.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';

@@ -1,6 +1,6 @@
-import { BACKUP_ORDER, RESTORE_ORDER } from '#backups/driver/order.ts';
-import { withSettings } from '#backups/driver/pod-settings.ts';
-import { type StrategyMode, TEMPLATE_FIELDS } from '#backups/resources.ts';
+import { type StrategyMode, TEMPLATE_FIELDS } from '#backups/api/resources.ts';
+import { withSettings } from '#backups/driver/job/pod-settings.ts';
+import { BACKUP_ORDER, RESTORE_ORDER } from '#backups/driver/order/order.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { FieldPath, Json, JsonObject } from '#core/object/object.ts';

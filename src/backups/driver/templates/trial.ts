@@ -1,10 +1,8 @@
 import * as z from 'zod/mini';
-import { BackupSpec } from '#backups/backup.ts';
-import { resolveBackupClass } from '#backups/backup-class.ts';
-import { artifactContext, type ContextSource, sourceOf, templateContext } from '#backups/driver/context.ts';
-import { BACKUP_ORDER, type OrderKindInfo, orderOf, RESTORE_ORDER } from '#backups/driver/order.ts';
-import { annotatedParameters, effectiveParameters, parameterSources } from '#backups/parameters.ts';
-import { type Application, applicationOf, TypedReference } from '#backups/reference.ts';
+import { BackupSpec } from '#backups/api/backup.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
+import { annotatedParameters, effectiveParameters, parameterSources } from '#backups/api/parameters.ts';
+import { type Application, applicationOf, TypedReference } from '#backups/api/reference.ts';
 import {
   BACKUP,
   BACKUP_CLASS,
@@ -14,8 +12,9 @@ import {
   RESTORE_JOB,
   type StrategyMode,
   TEMPLATE_FIELDS,
-} from '#backups/resources.ts';
-import { RestoreJobSpec, RestoreOptions, targetOf } from '#backups/restore-job.ts';
+} from '#backups/api/resources.ts';
+import { RestoreJobSpec, RestoreOptions, targetOf } from '#backups/api/restore-job.ts';
+import { BACKUP_ORDER, type OrderKindInfo, orderOf, RESTORE_ORDER } from '#backups/driver/order/order.ts';
 import { typeForLookup } from '#core/checks/absent-referent.ts';
 import type { FollowInput, RenderTemplate } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
@@ -25,6 +24,7 @@ import type { FieldPath, Json, JsonObject, KubeObject, SourcedObject } from '#co
 import { apiVersionOf } from '#core/object/resource.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseSpec } from '#kubernetes/api/zod-findings.ts';
+import { artifactContext, type ContextSource, sourceOf, templateContext } from './context.ts';
 import { isTemplate, MAX_DEPTH, MAX_TEMPLATES } from './render-template.ts';
 
 interface SampleOrder {

@@ -1,4 +1,4 @@
-import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/resources.ts';
+import { BACKUP, BACKUP_CLASS, JOB_BACKUP_STRATEGY, PLAN } from '#backups/api/resources.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { container, type Run } from '#test/cluster/health/cron-job.ts';
 import {

@@ -1,4 +1,4 @@
-import { BACKUP_JOB, PLAN } from '#backups/resources.ts';
+import { BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { latestIn, type When } from '#test/system/properties/support/slot-model.ts';

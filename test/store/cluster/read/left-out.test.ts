@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { BACKUP_JOB } from '#backups/resources.ts';
+import { BACKUP_JOB } from '#backups/api/resources.ts';
 import { excludedFieldValue, incompleteReason } from '#core/model/observed.ts';
 import type { FieldValue } from '#core/object/field-value.ts';
 import type { KubeObject } from '#core/object/object.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { restorePointOf } from '#backups/restore-point.ts';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant } from '#core/time/instant.ts';

@@ -1,4 +1,4 @@
-import type { LocalReference, TypedReference } from '#backups/reference.ts';
+import type { LocalReference, TypedReference } from '#backups/api/reference.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { type CelRule, celRule, type Notes } from '#tools/gen/crd/custom-resource.ts';
 import { OBJECT_NAME } from '#tools/gen/crd/fields.ts';

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
+import { PLAN } from '#backups/api/resources.ts';
 import { PlanSpec } from '#backups/plan/schema.ts';
-import { PLAN } from '#backups/resources.ts';
 import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
 import { Conditions, conditionNotes, INT64, OBJECT_NAME, time } from '#tools/gen/crd/fields.ts';
 import { typedReferenceNotes } from './fields.ts';

@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
-import { BackupArtifact, BackupSpec } from '#backups/backup.ts';
-import { BackupClassSpec, BackupJobSpec } from '#backups/backup-class.ts';
-import { LocalReference } from '#backups/reference.ts';
-import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#backups/resources.ts';
-import { RestoreJobSpec } from '#backups/restore-job.ts';
+import { BackupArtifact, BackupSpec } from '#backups/api/backup.ts';
+import { BackupClassSpec, BackupJobSpec } from '#backups/api/backup-class.ts';
+import { LocalReference } from '#backups/api/reference.ts';
+import { BACKUP, BACKUP_CLASS, BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
+import { RestoreJobSpec } from '#backups/api/restore-job.ts';
 import {
   AGE,
   type CustomResource,

@@ -1,5 +1,5 @@
+import { JOB_BACKUP_STRATEGY } from '#backups/api/resources.ts';
 import { DEFAULT_BACKOFF_LIMIT, JobBackupStrategySpec } from '#backups/driver/strategy.ts';
-import { JOB_BACKUP_STRATEGY } from '#backups/resources.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import { AGE, type CustomResource, customResource, type Notes } from '#tools/gen/crd/custom-resource.ts';
 import { INT32, INT64, UNWRITTEN_STATUS } from '#tools/gen/crd/fields.ts';

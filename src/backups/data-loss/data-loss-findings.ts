@@ -1,0 +1,88 @@
+/** Says what was lost, and how to restore or accept it. */
+
+import type { ReadyBackup } from '#backups/api/plan-backups.ts';
+import { isService } from '#backups/api/reference.ts';
+import type { Judgement } from '#backups/retention/verdict.ts';
+import { isRecovered } from '#backups/storage/origin.ts';
+import type { Finding } from '#core/kind/kind.ts';
+import { listed } from '#core/text/plural.ts';
+import { sizeText } from '#core/text/size-text.ts';
+import { formatInstant } from '#core/time/instant.ts';
+import type { DataLoss } from './data-losses.ts';
+
+const CODES = { size: 'BackupShrank', database: 'BackupLostDatabase', rebuild: 'BackupNotRestored' } as const;
+
+/** The losses that have followed one Backup. */
+export interface LossReport {
+  readonly last: ReadyBackup;
+  readonly losses: readonly DataLoss[];
+  /** A warning while the data is missing, and a note while retention still waits for the user. */
+  readonly finding: Finding;
+}
+
+/** @param databases all that were lost after the same Backup */
+function lossText({ kind, last, first }: DataLoss, databases: readonly string[]): string {
+  const { name } = last.key;
+  if (kind === 'rebuild') return `the application may be empty: the imported Backup ${name} is not restored`;
+  const vanished = `the ${databases.length === 1 ? 'database' : 'databases'} ${listed(databases, 3)} vanished`;
+  const shrank = `the data shrank from ${sizeText(last.sizeBytes)} to ${sizeText(first?.sizeBytes)}`;
+  const changes = [databases.length > 0 && vanished, kind === 'size' && shrank];
+  return `${changes.filter(Boolean).join(' and ')} after Backup ${name}`;
+}
+
+/** Restoring the whole Backup for one lost database would also set the others back. */
+function restoreCommand({ kind, last }: DataLoss, databases: readonly string[]): string {
+  const { key, contents } = last;
+  if (kind === 'rebuild') return `minutehand restore --lost -n ${key.namespace} --backup-first`;
+  const command = `minutehand restore backup/${key.name} -n ${key.namespace}`;
+  if (databases.length === 0 || databases.length === contents?.databases?.length) return command;
+  const isOneShellWord = /^[\w.-]+$/.test(databases.join(' '));
+  return `${command} --parameter database=${isOneShellWord ? databases[0] : 'NAME'}`;
+}
+
+function adviceFor(loss: DataLoss, databases: readonly string[]): string {
+  const { kind, last, isOpen, wasRestored } = loss;
+  const { plan, key, takenAt, application } = last;
+  if (wasRestored)
+    return `it has been restored, so take a new backup: minutehand run plan/${plan} -n ${key.namespace}`;
+  // An annotation that is only in the cluster would be gone after a rebuild.
+  const accept = `accept that with this Plan annotation in Git: minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
+  if (!isOpen) return `to let the Backup expire, ${accept}`;
+  if (kind === 'rebuild' && isService(application))
+    return `a database behind a Service has probably survived; if it has, ${accept}`;
+  return `run ${restoreCommand(loss, databases)}, or ${accept}`;
+}
+
+function isReported(
+  { kind, last, isOpen, isSevere, wasRestored }: DataLoss,
+  { verdicts }: Judgement,
+): boolean {
+  // An upgrade raises no alarm about an import of an earlier release.
+  if (kind === 'rebuild') return isOpen && isRecovered(last);
+  if (isOpen) return true;
+  return (
+    isSevere && !wasRestored && verdicts.some((one) => one.backup === last && one.keptFor.includes('loss'))
+  );
+}
+
+/** Returns one report for each Backup that needs the user's decision, newest first. */
+export function lossReports(judgement: Judgement): readonly LossReport[] {
+  const reported = judgement.losses.filter((loss) => isReported(loss, judgement));
+  const byBackup = Map.groupBy(reported, ({ last }) => last);
+  const reports = Array.from(byBackup, ([last, all]): LossReport => {
+    const open = all.filter(({ isOpen }) => isOpen);
+    const losses = open.length > 0 ? open : all;
+    const main = losses[0] as DataLoss;
+    const databases = losses.flatMap(({ database }) => database ?? []);
+    const finding: Finding = {
+      code: CODES[main.kind],
+      severity: main.isOpen ? 'warning' : 'note',
+      path: ['metadata', 'name'],
+      what: lossText(main, databases),
+      why: 'the application may have lost data, so retention keeps this Backup',
+      fix: adviceFor(main, databases),
+    };
+    return { last, losses, finding };
+  });
+  return reports.sort((a, b) => b.last.takenAt - a.last.takenAt);
+}

@@ -1,0 +1,42 @@
+/** Combines the outcomes that the pods of a restore have reported. */
+
+import { hasLostPods, ownPods, terminationsOf } from '#backups/driver/job/pod-reports.ts';
+import { RESTORE_OUTCOMES, type RestoreOutcome } from '#backups/restore/restore-outcome.ts';
+import { DESTINATION_LINE, excerpt, OUTCOME_LINE } from '#core/decide/pod-cause.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
+import { jobPhase } from '#kubernetes/api/job-phase.ts';
+
+function hasFailedDownload({ status }: KubeObject): boolean {
+  const download = [memberAt(status, 'initContainerStatuses')]
+    .flat()
+    .find((one) => textMember(one, 'name') === 'download');
+  return Boolean(valueAt(download, ['state', 'terminated', 'exitCode']));
+}
+
+function outcomeOfPod(pod: KubeObject): RestoreOutcome | undefined {
+  if (hasFailedDownload(pod)) return 'unchanged';
+  const lines = terminationsOf(pod).flatMap(({ message }) => [...message.matchAll(OUTCOME_LINE)]);
+  const codes = lines.map(([, code]) => code);
+  // If several containers report, none of them can hide a change.
+  if (new Set(codes).size > 1) return 'partly-changed';
+  return RESTORE_OUTCOMES.find((one) => one === codes[0]);
+}
+
+/** The outcome of a finished Job. Undefined if no pod reports one, as with the strategies up to 0.5.0. */
+export function reportedOutcome(pods: readonly KubeObject[], job: KubeObject): RestoreOutcome | undefined {
+  const reported = ownPods(pods, job).map(outcomeOfPod);
+  if (reported.every((one) => one === undefined)) return undefined;
+  if (jobPhase(job) === 'succeeded') return 'restored';
+  if (hasLostPods(pods, job)) return 'partly-changed';
+  // An attempt that has changed nothing leaves the outcome of the one before it.
+  const attempts = reported.map((one) => one ?? 'partly-changed');
+  return attempts.findLast((one) => one !== 'unchanged') ?? 'unchanged';
+}
+
+/** The destination that the last attempt has resolved. */
+export function reportedDestination(pods: readonly KubeObject[], job: KubeObject): string | undefined {
+  const ends = ownPods(pods, job).flatMap(terminationsOf);
+  const text = ends.flatMap(({ message }) => [...message.matchAll(DESTINATION_LINE)]).at(-1)?.[1];
+  return text && excerpt(text);
+}

@@ -1,0 +1,116 @@
+/** The file or databases that a restore overwrites, as far as the objects show them. Only a pod can read a Secret. */
+
+import { strategyRefOf } from '#backups/api/backup-status.ts';
+import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
+import { isOfSameApplication } from '#backups/api/plan-backups.ts';
+import { engineOf } from '#backups/database/engine.ts';
+import { contentsOf } from '#backups/storage/contents.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { listed } from '#core/text/plural.ts';
+
+interface RestoreRequest {
+  readonly backup: KubeObject;
+  /** All parameters of the restore's Job. */
+  readonly parameters: Parameters;
+  /** Those of them that the RestoreJob sets. */
+  readonly overrides: Parameters;
+  readonly isOtherTarget: boolean;
+}
+
+/** The restore would overwrite something that the user has not named. */
+export interface DestinationConflict {
+  readonly message: string;
+  /** The conflict depends on this path of the claim: the pod refuses only if it exists. Otherwise the data has moved. */
+  readonly path?: string;
+}
+
+export interface RestoreDestination {
+  /** Such as "the databases shop, wiki". */
+  readonly text?: string;
+  readonly conflict?: DestinationConflict | undefined;
+}
+
+/** Spells equal paths in one way. The root of the claim is ".". */
+function pathOf({ path = '' }: Parameters): string {
+  const parts = path.split('/').filter((part) => part !== '' && part !== '.');
+  return parts.join('/') || '.';
+}
+
+export function isSameFile(a: Parameters, b: Parameters): boolean {
+  return a['dataClaim'] === b['dataClaim'] && pathOf(a) === pathOf(b);
+}
+
+function fileText(parameters: Parameters): string {
+  const path = pathOf(parameters);
+  return `${path === '.' ? 'the files' : path} on claim ${parameters['dataClaim']}`;
+}
+
+function fileConflict({
+  backup,
+  parameters,
+  overrides,
+  isOtherTarget,
+}: RestoreRequest): DestinationConflict | undefined {
+  const recorded = recordedParameters(backup);
+  if (!recorded['dataClaim'] || overrides['path'] !== undefined) return undefined;
+  const [from, to] = [pathOf(recorded), pathOf(parameters)];
+  const isSamePath = from === to;
+  const isSameClaim = recorded['dataClaim'] === parameters['dataClaim'];
+  if (isSamePath && overrides['dataClaim'] !== undefined) return undefined;
+  if (isSamePath && isSameClaim) {
+    const message = `The restore has another target, but would overwrite the original, ${fileText(recorded)}. Name the target's file with --parameter dataClaim=CLAIM --parameter path=PATH.`;
+    return isOtherTarget ? { message } : undefined;
+  }
+  const original = `${isSameClaim ? '' : `--parameter dataClaim=${recorded['dataClaim']} `}--parameter path=${from}`;
+  const message = `The Backup holds ${fileText(recorded)}, but the restore would overwrite ${fileText(parameters)}. Choose with ${original} or with --parameter path=${to}.`;
+  // A pod cannot look into the recorded claim, so on another one it may only create the file.
+  return { message, path: isSameClaim ? from : to };
+}
+
+function databasesText(names: readonly string[]): string {
+  return `the ${names.length === 1 ? 'database' : 'databases'} ${listed(names, 20)}`;
+}
+
+/** Finds the databases of the Backup that the Plan has stopped naming. */
+function databaseConflict(
+  { backup, parameters }: RestoreRequest,
+  held: readonly string[],
+): DestinationConflict | undefined {
+  const selection = parameters['databases']?.trim();
+  if (!selection || selection === recordedParameters(backup)['databases']?.trim()) return undefined;
+  const named = selection.split(',').map((name) => name.trim());
+  const others = held.filter((name) => !named.includes(name));
+  if (others.length === 0 || named.includes('*')) return undefined;
+  return {
+    message: `The Plan now names ${databasesText(named)}, but the restore would overwrite ${databasesText(others)}. Choose one of the Backup's databases with --parameter database=NAME, or all with --parameter 'database=*'.`,
+  };
+}
+
+export function restoreDestination(request: RestoreRequest): RestoreDestination {
+  const { backup, parameters } = request;
+  if (parameters['dataClaim']) return { text: fileText(parameters), conflict: fileConflict(request) };
+  const { engine, isShipped } = engineOf(strategyRefOf(backup).name, parameters, 'restore');
+  if (!isShipped || engine === 'redis' || engine === 'sqlite') return {};
+  const chosen = parameters['into'] || parameters['database'];
+  if (chosen && chosen !== '*') return { text: databasesText([chosen]) };
+  const { databases = [], truncated } = contentsOf(backup) ?? {};
+  if (databases.length === 0) return {};
+  const more = truncated?.includes('databases') ? ', and the others of the Backup' : '';
+  return {
+    text: databasesText(databases) + more,
+    conflict: chosen ? undefined : databaseConflict(request, databases),
+  };
+}
+
+/** The destination for a caller that may be unable to read classes and strategies. */
+export function plannedDestination(
+  backup: KubeObject,
+  plan: KubeObject | undefined,
+  overrides: Parameters,
+  isOtherTarget: boolean,
+): RestoreDestination {
+  const current = plan && isOfSameApplication(plan, backup) ? annotatedParameters(plan) : {};
+  const ofPlan = isOtherTarget ? { dataClaim: '', path: '', databases: '' } : current;
+  const parameters = { ...recordedParameters(backup), ...ofPlan, ...overrides };
+  return restoreDestination({ backup, parameters, overrides, isOtherTarget });
+}

@@ -1,0 +1,51 @@
+/** What a restore has done to its target. The RestoreJob stores it as a condition, which every version of its CRD allows. */
+
+import { orderPhase } from '#backups/api/order-phase.ts';
+import { type ConditionDraft, conditionOf } from '#core/object/condition.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { textMember } from '#core/object/value-at.ts';
+
+/** `partly-changed` includes a restore that could not report its outcome. */
+export const RESTORE_OUTCOMES = ['restored', 'unchanged', 'partly-changed'] as const;
+export type RestoreOutcome = (typeof RESTORE_OUTCOMES)[number];
+
+const TYPE = 'Restored';
+const CONDITIONS: Readonly<Record<RestoreOutcome, Omit<ConditionDraft, 'type'>>> = {
+  restored: { status: 'True', reason: 'Restored', message: "the target has the Backup's data" },
+  unchanged: { status: 'False', reason: 'Unchanged', message: 'the target has its previous data' },
+  'partly-changed': { status: 'False', reason: 'PartlyChanged', message: 'the target may be partly changed' },
+};
+
+const DESTINATION = '; destination: ';
+
+export function outcomeCondition(outcome: RestoreOutcome, destination: string | undefined): ConditionDraft {
+  const { status, reason, message } = CONDITIONS[outcome];
+  return { type: TYPE, status, reason, message: destination ? message + DESTINATION + destination : message };
+}
+
+/** The destination that the pod of a finished restore has resolved. */
+export function recordedDestination({ status }: KubeObject): string | undefined {
+  return textMember(conditionOf(status, TYPE), 'message')?.split(DESTINATION)[1];
+}
+
+/** The harmless failures of the strategies up to 0.5.0. After several databases, they list the restored ones. */
+const RELEASED_UNCHANGED =
+  /container download (exited|cannot start)|(was|were) not changed\.(?!.* Restored: (?!none\.))/;
+
+function outcomeInSentences(message: string): RestoreOutcome {
+  const attempts = message.split(/ Then |; the restore was interrupted/);
+  return attempts.every((one) => RELEASED_UNCHANGED.test(one)) ? 'unchanged' : 'partly-changed';
+}
+
+/** Undefined until the RestoreJob has finished. A failed one is `restored` if its pod was killed after the load. */
+export function restoreOutcomeOf(restoreJob: KubeObject): RestoreOutcome | undefined {
+  const { status } = restoreJob;
+  const phase = orderPhase(restoreJob);
+  if (phase !== 'succeeded' && phase !== 'failed') return undefined;
+  const reason = conditionOf(status, TYPE)?.reason;
+  const stored = RESTORE_OUTCOMES.find((one) => CONDITIONS[one].reason === reason);
+  if (stored !== undefined) return stored;
+  if (phase === 'succeeded') return 'restored';
+  if (textMember(status, 'startedAt') === undefined) return 'unchanged';
+  return outcomeInSentences(textMember(status, 'message') ?? '');
+}

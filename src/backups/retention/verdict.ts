@@ -1,0 +1,161 @@
+/** Gives each Backup a verdict and its reasons to stay. Health, retention and `restore` all decide from this. */
+
+import { annotatedParameters, recordedParameters } from '#backups/api/parameters.ts';
+import { backupsIn, type ReadyBackup, readyBackups } from '#backups/api/plan-backups.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import { type DataLoss, dataLosses, hasLapsed } from '#backups/data-loss/data-losses.ts';
+import { isUnderATenth } from '#backups/data-loss/sizes.ts';
+import { mayBeHalfRestored, type PastRestore, pastRestores } from '#backups/restore/past-restores.ts';
+import { isUndoBackup } from '#backups/restore/undo-backup.ts';
+import { lossText } from '#backups/storage/artifact-state.ts';
+import { concurrentWriters } from '#backups/storage/writers.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
+import { canonicalJson } from '#core/object/canonical.ts';
+import { memoized } from '#core/object/memoized.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { type KeepContext, reasonsToKeep } from './keep-reasons.ts';
+import { backupsInUse } from './retention.ts';
+import type { KeepReason, Verdict } from './verdict-codes.ts';
+
+export interface BackupVerdict {
+  readonly backup: ReadyBackup;
+  readonly verdict: Verdict;
+  /** Why the Backup is not good, as in "the Backup failed its restore test". */
+  readonly objection: string | undefined;
+  /** The losses whose data the Backup may lack. */
+  readonly losses: readonly DataLoss[];
+  /** Empty if the Backup has expired. */
+  readonly keptFor: readonly KeepReason[];
+}
+
+export interface Judgement {
+  /** Newest first. */
+  readonly verdicts: readonly BackupVerdict[];
+  /** In the order in which to delete them. */
+  readonly expired: readonly ReadyBackup[];
+  /** The losses that the user has not accepted. */
+  readonly losses: readonly DataLoss[];
+  readonly restores: readonly PastRestore[];
+  /** The clusters that wrote at the same time as another, and whose Backups this cluster does not own. */
+  readonly otherWriters: ReadonlySet<string | undefined>;
+}
+
+export type VerdictInput = Omit<DriverInput, 'observed'>;
+
+function contextOf(
+  backups: readonly ReadyBackup[],
+  plan: KubeObject | undefined,
+  { referents, settings, now }: VerdictInput,
+): KeepContext {
+  const [newest] = backups;
+  const namespace = newest?.key.namespace ?? '';
+  const { retention, suspend, verify, acceptSize = 0 } = planSettings(plan, settings);
+  // The newest Backup has recorded the parameters of the class.
+  const parameters = { ...(newest && recordedParameters(newest.object)), ...annotatedParameters(plan) };
+  const rule = plan && retention;
+  return {
+    now,
+    rule,
+    isPaused: suspend === 'true' || plan?.metadata.deletionTimestamp !== undefined,
+    hasScheduledTests: verify !== undefined,
+    acceptedUntil: acceptSize,
+    excludeDatabases: parameters['excludeDatabases'],
+    restores: pastRestores(backups, referents),
+    inUse: rule && backupsInUse(referents, namespace),
+    uriUses: backupsIn(referents, namespace)?.uriUses,
+  };
+}
+
+function lossObjection(backup: ReadyBackup, { kind, last, database }: DataLoss): string {
+  if (kind === 'rebuild') return 'was taken after a rebuild and before any restore';
+  if (kind === 'database') return `lacks the database ${database}`;
+  return `is less than ${isUnderATenth(backup, last) ? 'a tenth' : 'half'} as large as ${last.key.name}`;
+}
+
+function assess(
+  backup: ReadyBackup,
+  losses: readonly DataLoss[],
+  restores: readonly PastRestore[],
+): Pick<BackupVerdict, 'verdict' | 'objection'> {
+  const damage = lossText(backup);
+  if (damage !== undefined) return { verdict: 'lost', objection: `is lost: ${damage}` };
+  const { result, message } = backup.verification ?? {};
+  if (result === 'Failed')
+    return { verdict: 'failed-test', objection: `failed its restore test${message ? `: ${message}` : ''}` };
+  if (isUndoBackup(backup))
+    return { verdict: 'undo', objection: 'was taken to undo a restore, and is restored only by name' };
+  if (mayBeHalfRestored(backup, restores))
+    return { verdict: 'half-restored', objection: 'was taken after a restore had failed halfway' };
+  const [loss] = losses;
+  if (loss === undefined) return { verdict: 'good', objection: undefined };
+  const verdict = losses.every(({ kind }) => kind === 'rebuild') ? 'after-rebuild' : 'after-loss';
+  return { verdict, objection: lossObjection(backup, loss) };
+}
+
+function otherWritersOf(backups: readonly ReadyBackup[]): readonly string[] {
+  const own = backups.filter(({ imported }) => !imported);
+  if (own.length === backups.length) return [];
+  return [...concurrentWriters(backups)].filter((writer) => !own.some((one) => one.writer === writer));
+}
+
+function lossesByBackup(losses: readonly DataLoss[]): ReadonlyMap<ReadyBackup, readonly DataLoss[]> {
+  const byBackup = new Map<ReadyBackup, DataLoss[]>();
+  for (const loss of losses)
+    for (const backup of loss.affected) memoized(byBackup, backup, () => []).push(loss);
+  return byBackup;
+}
+
+/**
+ * The input must have all Backups and RestoreJobs of the namespace.
+ * @param backups of one Plan and application, newest first
+ * @param plan undefined if it does not exist
+ */
+export function judgeBackups(
+  backups: readonly ReadyBackup[],
+  plan: KubeObject | undefined,
+  input: VerdictInput,
+): Judgement {
+  const context = contextOf(backups, plan, input);
+  const { restores, now } = context;
+  const losses = dataLosses(backups, context);
+  const otherWriters = otherWritersOf(backups);
+  const otherSeries = otherWriters.map((writer) => backups.filter((one) => one.writer === writer));
+  const otherLosses = otherSeries.flatMap((series) => dataLosses(series, context));
+  const lacked = lossesByBackup([...losses, ...otherLosses].filter((loss) => !hasLapsed(loss, now)));
+  const assessed = backups.map((backup) => {
+    const own = lacked.get(backup) ?? [];
+    return { backup, losses: own, ...assess(backup, own, restores) };
+  });
+  const verdictByBackup = new Map(assessed.map(({ backup, verdict }) => [backup, verdict]));
+  const { reasons, expired } = reasonsToKeep(verdictByBackup, losses, context);
+  const verdicts = assessed.map((one) => ({ ...one, keptFor: [...(reasons.get(one.backup) ?? [])] }));
+  return { verdicts, expired, losses, restores, otherWriters: new Set(otherWriters) };
+}
+
+/** Judges the Ready ones among a Plan's Backups. An earlier application of the Plan has a judgement of its own. */
+export function judgeApplications(
+  objects: readonly KubeObject[],
+  plan: KubeObject | undefined,
+  input: VerdictInput,
+): readonly Judgement[] {
+  const ready = readyBackups(objects, input.referents, input.now);
+  const byApplication = Map.groupBy(ready, ({ application }) => canonicalJson(application));
+  return Array.from(byApplication.values(), (backups) => judgeBackups(backups, plan, input));
+}
+
+/**
+ * Returns the Backups that a Plan's retention does not keep, in the order in which to delete them. Returns none unless
+ * all Backups of the namespace were read.
+ * @param objects replaces the Plan's Backups, to judge another time
+ */
+export function expiredBackups(
+  plan: KubeObject,
+  input: VerdictInput,
+  objects?: readonly KubeObject[],
+): readonly KubeObject[] {
+  const index = backupsIn(input.referents, plan.metadata.namespace);
+  if (index === undefined || planSettings(plan, input.settings).retention === undefined) return [];
+  const judged = objects ?? index.byPlan.get(plan.metadata.name) ?? [];
+  const expired = judgeApplications(judged, plan, input).flatMap((one) => one.expired);
+  return expired.map(({ object }) => object);
+}

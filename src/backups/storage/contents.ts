@@ -1,0 +1,69 @@
+import * as z from 'zod/mini';
+import { CONTENTS_ANNOTATION, NOTES_ANNOTATION, WARNINGS_ANNOTATION } from '#backups/api/annotations.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { parseJson } from '#core/object/parse-json.ts';
+
+const Texts = z.optional(z.array(z.string()));
+
+/** What a Backup holds and what it left out, as its pod has reported it. */
+export const Contents = z.object({
+  databases: Texts,
+  /** Left out at the user's request. */
+  excluded: Texts,
+  /** Left out, although the user did not ask for that. */
+  missing: Texts,
+  /** The source was a replica that was behind. */
+  stale: Texts,
+  /** Possibly left out: the credentials cannot tell. */
+  uncertain: Texts,
+  /** The checks that the backup had to skip. */
+  unchecked: Texts,
+  lagSeconds: z.optional(z.number()),
+  /** `zstd` for a PostgreSQL dump that does not have pg_dump's default, gzip. */
+  compression: z.optional(z.string()),
+  /** The names of the lists that were shortened. */
+  truncated: Texts,
+});
+export type Contents = z.infer<typeof Contents>;
+
+/** The sentences about data that the Backup lacks or may lack. They also count as its warnings. */
+export function shortcomingsOf({ missing = [], stale = [], uncertain = [] }: Contents = {}): string[] {
+  return [...missing, ...stale, ...uncertain];
+}
+
+/** A Backup of 0.3.0 or earlier has these facts only in sentences. */
+function releasedContents(notes = '', warnings = ''): Contents | undefined {
+  const list = /The Backup has the databases (.+?)\. (To restore one alone|A restore drops each one)/.exec(
+    notes,
+  );
+  const [names, more] = list?.[1]?.split(/ and \d+ more$/) ?? [];
+  const missing = warnings.match(/The database .+? was left out, .+?excludeDatabases\./g);
+  const stale = warnings.match(/The standby .+? back up from the primary\./g);
+  if (!(names || missing || stale)) return undefined;
+  return {
+    ...(names && { databases: names.split(list?.[2]?.startsWith('To') ? ', ' : ' ') }),
+    ...(more !== undefined && { truncated: ['databases'] }),
+    ...(missing && { missing }),
+    ...(stale && { stale }),
+  };
+}
+
+const UNREADABLE: Contents = {
+  uncertain: [
+    `The annotation ${CONTENTS_ANNOTATION} is damaged, so the Backup may lack data. Take a new backup.`,
+  ],
+};
+
+export function contentsOf({ metadata: { annotations = {} } }: KubeObject): Contents | undefined {
+  const text = annotations[CONTENTS_ANNOTATION];
+  return text === undefined
+    ? releasedContents(annotations[NOTES_ANNOTATION], annotations[WARNINGS_ANNOTATION])
+    : (Contents.safeParse(parseJson(text)).data ?? UNREADABLE);
+}
+
+/** Whether the record lists all databases of the Backup, and this one is not among them. */
+export function lacksDatabase(name: string, { databases, truncated }: Contents = {}): boolean {
+  if (databases === undefined || truncated?.includes('databases') || databases.includes(name)) return false;
+  // In the notes of 0.3.0, a name with a space looks like several names.
+  return !name.split(/,? /).every((part) => databases.includes(part));
+}

@@ -1,0 +1,137 @@
+import { expect, test } from 'vitest';
+import { chooseBackup } from '#backups/restore/restore-choice.ts';
+import { AT, FAILED, LOST, PASSED, Series } from '#test/backups/support/series.ts';
+
+const EMPTY = { size: 10_000 };
+const MIGRATED = { size: 260_000, writer: 'new' };
+const PRODUCTION = { writer: 'production' };
+const STAGING = { writer: 'staging', size: 300_000 };
+const shared = (s) =>
+  s
+    .nights(2, PRODUCTION, STAGING)
+    .rebuild()
+    .nights(1, MIGRATED, { ...STAGING, imported: AT, recovered: AT });
+const noon = (day) => ({ before: Date.parse(`2027-03-0${day}T12:00:00Z`) / 1000 });
+
+test.each([
+  ['three good nights', 'takes 3', (s) => s.nights(3)],
+  ['a time before the last night', 'takes 2', (s) => s.nights(3), noon(2)],
+  ['a manual backup', 'takes 2m', (s) => s.nights(2).manual()],
+  [
+    'a failed test and a lost artifact',
+    'offers 1 2, not 3',
+    (s) => s.nights(1).nights(1, FAILED).nights(1, LOST),
+  ],
+  ['two lost artifacts', 'takes 1, not 3 2', (s) => s.nights(1).nights(2, LOST)],
+  ['a failed test after a passed one', 'takes 1, not 2', (s) => s.nights(1, PASSED).nights(1, FAILED)],
+  ['a failed test after an untested Backup', 'offers 1 2', (s) => s.nights(1).nights(1, FAILED)],
+  ['two failed tests after a passed one', 'offers 1 3, not 2', (s) => s.nights(1, PASSED).nights(2, FAILED)],
+  [
+    'a failed test three weeks after a passed one',
+    'offers 1 22',
+    (s) => s.nights(1, PASSED).wait(20).nights(1, FAILED),
+  ],
+  ['a collapse after a passed test', 'offers 1 2', (s) => s.nights(1, PASSED).nights(1, EMPTY)],
+  [
+    'passed tests since a restore failed halfway',
+    'offers 1 3, not 2',
+    (s) => s.nights(1, PASSED).restore(0, 'Failed').nights(2, PASSED),
+  ],
+  ['an undo Backup', 'takes 2, not 2m', (s) => s.nights(2).undo()],
+  ['an imported undo Backup', 'takes 2, not 2m', (s) => s.nights(2).undo(EMPTY).rebuild()],
+  [
+    'the exact time of the last night',
+    'takes 2',
+    (s) => s.nights(3),
+    { before: Date.parse('2027-03-03T03:00:00Z') / 1000 },
+  ],
+  [
+    'two restores, the later of an older Backup',
+    'offers 5 3',
+    (s) => s.nights(2).restore(1).nights(3).restore(2),
+  ],
+  ['only failed tests', 'takes none, not 2 1', (s) => s.nights(2, FAILED)],
+  ['a Backup that is being deleted', 'takes 1, not 2', (s) => s.nights(1).nights(1, { deleting: AT })],
+  ['a restore that failed halfway', 'offers 2 3', (s) => s.nights(2).restore(1, 'Failed').nights(1)],
+  ['a safety backup and a restore', 'offers 2m 2', (s) => s.nights(2).manual().restore(1)],
+  ['a night after such a restore', 'takes 3', (s) => s.nights(2).manual().restore(1).nights(1)],
+  [
+    'a lost database selected',
+    'takes 1',
+    (s) => s.nights(1, { contents: { databases: ['orders', 'loans'] } }).nights(1),
+    { database: 'loans' },
+  ],
+  ['a collapse', 'offers 2 4, not 3', (s) => s.nights(2).nights(2, EMPTY)],
+  ['a time before a collapse', 'takes 2', (s) => s.nights(2).nights(2, EMPTY), noon(2)],
+  ['an accepted collapse', 'takes 4', (s) => s.nights(2).nights(2, EMPTY).accept()],
+  ['a collapse that was repaired', 'offers 2 3', (s) => s.nights(2).nights(1, EMPTY).restore(1)],
+  [
+    'a lost database',
+    'offers 1 2',
+    (s) => s.nights(1, { contents: { databases: ['orders', 'loans'] } }).nights(1),
+  ],
+  [
+    'a stale replica',
+    'offers 2 1',
+    (s) => s.nights(1).nights(1, { contents: { stale: ['It is a week behind.'] } }),
+  ],
+  ['a rebuild', 'takes 2, not 4 3', (s) => s.nights(2).rebuild().nights(2, MIGRATED)],
+  ['a rebuild and --own', 'takes 2, not 3', (s) => s.nights(2).rebuild().own().nights(1, EMPTY)],
+  [
+    'a rebuild whose data has survived',
+    'offers 2 3',
+    (s) => s.nights(2).rebuild().nights(1, { size: 410_000 }),
+  ],
+  [
+    'a rebuild whose data has survived and is now stored with zstd',
+    'offers 2 3',
+    (s) =>
+      s
+        .nights(2, { 'data-bytes': '9000000' })
+        .rebuild()
+        .nights(1, {
+          size: 270_000,
+          'data-bytes': '9100000',
+          contents: { databases: ['orders'], compression: 'zstd' },
+        }),
+  ],
+  [
+    'a collapse before a rebuild',
+    'offers 1 2, not 3',
+    (s) => s.nights(1).nights(1, EMPTY).rebuild().nights(1, EMPTY),
+  ],
+  ['a night after a recovery', 'takes 4', (s) => s.nights(2).rebuild().nights(1, EMPTY).restore(1).nights(1)],
+  [
+    'a recovery with 0.5.0',
+    'takes 2',
+    (s) => s.nights(1, { imported: AT, 'restore.first': 'uid' }).nights(1),
+  ],
+  [
+    'an import of 0.5.0 and no restore',
+    'takes 1, not 2',
+    (s) => s.nights(1, { imported: AT }).nights(1, MIGRATED),
+  ],
+  ['a renamed Plan', 'takes 2', (s) => s.nights(1, { imported: AT, 'owner-uid': 'uid' }).nights(1)],
+  ['two writers', 'offers 3x 2 3', shared],
+  [
+    'a predecessor that is still writing',
+    'offers 2x 2',
+    (s) => s.nights(2, MIGRATED, { ...STAGING, imported: AT, recovered: AT }),
+  ],
+  ['an imported neighbour', 'takes 2, not 2x', (s) => s.nights(2, PRODUCTION, { ...STAGING, imported: AT })],
+  ['one of two writers selected', 'takes 2', shared, PRODUCTION],
+  ['one of two writers owned', 'takes 2, not 3x 3 2x', (s) => shared(s).own('production')],
+  ['two writers without IDs', 'offers 2x 2', (s) => s.nights(2, {}, {}).rebuild()],
+  [
+    'two writers without IDs, of which one has continued',
+    'offers 3 2x 2',
+    (s) => s.nights(2, {}, {}).nights(1).rebuild(),
+  ],
+])('with %s, the choice %s', (_title, expected, story, filter = {}) => {
+  const series = story(new Series());
+  const { backup, candidates, passedOver } = chooseBackup(series.plan, series.input, filter);
+  const days = (list) => list.map((one) => series.label(one.backup.key.name)).join(' ');
+  const choice =
+    candidates.length > 0 ? `offers ${days(candidates)}` : `takes ${backup ? days([{ backup }]) : 'none'}`;
+  expect(passedOver.length > 0 ? `${choice}, not ${days(passedOver)}` : choice).toBe(expected);
+});

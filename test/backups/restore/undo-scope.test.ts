@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { undoScope } from '#backups/restore/undo-scope.ts';
+import { Series } from '#test/backups/support/series.ts';
+
+function backup(engine: string, names: string) {
+  const contents = { databases: names.split(' ') };
+  return restorePointOf(new Series().nights(1, { contents, strategy: `${engine}-s3` }).backups[0]);
+}
+
+test.each([
+  ['postgres', 'a b', {}, 'a b', [{}], []],
+  ['postgres', 'a b', { database: 'a' }, 'a b', [{ database: 'a' }], []],
+  ['postgres', 'a b', {}, 'a b new', [{ database: 'a' }, { database: 'b' }], []],
+  ['postgres', 'a b', { database: '*' }, 'a', [{}], ['b']],
+  ['postgres', 'a b', { database: 'b' }, 'a', [], ['b']],
+  ['postgres', 'a', { database: 'a', into: 'copy' }, 'a', [], ['copy']],
+  ['postgres', 'a', { database: 'a', into: 'copy' }, 'a copy', [{ database: 'copy' }], []],
+  ['postgres', 'a', {}, 'a_staging', [{}], []],
+  [
+    'postgres',
+    'a',
+    { secret: 'admin', encryptionSecret: 'old', restoreMode: 'merge' },
+    'a',
+    [{ secret: 'admin' }],
+    [],
+  ],
+  ['redis', '0', { eraseFirst: 'true' }, '0 1', [{ eraseFirst: 'true' }], []],
+])(
+  'a %s restore of "%s" with %j onto "%s" is undone with %j, which leaves %j',
+  (engine, stored, parameters, held, restores, lacking) => {
+    const scope = undoScope(backup(engine, stored), backup(engine, held), parameters);
+    expect(scope).toEqual({ restores, lacking, excluded: [] });
+  },
+);
+
+test.each([
+  [{ excluded: ['database pr_2'] }, ['pr_2']],
+  [{ excluded: ['database pr_1'] }, []],
+  [{ excluded: ['database pr_1'], truncated: ['excluded'] }, ['pr_2']],
+])(
+  'an undo Backup with the pattern pr_* and %j leaves out %j of the overwritten databases',
+  (lists, excluded) => {
+    const [undo] = new Series().undo({ contents: { databases: ['a'], ...lists } }).backups;
+    undo.spec.driverMetadata = { 'jobdriver.backups.cozystack.io/parameter/excludeDatabases': 'pr_*' };
+    expect(undoScope(backup('postgres', 'a pr_2'), restorePointOf(undo), {}).excluded).toEqual(excluded);
+  },
+);
