@@ -1,11 +1,7 @@
-import { join } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
-import { describe, expect, test } from 'vitest';
-import { parseAllDocuments } from 'yaml';
+import { describe } from 'vitest';
 import { CLUSTER, CLUSTER_TIME } from '#examples/status/cluster.ts';
-import { RELEASED, readAll } from '#test/compatibility/interfaces.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
-import { runOnFakeCluster } from '#test/support/run-on-fake-cluster.ts';
+import { onCluster, testWidths } from './widths.ts';
 
 const NAMESPACE = 'shop-production-europe';
 const JOB = 'export-customer-invoices-to-the-warehouse';
@@ -27,28 +23,11 @@ const HANDED_OVER = named(
   { annotations: { 'minutehand.dev/scheduler': 'minutehand' } },
 );
 
-/** Stored Backups with their files. */
-const SITE = join(RELEASED, '0.2.0-56adae44');
-const stored = (...files) =>
-  files.flatMap((file) =>
-    parseAllDocuments(readAll(SITE, file).replaceAll('orders-29971680', `${PLAN}-29971680`)).map((one) =>
-      one.toJS(),
-    ),
-  );
-const PLANS = stored(
-  'strategies/statefulsets.yaml',
-  'strategies/postgres-s3.yaml',
-  'strategies/redis-s3.yaml',
-);
-const BUCKET = `-n shop --source ${SITE}/bucket --dry-run=client --now 2026-12-27T00:00:00Z`;
-
 const onFiles = (items) => (line, terminal) =>
   runMinutehand(`${line} -f - --now ${CLUSTER_TIME}`.split(' '), {
     stdin: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
     terminal,
   });
-const onCluster = (objects, flags) => (line, terminal) =>
-  runOnFakeCluster(`${line} ${flags}`, objects, { terminal });
 
 describe.each([
   [
@@ -64,25 +43,4 @@ describe.each([
   ['timeline', onFiles(OBJECTS), [`${NAMESPACE}/${JOB}`]],
   ['plan', onFiles(OBJECTS.filter(({ kind }) => kind === 'CronJob')), [`${NAMESPACE}/${JOB}`]],
   ['adopt --all', onCluster(OBJECTS, '--dry-run=client'), [`${NAMESPACE}/${PLAN}`, 'RESULT']],
-  ['import backups', onCluster(PLANS, BUCKET), ['orders-29971680', 'RESULT']],
-  [
-    `delete backup/${PLAN}-29971680`,
-    onCluster([...PLANS, ...stored('backups.yaml')], BUCKET),
-    [`${PLAN}-29971680`, 'FILES'],
-  ],
-])('%s', (line, run, wanted) => {
-  test.each([80, 120])('fits %i columns, with whole names and reasons', async (columns) => {
-    const { stdout, stderr } = await run(line, { stdout: true, columns });
-    const text = stripVTControlCharacters(stdout);
-    expect(text.split('\n').filter((one) => one.length > columns)).toEqual([]);
-    for (const words of wanted) expect(text.replace(/\s+/g, ' '), stderr).toContain(words);
-  });
-
-  // These two have no further columns.
-  if (line === 'timeline' || line === 'plan') return;
-
-  test('with -o wide prints on a terminal what it prints to a pipe', async () => {
-    const wide = await run(`${line} -o wide --no-color`, { stdout: true, columns: 100 });
-    expect(wide.stdout).toBe((await run(line, {})).stdout);
-  });
-});
+])('%s', testWidths);
