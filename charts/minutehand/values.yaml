@@ -14,15 +14,16 @@ imagePullSecrets: []
 
 # The configuration file (docs/reference/configuration.md), except for lease, which the chart sets.
 # Each mode is manage, observe or off. The modes and namespaces determine the RBAC permissions.
+# config.namespaces lists the existing namespaces to act on, such as [team-a]. The default is all.
 config:
   etcdDefragPolicy: manage
   snapshotSchedule: manage
   backupPlan: manage
-  # For these three, manage permits running any pod in the selected namespaces.
+  # For cronJob, jobDriver and managedJobs, manage permits running any pod in the selected namespaces.
   cronJob: observe
   jobDriver: observe
   managedJobs: "off"
-  # namespaces: [team-a]
+  # Limits of one tick.
   budgets:
     maxCreates: 200
     maxDeletes: 500
@@ -37,7 +38,7 @@ handover: []
 # driver and managed Jobs. Each must exist. Empty means all of config.namespaces, which includes kube-system by default.
 workloadNamespaces: []
 
-# Reads the health of every schedule after each tick, and grants the list permissions for that.
+# Reads the health of every schedule after each tick, keeps the run history, and grants the permissions for that.
 # A write that one tenant's quota rejects then no longer fails the tick. Notifications switch this on.
 health:
   enabled: false
@@ -115,7 +116,7 @@ backups:
     - { apiGroup: acid.zalan.do, kind: postgresql, resource: postgresqls }
     - { apiGroup: k8s.mariadb.com, kind: MariaDB, resource: mariadbs }
 
-# Raise the first two if a node takes minutes to start a pod (docs/reference/chart.md#deadlines).
+# Raise podSeconds and jobSeconds if a node takes minutes to start a pod (docs/reference/chart.md#deadlines).
 deadlines:
   # Counts from when a node accepts the tick's pod, so it includes pulling the image.
   podSeconds: 50
@@ -126,10 +127,13 @@ deadlines:
 
 # Number of pods that share each tick.
 shards: 1
+# Stops all ticks.
 suspend: false
 # A private CA for notifications, metrics and heartbeats, as { configMap: NAME, key: ca.crt } in the release's namespace.
 caBundle: {}
+# Further flags for each tick.
 extraArgs: []
+# The values from env to priorityClassName apply to the tick's pod. Backup pods use backups.pods.
 env: []
 resources:
   requests:
@@ -161,13 +165,11 @@ admissionPolicies:
   # Validate schedules and runs from all users, in all namespaces.
   objects: false
 
+# The chart always installs the CRDs of BackupClass and JobBackupStrategy, unless rbac.create is false. The booleans
+# crds.backupClass and crds.jobBackupStrategy override that. On Cozystack, set crds.backupClass to false before you
+# install or upgrade.
 crds:
-  # The chart always installs the CRDs of BackupClass and JobBackupStrategy, unless rbac.create is false. These two
-  # values override that. On Cozystack, set backupClass to false before you install or upgrade.
-  # backupClass: true
-  # jobBackupStrategy: true
-
-  # Also install the CRDs of these groups, unless an operator provides them. An uninstall keeps all CRDs.
+  # Also install the CRDs of crds.groups, unless an operator provides them. An uninstall keeps all CRDs.
   install: false
   groups:
     - backups.cozystack.io

@@ -6,6 +6,7 @@ import { allScripts, compactYaml } from '#tools/gen/strategies.ts';
 import { chartBackups } from './backups.ts';
 import { chartCrds, dependencyOn, SUBCHARTS, subchartCrd, subchartFile } from './crds.ts';
 import { chartRbac } from './rbac.ts';
+import { chartReadme } from './readme.ts';
 import { valuesSchema } from './values-schema.ts';
 
 const read = (path: string): string => readFileSync(path, 'utf8');
@@ -32,6 +33,7 @@ export const CHART: readonly Generated[] = [
     const dependencies = SUBCHARTS.map(dependencyOn);
     return stringify({ apiVersion: 'v2', name, description, version, appVersion: version, dependencies });
   }),
+  file('README.md', 'charts/minutehand/values.yaml', (source) => chartReadme(read(source))),
   file('values.schema.json', 'values-schema.ts', () => `${JSON.stringify(valuesSchema(), undefined, 2)}\n`),
   file('files/rbac.yaml', 'policies/rbac', () => stringify(chartRbac())),
   file('files/admission-account.yaml', 'policies/admission', () => admissionPolicies(true)),
