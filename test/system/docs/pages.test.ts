@@ -6,7 +6,7 @@ import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
-const PAGES = globSync(['*.md', 'docs/**/*.md', '{examples,policies,charts}/**/README.md']);
+const PAGES = globSync(['*.md', 'test/README.md', 'docs/**/*.md', '{examples,policies,charts}/**/README.md']);
 
 function tokensOf(page: string, ...types: string[]) {
   const found: Token[] = [];
