@@ -98,6 +98,8 @@ async function define() {
     };
     const plan = parse(PLAN.replace(/db(-postgresql)?\b/g, name));
     plan.spec.backupClassName = name;
+    // The guide's check is for its own PostgreSQL database, which three-steps.test.ts has.
+    delete plan.metadata.annotations['minutehand.dev/verify-check'];
     Object.assign(plan.metadata.annotations, annotations);
     await kubectl('create -f -', databaseWorkload(name, variable));
     await until('Plans are served', () => kubectl('apply -f -', plan).catch(() => undefined));

@@ -26,6 +26,12 @@ const [POSTGRES, MYSQL, VALUES] = [
   ...readFileSync('docs/backups/hosted-databases.md', 'utf8').matchAll(/^( *)```yaml\n(.*?)```/gms),
 ].map(([, indent, text]) => text.replace(new RegExp(`^${indent}`, 'gm'), ''));
 
+/** The guide describes this Plan by its differences from the first. */
+const MYSQL_PLAN = POSTGRES.slice(POSTGRES.indexOf('---'))
+  .replaceAll('orders', 'catalog')
+  .replace('backupClassName: postgres', 'backupClassName: mysql')
+  .replace('"17"', '"8.4"');
+
 const CA = selfSigned('ca');
 /** Like a provider's certificate, it does not name the Service. */
 const CERTIFICATE = signedBy('orders.db.example', 'ca', CA.key);
@@ -152,7 +158,7 @@ async function define() {
       CREATE DEFINER = admin TRIGGER lowered BEFORE INSERT ON item FOR EACH ROW SET NEW.name = lower(NEW.name)`);
     const original = await mysql.state();
     images['docker.io/library/mysql:8.4'] = { path, hosts };
-    await applyGuide(MYSQL, 'catalog', mysql.port);
+    await applyGuide(MYSQL + MYSQL_PLAN, 'catalog', mysql.port);
     const backup = await backUp('catalog');
 
     await mysql.sql('DELETE FROM item; CREATE TABLE later (id int)', 'catalog');

@@ -32,6 +32,7 @@ function define() {
       await services.sql(`CREATE DATABASE ${name}`);
       await sqlIn(name, `CREATE TABLE notes AS SELECT '${name}' AS text`);
     }
+    await sqlIn('orders', 'CREATE TABLE items AS SELECT 1 AS id');
     await kubectl('create namespace shop');
     await kubectl('create serviceaccount default');
     for (const name of Object.keys(secrets)) await kubectl(`create secret generic ${name}`);
