@@ -23,9 +23,12 @@ const STAND_INS = [
 ];
 
 const page = readFileSync('docs/guides/installation.md', 'utf8');
-const section = ['Build the image', 'With Helm', 'Create a schedule', 'Operate it']
-  .map((title) => sectionOf(page, title))
-  .join('\n');
+const section = [
+  sectionOf(page, 'Build the image'),
+  sectionOf(page, 'With Helm'),
+  sectionOf(readFileSync('examples/cluster/README.md', 'utf8'), 'Create a schedule'),
+  sectionOf(page, 'Operate it'),
+].join('\n');
 const textsOf = (wanted: string) =>
   blocksOf(section).flatMap(({ language, text }) => (language === wanted ? [text] : []));
 const [build, install, grant, schedule, look, outside, remove, ...otherCommands] = textsOf('sh');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { blocksOf } from './readme/blocks.ts';
+import { blocksOf, sectionOf } from './readme/blocks.ts';
 import { type Newcomer, newcomerAt } from './readme/newcomer.ts';
 import { type Node, startNode } from './readme/node.ts';
 import { mustKubectl } from './support/install-policies.ts';
@@ -14,7 +14,8 @@ const POLICY = {
   spec: { clusterRef: { name: 'etcd' }, schedule: '0 3 * * *' },
 };
 
-const blocks = blocksOf(readFileSync('docs/guides/kustomize.md', 'utf8')).map(({ text }) => text);
+const section = sectionOf(readFileSync('docs/guides/installation.md', 'utf8'), 'With kustomize');
+const blocks = blocksOf(section).map(({ text }) => text);
 const [install, remove, removeCrds, ...otherBlocks] = blocks;
 
 let node: Node;

@@ -9,7 +9,7 @@ import { until } from './support/until.ts';
 import { describeOnServer, sharedServer } from './support/with-server.ts';
 
 const PATIENCE = 60_000;
-const NAME = 'The local trial in docs/guides/monitoring.md';
+const NAME = 'The local trial in examples/monitoring/README.md';
 
 /** The steps of the guide that this test replaces, and their substitutes. */
 const STAND_INS = [
@@ -18,7 +18,7 @@ const STAND_INS = [
 ];
 const PORTS = ['18080', '18081', '19090'];
 
-const section = sectionOf(readFileSync('docs/guides/monitoring.md', 'utf8'), 'Try it locally');
+const section = sectionOf(readFileSync('examples/monitoring/README.md', 'utf8'), 'Try it locally');
 const blocks = blocksOf(section);
 const [schedules, kubeStateMetrics, prometheus, ask, ...otherShell] = blocks.flatMap(({ language, text }) =>
   language === 'sh' ? [text.trim()] : [],

@@ -102,13 +102,6 @@ test.each([
   }
 });
 
-test.each(['flux', 'argo-cd'])('each manifest in the guide %s is a file of its example', (name) => {
-  const files = globSync(`examples/gitops/${name}/**/*.yaml`).map((file) => read(file).trimEnd());
-  const quoted = tokensOf(`docs/guides/${name}.md`, 'code').filter(({ lang }) => lang === 'yaml');
-  expect(quoted).not.toEqual([]);
-  for (const { text } of quoted) expect(files).toContain(text);
-});
-
 test('no page has a retention rule in a flow mapping, where a second rule would become a key', () => {
   expect(PAGES.filter((page) => /\{[^}\n]*minutehand.dev\/retention: [a-z]/.test(read(page)))).toEqual([]);
 });

@@ -196,8 +196,10 @@ describe('the example configurations', () => {
   });
 });
 
-describe('the operations guide', () => {
-  const page = readFileSync('docs/guides/operations.md', 'utf8');
+describe('the documentation of the overlays', () => {
+  const page = ['docs/guides/operations.md', 'examples/cluster/README.md']
+    .map((path) => readFileSync(path, 'utf8'))
+    .join('\n');
 
   test('names every overlay', () => {
     const [, section] = page.split('## Overlays');
