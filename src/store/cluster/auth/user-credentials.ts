@@ -98,6 +98,8 @@ export async function userCredentials(
   const tlsServerName = cluster.value['tls-server-name'] ?? '';
   const skipTLSVerify = cluster.value['insecure-skip-tls-verify'] ?? false;
 
+  // The client supplies only certificates and stored tokens. Unlike kubectl, it ignores `tokenFile`, impersonated
+  // groups and proxy variables, loses refreshed OIDC tokens, and runs plugins without a timeout.
   const { KubeConfig } = await import('@kubernetes/client-node/dist/config.js');
   const config = new KubeConfig();
   config.loadFromClusterAndUser(
