@@ -3,9 +3,8 @@ import { readdirSync } from 'node:fs';
 import { type RequestListener, request } from 'node:http';
 import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
-import { CLAIM, STATEFUL_SET } from '#core/kind/backup-rules.ts';
 import { typesOf } from '#core/kind/types-of.ts';
-import { EVENT, LEASE } from '#core/object/resource.ts';
+import { CLAIM, EVENT, LEASE, STATEFUL_SET } from '#core/object/resource.ts';
 import { fakeApiServer } from '#test/fakes/api-server/fake-api-server.ts';
 import { REGISTRY } from '#test/support/registry.ts';
 import {

@@ -11,15 +11,16 @@ const FEATURES = '#schedules/operators/ #backups/ #health/ #review/ #explain/';
  */
 const LAYERS = {
   '#core/': '',
-  '#kubernetes/api/': '#core/ zod',
+  '#kubernetes/pods/': '#core/',
+  '#kubernetes/api/': '#core/ #kubernetes/pods/ zod',
   '#kubernetes/admission/': '#core/ #kubernetes/api/ @marcbachmann/cel-js re2js',
-  '#schedules/*/': '#core/ #kubernetes/api/ #schedules/operators/ zod',
-  '#backups/': '#core/ #kubernetes/api/ zod',
-  '#health/': '#core/ #render/',
+  '#schedules/*/': '#core/ #kubernetes/pods/ #kubernetes/api/ #schedules/operators/ zod',
+  '#backups/': '#core/ #kubernetes/pods/ #kubernetes/api/ zod',
+  '#health/': '#core/ #kubernetes/pods/ #render/',
   // The only directory of a feature that does I/O.
   '#review/repository/': '#core/ #source/ node: yaml ignore p-limit picomatch zod',
-  '#review/': '#core/ #health/ #render/',
-  '#explain/': '#core/ #health/ #render/',
+  '#review/': '#core/ #kubernetes/pods/ #health/ #render/',
+  '#explain/': '#core/ #kubernetes/pods/ #health/ #render/',
   '#source/': '#core/ node: yaml execa ignore p-limit picomatch zod',
   '#net/': '#core/ node: hpagent http-proxy-agent socks-proxy-agent',
   '#render/': '#core/ yaml',

@@ -9,7 +9,7 @@ import {
   RETRY_INTERRUPTIONS_ANNOTATION,
   TARGET_ANNOTATION,
 } from '#backups/driver/resources.ts';
-import { DISK_ADVICE_ANNOTATION } from '#core/decide/disk-advice.ts';
+import { DISK_ADVICE_ANNOTATION } from '#kubernetes/pods/disk-advice.ts';
 import type { Generated } from './generated.ts';
 import {
   CONNECTION,

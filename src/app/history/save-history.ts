@@ -1,6 +1,6 @@
-import { keyIn } from '#core/kind/backup-rules.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { sameValue } from '#core/object/canonical.ts';
+import { keyIn } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import type { Shard } from '#core/reconcile/shard.ts';

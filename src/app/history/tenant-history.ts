@@ -1,8 +1,7 @@
 /** Each namespace gets a copy of its own run history. Its tenants can edit the copy, so no tick uses the content. */
 
 import type { Session } from '#app/load/session.ts';
-import { keyIn } from '#core/kind/backup-rules.ts';
-import { compareText } from '#core/object/key.ts';
+import { compareText, keyIn } from '#core/object/key.ts';
 import { LEASE } from '#core/object/resource.ts';
 import { packHistory } from '#health/history/encoding.ts';
 import { fitPage, pageText } from '#health/history/page.ts';

@@ -5,10 +5,10 @@ import { annotatedParameters, annotatedProblem, withoutJobSettings } from '#back
 import { applicationOf, looseReference, type TypedReference } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import { withFormatOf } from '#backups/storage/formats.ts';
-import { keyIn } from '#core/kind/backup-rules.ts';
 import type { RenderTemplate } from '#core/kind/driver.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { keyIn } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { textMember, textMembers, valueAt } from '#core/object/value-at.ts';

@@ -1,6 +1,6 @@
 import type { OpenedStore, Registry } from '#app/ports.ts';
-import { keyIn } from '#core/kind/backup-rules.ts';
 import { type Listing, objectsIfRead } from '#core/model/observed.ts';
+import { keyIn } from '#core/object/key.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { itemsAt, textAt } from '#core/object/value-at.ts';

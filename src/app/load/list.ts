@@ -1,7 +1,7 @@
-import { keyIn } from '#core/kind/backup-rules.ts';
 import type { Lookup } from '#core/kind/driver.ts';
 import { incompleteReason, type Listing, type Observed, TOO_LARGE, typeId } from '#core/model/observed.ts';
 import { distinctBy } from '#core/object/distinct.ts';
+import { keyIn } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { mapLimited } from '#store/map-concurrently.ts';

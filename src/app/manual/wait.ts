@@ -5,7 +5,6 @@ import { readOrderPods } from '#app/query/order-job.ts';
 import { listWarnings } from '#app/query/read-health.ts';
 import { invalidOptions, MinutehandError, notice } from '#app/result.ts';
 import { BACKUP } from '#backups/api/resources.ts';
-import { causeText, jobCause, normalizedCause } from '#core/decide/pod-cause.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
@@ -14,6 +13,7 @@ import { latestWarning, statusMessage } from '#health/status/causes.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { hasRunningContainer } from '#kubernetes/api/job-trouble.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { causeText, jobCause, normalizedCause } from '#kubernetes/pods/pod-cause.ts';
 
 export type WaitOptions = Optional<{
   /** Waits this long for the result. The status is then `partial` unless the result is a success. */

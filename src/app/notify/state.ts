@@ -1,8 +1,7 @@
 import * as z from 'zod/mini';
 import type { LeaseName } from '#app/config/parsers.ts';
-import { keyIn } from '#core/kind/backup-rules.ts';
 import { preconditionOf } from '#core/model/change.ts';
-import { keyText } from '#core/object/key.ts';
+import { keyIn, keyText } from '#core/object/key.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { apiVersionOf, LEASE } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';

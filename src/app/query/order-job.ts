@@ -4,7 +4,6 @@ import { objectsIn } from '#app/load/list.ts';
 import type { Session } from '#app/load/session.ts';
 import { RESTORE_JOB } from '#backups/api/resources.ts';
 import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
-import { jobCause } from '#core/decide/pod-cause.ts';
 import { workloadName } from '#core/kind/workload.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -12,6 +11,7 @@ import type { Listing } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { POD } from '#kubernetes/api/resources.ts';
+import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { readLogs } from './read-logs.ts';
 
 function jobNameOf({ ports }: Session, object: KubeObject): string {

@@ -11,7 +11,6 @@ import { type NextRunOptions, readNextRuns } from '#app/next-run/read-next-runs.
 import type { Evaluation, Tick } from '#app/tick/tick.ts';
 import { withoutDriverJobs } from '#app/tick/without-driver-jobs.ts';
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
-import { containersWithLogFallback, LOG_FALLBACK } from '#core/decide/pod-cause.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
@@ -29,6 +28,7 @@ import { assessSchedule, type HealthInput, worstFirst } from '#health/status/ass
 import type { Evidence, ScheduleHealth } from '#health/status/health.ts';
 import { mayAwaitStaging, withStagingProblem } from '#health/status/staging.ts';
 import { POD } from '#kubernetes/api/resources.ts';
+import { containersWithLogFallback, LOG_FALLBACK } from '#kubernetes/pods/pod-cause.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ListOptions } from '#store/port.ts';
 import { type LogOptions, withLogs } from './read-logs.ts';

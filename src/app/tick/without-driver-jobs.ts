@@ -1,19 +1,18 @@
 /** The Job driver's Jobs carry their scripts, so each has about 100 KB. No schedule's decision or health uses them. */
 
 import type { Reader } from '#app/load/list.ts';
-import { JOB_DRIVER_GROUP, PLAN } from '#backups/api/resources.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import type { SourcedObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 
-/** Every release has set it on all Jobs of the driver. */
-const LABEL = `${JOB_DRIVER_GROUP}/mode`;
 /** A Job without labels gets those of its pods. */
 const LABEL_PATHS = [
-  ['jobTemplate', 'metadata', 'labels', LABEL],
-  ['jobTemplate', 'spec', 'template', 'metadata', 'labels', LABEL],
+  ['jobTemplate', 'metadata', 'labels', MODE_LABEL],
+  ['jobTemplate', 'spec', 'template', 'metadata', 'labels', MODE_LABEL],
 ];
 
 /** True of a CronJob whose template was copied from one of the driver's Jobs. */
@@ -39,5 +38,5 @@ export function withoutDriverJobs(
   if (hasNoPlans(observed)) return reader;
   const owners = kinds.filter(({ run }) => run === JOB);
   if (owners.some(({ resource }) => objectsOf(observed, resource).some(setsLabel))) return reader;
-  return { store: reader.store, reads: { ...reader.reads, unwanted: { type: JOB, label: LABEL } } };
+  return { store: reader.store, reads: { ...reader.reads, unwanted: { type: JOB, label: MODE_LABEL } } };
 }

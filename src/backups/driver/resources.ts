@@ -3,7 +3,6 @@ import { JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 /** The driver's name in the configuration. */
 export const DRIVER_ID = 'job-driver';
 
-export const MODE_LABEL = `${JOB_DRIVER_GROUP}/mode`;
 export const RESTORE_JOB_LABEL = `${JOB_DRIVER_GROUP}/restorejob`;
 
 /** Holds a `PinnedStrategy` as JSON. */

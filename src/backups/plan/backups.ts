@@ -12,17 +12,10 @@ import { dataVolumeOf } from '#backups/database/data-volume.ts';
 import { engineIn, engineOf, type Protocol, protocolOf } from '#backups/database/engine.ts';
 import { databasesBeyondSecret, POSTGRES_DATABASE } from '#backups/database/operators/cloudnative-pg.ts';
 import { operatorOwner } from '#backups/database/operators/index.ts';
-import {
-  type BackupCaveat,
-  type BackupRules,
-  CLAIM,
-  type Inventory,
-  KEEP_ALL,
-  keyIn,
-  STATEFUL_SET,
-} from '#core/kind/backup-rules.ts';
-import { keyOf } from '#core/object/key.ts';
+import { type BackupCaveat, type BackupRules, type Inventory, KEEP_ALL } from '#core/kind/backup-rules.ts';
+import { keyIn, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { CLAIM, STATEFUL_SET } from '#core/object/resource.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import { listed } from '#core/text/plural.ts';
 import { POD } from '#kubernetes/api/resources.ts';

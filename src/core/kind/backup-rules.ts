@@ -2,12 +2,9 @@ import type { Referents } from '#core/model/referents.ts';
 import { type JsonLeaf, UNCERTAIN_TEXT } from '#core/model/unresolved.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
-import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { CLAIM, type ResourceType, STATEFUL_SET } from '#core/object/resource.ts';
 import type { GfsRule } from '#core/run/gfs.ts';
 import type { Instant } from '#core/time/instant.ts';
-
-export const CLAIM = resourceType('', 'v1', 'PersistentVolumeClaim', 'persistentvolumeclaims');
-export const STATEFUL_SET = resourceType('apps', 'v1', 'StatefulSet', 'statefulsets');
 
 /** An operator's resource that keeps its data in claims. */
 export interface DatabaseKind {
@@ -217,14 +214,6 @@ export function dataTypesOf(kinds: WithBackups): readonly ResourceType[] {
 
 export function isChart(provider: KubeObject | Chart): provider is Chart {
   return !('apiVersion' in provider);
-}
-
-export function keyIn(
-  { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
-  namespace: string | undefined,
-  name: string,
-): ObjectKey {
-  return { group, kind, namespace: namespace ?? '', name };
 }
 
 /** Whether the value contains a variable that was not substituted, or encrypted text. */

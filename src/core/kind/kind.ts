@@ -23,7 +23,17 @@ import type { BackupRules, KindDefaults } from './backup-rules.ts';
 import type { KindRules, SlotRules } from './kind-rules.ts';
 import type { FinishedTest, RestoreEvidence, RestoreInquiry } from './restore-evidence.ts';
 
-export interface Settings {
+/** The circumstances of one decision of a tick. Nobody configures them, but drivers receive them with the settings. */
+interface TickPass {
+  /** Set in a follow-up: what the tick's first decision did with each order, by `keyId`. */
+  readonly earlierOrders?: ReadonlyMap<string, { readonly state: string; readonly reason?: string }>;
+  /** Set in a sweep, which reads only some namespaces. */
+  readonly isSweep?: true;
+  /** Set if other shards decide at the same time. */
+  readonly isSharded?: true;
+}
+
+export interface Settings extends TickPass {
   /** The expected delay of a tick. Shorter deadlines are extended to this. */
   readonly graceSeconds: number;
   /** Applies if neither the schedule nor its kind determines a zone. */
@@ -46,12 +56,6 @@ export interface Settings {
   readonly maxRunningBackups?: number;
   /** The configured name of the cluster. */
   readonly clusterName?: string;
-  /** Set in a follow-up: what the tick's first decision did with each order, by `keyId`. */
-  readonly earlierOrders?: ReadonlyMap<string, { readonly state: string; readonly reason?: string }>;
-  /** Set in a sweep, which reads only some namespaces, and so cannot count the running backups. */
-  readonly isSweep?: true;
-  /** Set if other shards decide at the same time. */
-  readonly isSharded?: true;
   /** Whether to emit Events. Defaults to `on`. */
   readonly events?: 'on' | 'off';
   /** With several installations, the settings of the one that covers an object. Read them with `settingsFor`. */

@@ -1,5 +1,5 @@
 import type { KubeObject, ObjectKey, SourcedObject } from './object.ts';
-import { groupOf } from './resource.ts';
+import { groupOf, type ResourceType } from './resource.ts';
 
 export function keyOf(object: KubeObject): ObjectKey {
   return {
@@ -8,6 +8,14 @@ export function keyOf(object: KubeObject): ObjectKey {
     namespace: object.metadata.namespace ?? '',
     name: object.metadata.name,
   };
+}
+
+export function keyIn(
+  { group, kind }: Pick<ResourceType, 'group' | 'kind'>,
+  namespace: string | undefined,
+  name: string,
+): ObjectKey {
+  return { group, kind, namespace: namespace ?? '', name };
 }
 
 /** Formats a key as `CronJob harbor/nightly` or `ClusterRepository main`. */

@@ -55,3 +55,6 @@ export function versionOf(apiVersion: string): string {
 }
 
 export const LEASE = resourceType('coordination.k8s.io', 'v1', 'Lease', 'leases');
+
+export const CLAIM = resourceType('', 'v1', 'PersistentVolumeClaim', 'persistentvolumeclaims');
+export const STATEFUL_SET = resourceType('apps', 'v1', 'StatefulSet', 'statefulsets');

@@ -1,8 +1,8 @@
 /** Keeps the results of a schedule's restore tests, which are otherwise deleted with their Backups. */
 
-import { excerpt, splitLogs } from '#core/decide/pod-cause.ts';
 import type { FinishedTest } from '#core/kind/restore-evidence.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { excerpt, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { MAX_NUMBER } from './encoding.ts';
 import type { TestRecord } from './records.ts';
 

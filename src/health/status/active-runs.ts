@@ -1,4 +1,3 @@
-import { excerpt, isLivePod, isStarting, type PodCause, reasonText } from '#core/decide/pod-cause.ts';
 import { createdAt, findStuckRun, longestSuccessSeconds, startOfWork } from '#core/decide/stuck-run.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
@@ -9,6 +8,7 @@ import type { Run } from '#core/run/phase.ts';
 import { type QueueWait, RENEW_SECONDS } from '#core/run/queue-wait.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { excerpt, isLivePod, isStarting, type PodCause, reasonText } from '#kubernetes/pods/pod-cause.ts';
 import { explainRun, type InspectedCause, inspectRun, latestWarning, nearestWarning } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
 import type { RunOutcomes, RunSeries } from './track.ts';

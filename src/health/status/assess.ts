@@ -1,5 +1,4 @@
 import type { ChangeSet, ScheduleChanges } from '#core/change/change-set.ts';
-import { splitLogs } from '#core/decide/pod-cause.ts';
 import type { AnyEntry, EntryList } from '#core/forecast/entries.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
@@ -11,6 +10,7 @@ import { withoutFutureRecords } from '#health/history/future-records.ts';
 import { withRecordedRuns } from '#health/history/recall.ts';
 import { type ScheduleHistory, seriesNamed } from '#health/history/records.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
+import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { withDelayedBackup } from './delayed-backup.ts';
 import { entryHealth } from './entry-health.ts';
 import { externalHealth } from './external-health.ts';

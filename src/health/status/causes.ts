@@ -1,3 +1,10 @@
+import type { LogTail } from '#core/model/container-log.ts';
+import { isObject } from '#core/object/canonical.ts';
+import { conditionOf } from '#core/object/condition.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { memberAt, textMember } from '#core/object/value-at.ts';
+import type { Run } from '#core/run/phase.ts';
+import type { Instant } from '#core/time/instant.ts';
 import {
   eventText,
   eventTime,
@@ -8,14 +15,7 @@ import {
   reasonText,
   splitLogs,
   warningsAbout,
-} from '#core/decide/pod-cause.ts';
-import type { LogTail } from '#core/model/container-log.ts';
-import { isObject } from '#core/object/canonical.ts';
-import { conditionOf } from '#core/object/condition.ts';
-import type { KubeObject } from '#core/object/object.ts';
-import { memberAt, textMember } from '#core/object/value-at.ts';
-import type { Run } from '#core/run/phase.ts';
-import type { Instant } from '#core/time/instant.ts';
+} from '#kubernetes/pods/pod-cause.ts';
 import type { Diagnosis, Evidence } from './health.ts';
 import type { RunSeries } from './track.ts';
 

@@ -1,7 +1,6 @@
 import { verdictOf } from '#core/change/verdict-of.ts';
 import { dueWindowOfEntry, timingOf } from '#core/decide/entry-timing.ts';
 import { futureAnchorOf } from '#core/decide/future-anchor.ts';
-import { excerpt, reasonText } from '#core/decide/pod-cause.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import { resetAnchorCommand } from '#core/kind/anchor.ts';
@@ -15,6 +14,7 @@ import { isFinished, JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
 import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant, later, latestOf, parseInstant } from '#core/time/instant.ts';
+import { excerpt, reasonText } from '#kubernetes/pods/pod-cause.ts';
 import { latestWarning, statusMessage } from './causes.ts';
 import { findDeferral } from './deferred-slots.ts';
 import {

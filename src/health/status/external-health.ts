@@ -1,10 +1,10 @@
-import { excerpt } from '#core/decide/pod-cause.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import type { ForecastKind, RunSource, StatusMessage } from '#core/kind/forecast-kind.ts';
 import { isFinished, type Run } from '#core/run/phase.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { entryHealth } from './entry-health.ts';
 import { forecastOnlySeries, type TriggerGroup } from './external-track.ts';
 import {

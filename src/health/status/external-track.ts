@@ -1,4 +1,3 @@
-import { eventTime, excerpt, warningsAbout } from '#core/decide/pod-cause.ts';
 import { createdAt, STUCK_SECONDS } from '#core/decide/stuck-run.ts';
 import type { ForecastEntry } from '#core/forecast/forecast-entry.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
@@ -10,6 +9,7 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
+import { eventTime, excerpt, warningsAbout } from '#kubernetes/pods/pod-cause.ts';
 import type { Evidence, HealthContext } from './health.ts';
 import { hasLaterSuccess, type RunSeries, START_FIELDS } from './track.ts';
 

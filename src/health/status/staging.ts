@@ -1,10 +1,10 @@
 /** Explains a run that waits for an object which its schedule has created, such as a VolumeSnapshot. */
 
-import { excerpt } from '#core/decide/pod-cause.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import { labelled } from '#core/mask/mask.ts';
 import type { Referents } from '#core/model/referents.ts';
 import { isControlledBy } from '#core/object/owner.ts';
+import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { type Diagnosis, type ScheduleHealth, STATE_BY_REASON, withProblemAndCause } from './health.ts';
 
 const WAITING_REASONS: readonly Diagnosis['reason'][] = ['RunNotReady', 'PodCannotStart', 'RunTooLong'];

@@ -1,4 +1,3 @@
-import { isLivePod, jobCause, type PodCause } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
@@ -7,6 +6,7 @@ import { WARNING_EVENT } from '#core/object/resource.ts';
 import { readTime, readTimeValue, timeOf } from '#core/object/time-field.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
+import { isLivePod, jobCause, type PodCause } from '#kubernetes/pods/pod-cause.ts';
 import { jobPhase } from './job-phase.ts';
 
 /** Seconds in which a pod normally starts. */

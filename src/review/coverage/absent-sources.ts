@@ -1,10 +1,11 @@
 /** A backup can name data that no manifest declares. These rules decide whether a chart may create that data. */
 
-import { CLAIM, dataTypesOf, isUncertain } from '#core/kind/backup-rules.ts';
+import { dataTypesOf, isUncertain } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { type Observed, typeId } from '#core/model/observed.ts';
 import { keyId } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import type { Coverage, MissingSource } from './coverage.ts';
 import { type DataStore, fromTemplate } from './data.ts';
 import { type ResolvedSchedule, whyUnread } from './links.ts';

@@ -1,5 +1,5 @@
-import { keyIn } from '#core/kind/backup-rules.ts';
 import { BACKUP_ANNOTATION, MAX_BACKUP_GAP_ANNOTATION } from '#core/object/annotations.ts';
+import { keyIn } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { resourceType } from '#core/object/resource.ts';
 import { parseDuration } from '#core/time/duration.ts';

@@ -1,5 +1,5 @@
 import { triggersOf } from '#core/forecast/entries.ts';
-import { CLAIM, isUncertain } from '#core/kind/backup-rules.ts';
+import { isUncertain } from '#core/kind/backup-rules.ts';
 import { retainerOf } from '#core/kind/claim-storage.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
@@ -8,6 +8,7 @@ import { toUnresolved } from '#core/model/unresolved.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { compareKeys, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { placeOf } from './absent-sources.ts';
 import { backupSettings } from './annotations.ts';

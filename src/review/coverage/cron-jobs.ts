@@ -1,16 +1,16 @@
 /** CronJobs as backups: the one that an annotation names, and those that mount a claim. */
+
 import {
   type BackupCaveat,
-  CLAIM,
   type Inventory,
-  keyIn,
   type Mount,
   missingObjectCaveat,
 } from '#core/kind/backup-rules.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { BACKUP_ANNOTATION } from '#core/object/annotations.ts';
-import { keyId, keyOf } from '#core/object/key.ts';
+import { keyId, keyIn, keyOf } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { itemsAt, memberAt, textMember } from '#core/object/value-at.ts';
 import { backupSettings, CRON_JOB } from './annotations.ts';
 import type { MountingJob } from './coverage.ts';

@@ -1,9 +1,9 @@
-import { CLAIM, type DatabaseKind, STATEFUL_SET } from '#core/kind/backup-rules.ts';
+import type { DatabaseKind } from '#core/kind/backup-rules.ts';
 import type { BaseKind } from '#core/kind/kind.ts';
 import { type Observed, objectsOf } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { Json, KubeObject, ObjectKey, Place, SourcedObject } from '#core/object/object.ts';
-import { groupOf } from '#core/object/resource.ts';
+import { CLAIM, groupOf, STATEFUL_SET } from '#core/object/resource.ts';
 import { podNamesOf } from '#core/object/stateful-set.ts';
 import { itemsAt, memberAt, textMember, textMembers, valueAt } from '#core/object/value-at.ts';
 

@@ -1,11 +1,11 @@
-import { type Chart, CLAIM, type Inventory, type Mount, STATEFUL_SET } from '#core/kind/backup-rules.ts';
+import type { Chart, Inventory, Mount } from '#core/kind/backup-rules.ts';
 import { type Observed, objectsIfRead, objectsOf, typeId } from '#core/model/observed.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, SourcedObject } from '#core/object/object.ts';
-import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { CLAIM, type ResourceType, resourceType, STATEFUL_SET } from '#core/object/resource.ts';
 import { podNamesOf } from '#core/object/stateful-set.ts';
 import { itemsAt, memberAt, textMember } from '#core/object/value-at.ts';
 import { CRON_JOB } from './annotations.ts';

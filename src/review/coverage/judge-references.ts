@@ -3,7 +3,6 @@
 import {
   type BackupCaveat,
   type BackupReference,
-  CLAIM,
   type Inventory,
   missingObjectCaveat,
 } from '#core/kind/backup-rules.ts';
@@ -11,6 +10,7 @@ import { leavesOf } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { type Absence, findMistake, type Mistake, type Peers } from '#review/references/absence.ts';
 import type { Coverage, JudgedReference } from './coverage.ts';
 import { isReferenceTo, likelyCreates, type UnrenderedInput } from './unrendered.ts';

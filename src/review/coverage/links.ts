@@ -2,7 +2,6 @@ import {
   type BackupReference,
   type BackupRules,
   type BackupSource,
-  CLAIM,
   type Inventory,
   isChart,
   isUncertain,
@@ -13,7 +12,7 @@ import { incompleteReason, listingOf, type Observed, objectsOf, typeId } from '#
 import { keyOf, keyText } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey, SourcedObject } from '#core/object/object.ts';
-import type { ResourceType } from '#core/object/resource.ts';
+import { CLAIM, type ResourceType } from '#core/object/resource.ts';
 import type { CoverageReason } from './coverage.ts';
 import type { BackupLink } from './schedules.ts';
 import { canDeployToNamespace, type UnrenderedInput } from './unrendered.ts';

@@ -1,20 +1,19 @@
 /** Turns the declared references of a backup schedule into problems of its next run. */
 
-import { excerpt } from '#core/decide/pod-cause.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import {
   type BackupReference,
   type BackupRules,
   type BackupSource,
-  CLAIM,
   type Inventory,
   isUncertain,
 } from '#core/kind/backup-rules.ts';
 import { type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
-import type { ResourceType } from '#core/object/resource.ts';
+import { CLAIM, type ResourceType } from '#core/object/resource.ts';
 import type { Need, StartProblem } from '#core/run/start-problem.ts';
 import { type Lookup, unmetNeeds } from '#health/next-run/needs.ts';
+import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { CRON_JOB } from './annotations.ts';
 import { inventoryOf, WORKLOAD_TYPES } from './inventory.ts';
 import { whyUnread } from './links.ts';

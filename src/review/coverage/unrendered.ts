@@ -1,7 +1,8 @@
-import { type Chart, CLAIM, keyIn } from '#core/kind/backup-rules.ts';
+import type { Chart } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf, type UnresolvedInput } from '#core/model/unresolved.ts';
-import { keyId, keyText } from '#core/object/key.ts';
+import { keyId, keyIn, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { looksLikeCron } from '#core/text/cron-pattern.ts';
 
 /** A chart or other input that was not rendered, with what its values reveal about storage and backups. */

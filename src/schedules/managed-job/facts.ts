@@ -1,4 +1,3 @@
-import type { PodCause } from '#core/decide/pod-cause.ts';
 import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -6,6 +5,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { countWithNoun } from '#core/text/plural.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import type { PodCause } from '#kubernetes/pods/pod-cause.ts';
 import type { JobEvaluation, Requeue } from './evaluation.ts';
 import { type JobSpec, readJobSpec } from './job-spec.ts';
 import { readBackoff } from './pods/backoff.ts';

@@ -1,4 +1,3 @@
-import { jobCause } from '#core/decide/pod-cause.ts';
 import type { OrderInput, OrderPlan, OrderState } from '#core/kind/driver.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { planOf } from '#core/kind/order-parts.ts';
@@ -11,6 +10,7 @@ import { instant } from '#core/time/instant.ts';
 import { diagnoseJob, isJobStalled } from '#kubernetes/api/job-trouble.ts';
 import { MANAGED_BY, managerWarnings } from '#kubernetes/api/managed-by.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 import { validateJob } from './check.ts';
 import { evaluateJob } from './evaluate.ts';
 import type { JobEvaluation } from './evaluation.ts';

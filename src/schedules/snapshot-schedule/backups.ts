@@ -3,13 +3,13 @@ import {
   type BackupRecord,
   type BackupRules,
   type BackupSource,
-  CLAIM,
   type Inventory,
   isUncertain,
   KEEP_ALL,
-  keyIn,
 } from '#core/kind/backup-rules.ts';
+import { keyIn } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { memberAt, textMember, textMembers } from '#core/object/value-at.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';
 import { fieldsAt, matchesAnyTest, readPath } from '#schedules/operators/forecast/paths.ts';

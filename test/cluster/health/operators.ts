@@ -1,5 +1,4 @@
-import { CLAIM } from '#core/kind/backup-rules.ts';
-import type { ResourceType } from '#core/object/resource.ts';
+import { CLAIM, type ResourceType } from '#core/object/resource.ts';
 import { type Definition, readDefinitions } from '#test/cluster/world/definitions.ts';
 import type { Manifest, Site, Stored } from './site.ts';
 import { OPERATOR_TYPES } from './types.ts';

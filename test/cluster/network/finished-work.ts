@@ -2,13 +2,14 @@
 
 import { hash } from 'node:crypto';
 import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
-import { CHECKED_BACKUPS_ANNOTATION, MODE_LABEL } from '#backups/driver/resources.ts';
+import { CHECKED_BACKUPS_ANNOTATION } from '#backups/driver/resources.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { asObject, valueAt } from '#core/object/value-at.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 import { mapLimited } from '#store/map-concurrently.ts';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { endConditions } from '#test/cluster/support/server-version.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { MODE_LABEL } from '#backups/driver/resources.ts';
 import { isSweepDue } from '#core/read-plan/sweep.ts';
 import { instant } from '#core/time/instant.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';

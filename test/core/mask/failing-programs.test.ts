@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { podCause } from '#core/decide/pod-cause.ts';
 import { errorLines } from '#core/mask/error-lines.ts';
 import { storedLines } from '#core/mask/log-text.ts';
+import { podCause } from '#kubernetes/pods/pod-cause.ts';
 
 const read = (file: string) => readFileSync(`test/fixtures/failure-logs/${file}`, 'utf8');
 const programs = Object.entries(JSON.parse(read('expected.json'))).map(([name, expected]) => ({

@@ -5,7 +5,7 @@ import { referred } from '#app/tick/read-for-drivers.ts';
 import type { Evaluation } from '#app/tick/tick.ts';
 import { BACKUP, BACKUP_JOB } from '#backups/api/resources.ts';
 import { backupCorrections } from '#backups/retention/future-backups.ts';
-import { futureStatusEdits, isFutureRun } from '#core/decide/future-anchor.ts';
+import { isFutureRun } from '#core/decide/future-anchor.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { writableFields } from '#core/kind/handover.ts';
 import { FIELD_MANAGER, fieldOwners, ownedStatus } from '#core/kind/writer.ts';
@@ -17,6 +17,7 @@ import { asObject, memberAt } from '#core/object/value-at.ts';
 import { type Instant, instant, later } from '#core/time/instant.ts';
 import { backupRepairs, detachRepairs } from './backups.ts';
 import { applyRepair, type Repair, type RepairWrite } from './repair.ts';
+import { futureStatusEdits } from './status-edits.ts';
 
 /** With a local clock that is behind, real runs would look like future ones. */
 function presentTime({ store, now }: Session): Instant {

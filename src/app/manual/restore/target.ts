@@ -7,9 +7,8 @@ import { ofGroup, referenceText } from '#backups/api/reference.ts';
 import { capacityOf } from '#backups/database/capacity.ts';
 import { engineOf } from '#backups/database/engine.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { CLAIM } from '#core/kind/backup-rules.ts';
 import type { LiveObject, LiveReference } from '#core/kind/driver.ts';
-import { groupOf } from '#core/object/resource.ts';
+import { CLAIM, groupOf } from '#core/object/resource.ts';
 
 function isSameType({ application }: RestorePoint, { kind, group }: ApplicationRef): boolean {
   const isOfGroup = group === undefined || group === application.group;

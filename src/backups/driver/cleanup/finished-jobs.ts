@@ -5,7 +5,7 @@ import { PLAN_LABEL } from '#backups/api/provenance.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import { isTerminating } from '#backups/driver/job/job-state.ts';
 import { BACKUP_ORDER, RESTORE_ORDER } from '#backups/driver/order/order.ts';
-import { MODE_LABEL, PINNED_STRATEGY_ANNOTATION } from '#backups/driver/resources.ts';
+import { PINNED_STRATEGY_ANNOTATION } from '#backups/driver/resources.ts';
 import { ownArtifactJobs } from '#backups/driver/stored/artifact-job.ts';
 import { checkJobName } from '#backups/driver/stored/storage-check.ts';
 import { openOrdersIn } from '#backups/restore/open-restores.ts';
@@ -20,6 +20,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf, isControlledBy } from '#core/object/owner.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 import { modeOf, surplusJobs, timeToLive } from './surplus-jobs.ts';
 
 /** A backlog must not use up a tick. */

@@ -6,13 +6,13 @@
 import { planOfRunName } from '#backups/api/plan-backups.ts';
 import { jobEnd } from '#backups/driver/job/job-state.ts';
 import { hasWorkClaim } from '#backups/driver/job/work-volume.ts';
-import { MODE_LABEL } from '#backups/driver/resources.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
 import { memberAt } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 
 const KEEP_SECONDS = { succeeded: 3600, failed: 3 * 86_400 };
 /** A Plan's runs end with their slot in minutes, or with the time of a manual request. */

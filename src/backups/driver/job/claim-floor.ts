@@ -7,11 +7,11 @@ import { capacityOf } from '#backups/database/capacity.ts';
 import { bytesAt } from '#backups/database/sizes.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { restorePointOf } from '#backups/restore/restore-point.ts';
-import { FULL_DISK } from '#core/decide/disk-advice.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { Referents } from '#core/model/referents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
+import { FULL_DISK } from '#kubernetes/pods/disk-advice.ts';
 import { UNKNOWN_SIZE } from './work-volume.ts';
 
 function statedCapacity({ capacity }: Parameters): number | undefined {

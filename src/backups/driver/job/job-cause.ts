@@ -1,7 +1,6 @@
 import { CAUSE_ANNOTATION } from '#backups/api/annotations.ts';
 import { BACKUP } from '#backups/api/resources.ts';
 import { annotation } from '#backups/driver/recovery/record.ts';
-import { causeText, normalizedCause, splitLogs } from '#core/decide/pod-cause.ts';
 import type { LabelledReference, Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -13,6 +12,7 @@ import {
   isJobStalled,
   warningEventReads,
 } from '#kubernetes/api/job-trouble.ts';
+import { causeText, normalizedCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { isTerminating } from './job-state.ts';
 import { failureOf, ownPods, podsOf } from './pod-reports.ts';
 import { hasWorkClaim, releaseClaimSteps } from './work-volume.ts';

@@ -3,7 +3,6 @@ import type { TypedReference } from '#backups/api/reference.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import {
   IGNORED_DEADLINE_ANNOTATION,
-  MODE_LABEL,
   PINNED_STRATEGY_ANNOTATION,
   SPEC_HASH_ANNOTATION,
 } from '#backups/driver/resources.ts';
@@ -19,6 +18,7 @@ import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 import { retryFields, type TemplateField } from './failure-policy.ts';
 import type { PinnedStrategy } from './job-state.ts';
 import { containersOf, jobSettingsOf, withScripts, withSettings } from './pod-settings.ts';

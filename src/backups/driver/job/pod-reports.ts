@@ -3,7 +3,6 @@ import type { BackupArtifact, BackupReport } from '#backups/api/backup.ts';
 import type { Order } from '#backups/driver/order/order.ts';
 import { Contents, shortcomingsOf } from '#backups/storage/contents.ts';
 import { OtherWriter } from '#backups/storage/other-writer.ts';
-import { causeText, excerpt, podCause, splitLogs } from '#core/decide/pod-cause.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { LabelledReference } from '#core/kind/driver.ts';
 import { isObject } from '#core/object/canonical.ts';
@@ -16,6 +15,7 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { itemsAt, memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { JOB_NAME_LABEL } from '#core/run/phase.ts';
 import { POD } from '#kubernetes/api/resources.ts';
+import { causeText, excerpt, podCause, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { hasScript } from './pod-settings.ts';
 
 /** The kubelet truncates termination messages to this length. */

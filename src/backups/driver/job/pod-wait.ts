@@ -1,6 +1,5 @@
 /** Recognizes a Job that does no work, because its pod has not started. */
 
-import { isLivePod, podCause } from '#core/decide/pod-cause.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
 import type { OrderInput } from '#core/kind/driver.ts';
 import { isConditionTrue } from '#core/object/condition.ts';
@@ -9,6 +8,7 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { hasRunningContainer, isJobStalled } from '#kubernetes/api/job-trouble.ts';
+import { isLivePod, podCause } from '#kubernetes/pods/pod-cause.ts';
 import { readJobPods } from './job-cause.ts';
 import { isTerminating } from './job-state.ts';
 import { terminationsOf } from './pod-reports.ts';

@@ -1,12 +1,12 @@
 /** Decides where a pod keeps its dump: on the node's disk, or on a claim of the size that the pod needs. */
 
 import { bytesAt } from '#backups/database/sizes.ts';
-import { DISK_ADVICE_ANNOTATION } from '#core/decide/disk-advice.ts';
 import type { OrderStep } from '#core/kind/driver.ts';
 import { orderDelete } from '#core/kind/order-parts.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { itemsAt, memberAt, textAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { DISK_ADVICE_ANNOTATION } from '#kubernetes/pods/disk-advice.ts';
 import type { TemplateField } from './failure-policy.ts';
 import { containersOf, type JobSettings, withSettings } from './pod-settings.ts';
 

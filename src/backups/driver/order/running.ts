@@ -18,7 +18,6 @@ import { reportedDestination, reportedOutcome } from '#backups/driver/restore/re
 import { usesActiveLabel } from '#backups/driver/stored/active-backups.ts';
 import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import { isUndoName } from '#backups/restore/undo-backup.ts';
-import { causeText, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, OrderFact, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
@@ -27,6 +26,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { formatIfSet } from '#core/time/instant.ts';
 import { jobPhase, malformedJobStatus } from '#kubernetes/api/job-phase.ts';
 import { isJobStalled } from '#kubernetes/api/job-trouble.ts';
+import { causeText, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import type { Order } from './order.ts';
 import { eventOf, orderPlan, planFailure, planUnreadable } from './order-plan.ts';
 import {

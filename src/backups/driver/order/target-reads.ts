@@ -7,11 +7,11 @@ import { engineOf } from '#backups/database/engine.ts';
 import type { TargetSource } from '#backups/database/target.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { JobBackupStrategySpec } from '#backups/driver/strategy.ts';
-import { CLAIM } from '#core/kind/backup-rules.ts';
 import type { LabelledReference, Live } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { CLAIM } from '#core/object/resource.ts';
 import { itemsAt, memberAt } from '#core/object/value-at.ts';
 import type { Order } from './order.ts';
 

@@ -13,7 +13,6 @@ import { artifactJobsOf } from '#backups/driver/stored/artifact-job.ts';
 import { jobOfTest, TEST_STARTED } from '#backups/driver/stored/restore-test.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { testJobName, verificationOf } from '#backups/restore-test/verification.ts';
-import { namesExit, splitLogs } from '#core/decide/pod-cause.ts';
 import type { DriverInput, LabelledReference, OrderInput } from '#core/kind/driver.ts';
 import { objectsOf } from '#core/model/observed.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
@@ -26,6 +25,7 @@ import { spanText } from '#core/text/span-text.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
+import { namesExit, splitLogs } from '#kubernetes/pods/pod-cause.ts';
 
 interface Holder {
   /** A BackupJob, or the Backup under test. */

@@ -3,12 +3,7 @@
 import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import { planPending } from '#backups/driver/order/order-plan.ts';
 import type { StartableOrder } from '#backups/driver/order/start.ts';
-import {
-  MODE_LABEL,
-  RESTORE_IN_PROGRESS,
-  RESTORE_JOB_LABEL,
-  TARGET_ANNOTATION,
-} from '#backups/driver/resources.ts';
+import { RESTORE_IN_PROGRESS, RESTORE_JOB_LABEL, TARGET_ANNOTATION } from '#backups/driver/resources.ts';
 import { wasUsedByRestore } from '#backups/restore/past-restores.ts';
 import type { DriverInput, LabelledReference, OrderInput, OrderPlan } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
@@ -17,6 +12,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { parseInstant } from '#core/time/instant.ts';
 import { POD } from '#kubernetes/api/resources.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 
 const hasRestores = new WeakMap<readonly KubeObject[], boolean>();
 

@@ -2,10 +2,11 @@
 
 import { hasLostPods, ownPods, terminationsOf } from '#backups/driver/job/pod-reports.ts';
 import { RESTORE_OUTCOMES, type RestoreOutcome } from '#backups/restore/restore-outcome.ts';
-import { DESTINATION_LINE, excerpt, OUTCOME_LINE } from '#core/decide/pod-cause.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { memberAt, textMember, valueAt } from '#core/object/value-at.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
+import { excerpt } from '#kubernetes/pods/pod-cause.ts';
+import { DESTINATION_LINE, OUTCOME_LINE } from '#kubernetes/pods/strategy-pod.ts';
 
 function hasFailedDownload({ status }: KubeObject): boolean {
   const download = [memberAt(status, 'initContainerStatuses')]

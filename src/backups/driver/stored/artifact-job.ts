@@ -8,7 +8,6 @@ import {
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, TEMPLATE_FIELDS } from '#backups/api/resources.ts';
 import { floorForDownload } from '#backups/driver/job/claim-floor.ts';
 import { type JobBuildResult, renderJobSpec } from '#backups/driver/job/job.ts';
-import { MODE_LABEL } from '#backups/driver/resources.ts';
 import { type JobBackupStrategySpec, readStrategy } from '#backups/driver/strategy.ts';
 import { type ArtifactMode, artifactContext, sourceOf } from '#backups/driver/templates/context.ts';
 import type { LabelledReference, Live, OrderInput, OrderPlan, OrderStep } from '#core/kind/driver.ts';
@@ -21,6 +20,7 @@ import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { controllerKeys, controllerReference, isControlledBy } from '#core/object/owner.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { MODE_LABEL } from '#kubernetes/pods/strategy-pod.ts';
 
 /** A Job that deletes, tests or checks the stored data of a Backup. */
 interface ArtifactTask {

@@ -1,10 +1,10 @@
-import { splitLogs } from '#core/decide/pod-cause.ts';
 import type { OrderFact, OrderPlan } from '#core/kind/driver.ts';
 import { fact } from '#core/kind/order-parts.ts';
 import type { LogTail } from '#core/model/container-log.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { PlannedOrder } from '#core/reconcile/orders.ts';
 import { recordedState } from '#explain/explanation/recorded-state.ts';
+import { splitLogs } from '#kubernetes/pods/pod-cause.ts';
 import { LABELLED_INDENT, labelled } from '#render/plan/schedule-text.ts';
 import { orderStateWord } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';

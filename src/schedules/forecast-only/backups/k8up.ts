@@ -1,7 +1,6 @@
 import {
   type BackupCaveat,
   type BackupRecord,
-  CLAIM,
   type Inventory,
   isUncertain,
   KEEP_ALL,
@@ -9,7 +8,7 @@ import {
 } from '#core/kind/backup-rules.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
+import { CLAIM, resourceType } from '#core/object/resource.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { readPath, timeAt } from '#schedules/operators/forecast/paths.ts';

@@ -1,8 +1,8 @@
-import { type BackupSource, CLAIM, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import { type BackupSource, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS, type Storage, storageOf } from '#core/kind/claim-storage.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
+import { CLAIM, resourceType } from '#core/object/resource.ts';
 import { memberAt, textMember, textMembers } from '#core/object/value-at.ts';
 import { isVolumeInJob, VOLUME } from '#schedules/forecast-only/longhorn.ts';
 import { readPath, timeAt } from '#schedules/operators/forecast/paths.ts';

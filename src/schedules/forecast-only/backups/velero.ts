@@ -1,8 +1,8 @@
-import { type BackupRecord, CLAIM, type Inventory } from '#core/kind/backup-rules.ts';
+import type { BackupRecord, Inventory } from '#core/kind/backup-rules.ts';
 import { PERSISTENT_VOLUME, STORAGE_CLASS } from '#core/kind/claim-storage.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
+import { CLAIM, resourceType } from '#core/object/resource.ts';
 import { POD } from '#kubernetes/api/resources.ts';
 import { VELERO_DEFAULT_TTL } from '#schedules/forecast-only/rules.ts';
 import { shortened } from '#schedules/operators/forecast/open-runs.ts';

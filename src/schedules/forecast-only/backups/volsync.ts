@@ -1,6 +1,6 @@
-import { type BackupCaveat, CLAIM, type KeepRule } from '#core/kind/backup-rules.ts';
+import type { BackupCaveat, KeepRule } from '#core/kind/backup-rules.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { resourceType } from '#core/object/resource.ts';
+import { CLAIM, resourceType } from '#core/object/resource.ts';
 import { readPath } from '#schedules/operators/forecast/paths.ts';
 import type { BackupDeclaration } from '#schedules/operators/references/declaration.ts';
 import {

@@ -1,17 +1,16 @@
 /** Turns the declaration of a backup kind, built in or configured, into its rules. */
 
-import {
-  type BackupReference,
-  type BackupRules,
-  type BackupSource,
-  CLAIM,
-  type DatabaseKind,
-  type Inventory,
+import type {
+  BackupReference,
+  BackupRules,
+  BackupSource,
+  DatabaseKind,
+  Inventory,
 } from '#core/kind/backup-rules.ts';
 import { isObject } from '#core/object/canonical.ts';
 import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
-import { type ResourceType, resourceType } from '#core/object/resource.ts';
+import { CLAIM, type ResourceType, resourceType } from '#core/object/resource.ts';
 import { readPath } from '#schedules/operators/forecast/paths.ts';
 import type { BackupSettings } from '#schedules/operators/forecast/record.ts';
 import { orDefault, readKeepRule } from './keep-rule.ts';

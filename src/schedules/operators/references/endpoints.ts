@@ -1,13 +1,7 @@
 /** Resolves the URL of backup storage to a Service of the same cluster. */
 
-import {
-  type BackupReference,
-  type Chart,
-  type Inventory,
-  isUncertain,
-  keyIn,
-} from '#core/kind/backup-rules.ts';
-import { keyId } from '#core/object/key.ts';
+import { type BackupReference, type Chart, type Inventory, isUncertain } from '#core/kind/backup-rules.ts';
+import { keyId, keyIn } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { textMembers } from '#core/object/value-at.ts';
 import { readPath } from '#schedules/operators/forecast/paths.ts';

@@ -1,8 +1,8 @@
 /** Finds the objects and unrendered charts that can satisfy a reference. */
 
-import { type Chart, type Inventory, isChart, isUncertain, keyIn } from '#core/kind/backup-rules.ts';
+import { type Chart, type Inventory, isChart, isUncertain } from '#core/kind/backup-rules.ts';
 import { type JsonLeaf, leavesOf } from '#core/model/unresolved.ts';
-import { keyOf } from '#core/object/key.ts';
+import { keyIn, keyOf } from '#core/object/key.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { fieldsAt } from '#schedules/operators/forecast/paths.ts';

@@ -7,10 +7,9 @@ import {
   type Inventory,
   isChart,
   isUncertain,
-  keyIn,
   mayEqual,
 } from '#core/kind/backup-rules.ts';
-import { keyId, keyOf, keyText } from '#core/object/key.ts';
+import { keyId, keyIn, keyOf, keyText } from '#core/object/key.ts';
 import type { FieldPath, Json, KubeObject, ObjectKey } from '#core/object/object.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import { readLabelSelector } from '#kubernetes/api/label-selector.ts';

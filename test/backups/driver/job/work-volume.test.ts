@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { RESTORED_AT_ANNOTATION } from '#backups/api/annotations.ts';
-import { podCause } from '#core/decide/pod-cause.ts';
+import { podCause } from '#kubernetes/pods/pod-cause.ts';
 import {
   backupClass,
   backupJob,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { jobCause } from '#core/decide/pod-cause.ts';
+import { jobCause } from '#kubernetes/pods/pod-cause.ts';
 
 const pod = (status: object, name = 'dump-1-abcde') => ({
   apiVersion: 'v1',

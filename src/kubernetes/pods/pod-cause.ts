@@ -1,3 +1,4 @@
+import { createdAt } from '#core/decide/stuck-run.ts';
 import { errorLines } from '#core/mask/error-lines.ts';
 import { visibleOutput, withoutArguments, withoutLists } from '#core/mask/log-text.ts';
 import type { FailedLog } from '#core/model/container-log.ts';
@@ -10,7 +11,7 @@ import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { diskAdvice } from './disk-advice.ts';
-import { createdAt } from './stuck-run.ts';
+import { isStrategyPod, withoutOutcome } from './strategy-pod.ts';
 
 /** The reason why a run's pod has failed or makes no progress. */
 export interface PodCause {
@@ -31,12 +32,6 @@ export interface PodCause {
 
 export const LOG_FALLBACK = 'FallbackToLogsOnError';
 
-/** The lines of a termination message with a restore's outcome and destination. They are no part of the cause. */
-export const OUTCOME_LINE = /^outcome: (restored|unchanged|partly-changed)$/gm;
-export const DESTINATION_LINE = /^destination: (.+)(?=\noutcome: )/gm;
-
-/** Marks the pods of the Job driver. */
-const DRIVER_LABEL = 'jobdriver.backups.cozystack.io/mode';
 const MAX_TEXT = 700;
 /** A container that has crashed this often is unlikely to start working. */
 const CRASH_LOOP_RESTARTS = 5;
@@ -140,9 +135,9 @@ function tickSummary(log: string): string | undefined {
 }
 
 /** A strategy's message has advice, and the driver reads its words. Any other is treated as a program's output. */
-function terminationText({ metadata }: KubeObject, message: string): string {
+function terminationText(pod: KubeObject, message: string): string {
   const lines = message.split('\n');
-  if (metadata.labels?.[DRIVER_LABEL] !== undefined) return excerpt(lines.map(withoutLists).join('\n'));
+  if (isStrategyPod(pod)) return excerpt(lines.map(withoutLists).join('\n'));
   const summary = tickSummary(message);
   if (summary !== undefined) return excerpt(summary);
   if (lines.length === 1) return excerpt(withoutArguments(visibleOutput(message)));
@@ -163,10 +158,7 @@ function containerCause(pod: KubeObject): PodCause | undefined {
   if (failed === undefined) return undefined;
   const { name, waiting, ended, end, restarts } = failed;
   const reason = textMember(end, 'reason') ?? 'Error';
-  const message = (textMember(end, 'message') ?? '')
-    .replace(DESTINATION_LINE, '')
-    .replace(OUTCOME_LINE, '')
-    .trim();
+  const message = withoutOutcome(textMember(end, 'message') ?? '');
   const now = waiting ? ' and is in CrashLoopBackOff' : ' and was restarted';
   const how = `${reason === 'Error' ? '' : ` (${reason})`}${ended ? '' : now}`;
   const detail = terminationText(pod, message);
@@ -268,7 +260,7 @@ export function jobCause(
   return event && { state: 'failed', text: `a deleted pod reported ${eventText(event)}` };
 }
 
-/** Whether a cause has the exit of a container. */
+/** Whether a stored cause has the exit of a container. Statuses and the run history store only its text. */
 export function namesExit(cause = ''): boolean {
   return /\bcontainer \S+ exited with /.test(cause);
 }
