@@ -1,40 +1,15 @@
-import {
-  isTooLarge,
-  LOOKUPS_AT_ONCE,
-  listType,
-  listTypes,
-  lookUp,
-  type Reader,
-  SMALL,
-} from '#app/load/list.ts';
+import { isTooLarge, listTypes, type Reader, SMALL } from '#app/load/list.ts';
 import type { ReconcileInput } from '#core/decide/draft.ts';
-import type { Entry } from '#core/decide/settle.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';
-import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
-import {
-  deferredNamespaces,
-  excludedFieldValue,
-  filterListing,
-  isDeferred,
-  listingOf,
-  type Observed,
-  objectsOf,
-  typeId,
-} from '#core/model/observed.ts';
-import { isPartialListing, nameId, withPartialRead } from '#core/model/partial-listing.ts';
-import { referentsOf } from '#core/model/referents.ts';
-import { distinctBy } from '#core/object/distinct.ts';
-import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
-import type { KubeObject } from '#core/object/object.ts';
+import type { Settings } from '#core/kind/kind.ts';
+import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { completedFilter } from '#core/read-plan/completed-orders.ts';
-import { type NeededRuns, namespacesOfKind, neededRuns } from '#core/read-plan/needed-runs.ts';
+import { type NeededRuns, neededRuns } from '#core/read-plan/needed-runs.ts';
 import {
   canLookUp,
   firstStageTypes,
   type KindsAndDrivers,
-  namespaceOf,
-  namespacesOrAll,
   type PlannedList,
   referredTypes,
   secondStageLists,
@@ -42,17 +17,15 @@ import {
   withUnreadPlaceholders,
   workloadLookups,
 } from '#core/read-plan/reading.ts';
-import {
-  expectedRunNames,
-  neededRunsFilter,
-  needsCompletedRunScan,
-  outpacesSweep,
-  provisionalEntries,
-} from '#core/read-plan/recent-runs.ts';
-import { mapLimited } from '#store/map-concurrently.ts';
-import type { Listing, ListOptions } from '#store/port.ts';
+import type { ListOptions } from '#store/port.ts';
 import { readLargeArchive, withLimitMarked, withSchedulesInFull } from './read-archives.ts';
-import { type IsSweepDue, listInNamespaces, UNREAD, withSwept } from './read-swept.ts';
+import {
+  listUnfinishedOrders,
+  lookUpMissingObjects,
+  type NeededAndSwept,
+  readLargeListSelectively,
+} from './read-selectively.ts';
+import { type IsSweepDue, listInNamespaces } from './read-swept.ts';
 import { withoutDriverJobs } from './without-driver-jobs.ts';
 
 function driverLookups(observed: Observed, { drivers }: KindsAndDrivers): readonly Lookup[] {
@@ -62,37 +35,65 @@ function driverLookups(observed: Observed, { drivers }: KindsAndDrivers): readon
 /** A tick needs managedFields only for the status. */
 const STATUS_RECORDS: ListOptions = { records: 'status' };
 
-function observeReferred(reader: Reader, observed: Observed, users: KindsAndDrivers): Promise<Observed> {
-  return listTypes(reader, referredTypes(observed, users), () => STATUS_RECORDS);
+async function withReferents(reader: Reader, observed: Observed, users: KindsAndDrivers): Promise<Observed> {
+  const referents = await listTypes(reader, referredTypes(observed, users), () => STATUS_RECORDS);
+  return new Map([...observed, ...referents]);
+}
+
+type FirstStageUsers = KindsAndDrivers & { readonly sweeps: IsSweepDue };
+type SecondStageInput = ReconcileInput & KindsAndDrivers;
+
+function archivesOf({ drivers }: KindsAndDrivers): readonly Archive[] {
+  return drivers.flatMap(({ archives = [] }) => archives);
+}
+
+/** Orders and archives can be many, so their first list has a limit. */
+function firstListOptions(type: ResourceType, users: KindsAndDrivers): ListOptions {
+  const without = completedFilter(type, users);
+  if (without) return { ...STATUS_RECORDS, ...SMALL, without };
+  const isArchive = archivesOf(users).some((one) => one.type === type);
+  return isArchive ? { ...STATUS_RECORDS, ...SMALL } : STATUS_RECORDS;
+}
+
+/** Replaces each first list that has exceeded its limit with a selective read. */
+async function withLargeLists(
+  reader: Reader,
+  listed: Observed,
+  types: readonly ResourceType[],
+  users: FirstStageUsers,
+): Promise<Observed> {
+  const tooLarge = types.filter((type) => isTooLarge(listingOf(listed, type)));
+  let observed = listed;
+  for (const type of tooLarge) {
+    const without = completedFilter(type, users);
+    const archive = archivesOf(users).find((one) => one.type === type);
+    if (without) {
+      const unfinished = await listUnfinishedOrders(reader, type, without);
+      observed = new Map(observed).set(typeId(type), unfinished);
+    } else if (archive) observed = await readLargeArchive(reader, observed, archive, users.sweeps);
+  }
+  return observed;
 }
 
 /** Read stage 1: schedules and unfinished orders, and then their referents. */
 export async function readSchedulesAndReferents(
   reader: Reader,
-  users: KindsAndDrivers & { readonly sweeps: IsSweepDue },
+  users: FirstStageUsers,
   { retention }: Pick<Settings, 'retention'>,
   besides: readonly ResourceType[],
 ): Promise<Observed> {
   const types = [...firstStageTypes(users, retention), ...besides];
-  const archives = users.drivers.flatMap((driver) => driver.archives ?? []);
-  const archiveOf = (type: ResourceType): Archive | undefined => archives.find((one) => one.type === type);
-  let first = await listTypes(reader, types, (type) => {
-    if (besides.includes(type)) return STATUS_RECORDS;
-    const without = completedFilter(type, users);
-    return { ...STATUS_RECORDS, ...(without && { without }), ...((without ?? archiveOf(type)) && SMALL) };
-  });
-  for (const archive of archives) first = withLimitMarked(first, archive);
-  for (const type of types.filter((one) => isTooLarge(listingOf(first, one)))) {
-    const [without, archive] = [completedFilter(type, users), archiveOf(type)];
-    if (without) first = new Map(first).set(typeId(type), await listUnfinishedOrders(reader, type, without));
-    else if (archive) first = await readLargeArchive(reader, first, archive, users.sweeps);
-  }
-  first = await lookUpMissingObjects(reader, first, driverLookups(first, users));
-  return new Map([...first, ...(await observeReferred(reader, first, users))]);
+  const listed = await listTypes(reader, types, (type) =>
+    besides.includes(type) ? STATUS_RECORDS : firstListOptions(type, users),
+  );
+  const marked = archivesOf(users).reduce(withLimitMarked, listed);
+  const selected = await withLargeLists(reader, marked, types, users);
+  const lookedUp = await lookUpMissingObjects(reader, selected, driverLookups(selected, users));
+  return withReferents(reader, lookedUp, users);
 }
 
 /** Whether a driver has an unfinished order, or the follow-up may get one. It reuses this tick's lists. */
-function mayHaveOrders({ drivers, observed }: ReconcileInput & KindsAndDrivers, needed: NeededRuns): boolean {
+function mayHaveOrders({ drivers, observed }: SecondStageInput, needed: NeededRuns): boolean {
   const busyKinds = [...needed.schedules].flatMap(([kind, schedules]) => (schedules.length > 0 ? kind : []));
   return drivers.some(
     ({ openIn, orders }) => openIn(observed).length > 0 || busyKinds.some(({ run }) => orders.includes(run)),
@@ -105,161 +106,69 @@ function mayHaveOrders({ drivers, observed }: ReconcileInput & KindsAndDrivers, 
  * @param input includes the lists of stage 1
  */
 export async function readRelevantRuns(
-  given: Reader,
-  input: ReconcileInput & KindsAndDrivers,
+  reader: Reader,
+  input: SecondStageInput,
   sweeps: IsSweepDue,
 ): Promise<Required<Pick<ReconcileInput, 'observed' | 'quiet'>>> {
-  let observed = withUnreadPlaceholders(input.observed, input);
-  // With this many schedules, the run lists will be too large as well, so sweeps are left to the second pass.
-  const isLarge = [...observed.values()].some(
-    (one) => one.state === 'read' && one.objects.length > SMALL.atMost,
-  );
-  const needed = { ...neededRuns({ ...input, observed }, isLarge ? sweeps : undefined), sweeps };
-  for (const ofOrders of [true, false]) {
-    const reader = mayHaveOrders({ ...input, observed }, needed)
-      ? given
-      : withoutDriverJobs(given, input.kinds, observed);
-    const wanted = secondStageLists(observed, input, needed).filter(
-      ({ isOfOrders }) => isOfOrders === ofOrders,
-    );
-    const read = await Promise.all(
-      wanted.map(async (list) => ({
-        list,
-        listing: await listInNamespaces(reader, list, canLookUp(list.type, input) ? SMALL : {}),
-      })),
-    );
-    for (const { list, listing } of read)
-      observed = isTooLarge(listing)
-        ? await readLargeListSelectively(reader, { ...input, observed }, list, needed)
-        : withListResult(observed, list, listing);
-    if (ofOrders) observed = new Map([...observed, ...(await observeReferred(reader, observed, input))]);
-  }
-  const lookups = [...driverLookups(observed, input), ...workloadLookups(observed, input)];
-  observed = await lookUpMissingObjects(given, observed, lookups);
-  for (const archive of input.drivers.flatMap(({ archives = [] }) => archives))
-    observed = await withSchedulesInFull(given, observed, archive);
+  const start = { ...input, observed: withUnreadPlaceholders(input.observed, input) };
+  const needed = findNeededRuns(start, sweeps);
+  const withOrders = await readOrders(reader, start, needed);
+  const withRuns = await readRunsAndWorkloads(reader, { ...input, observed: withOrders }, needed);
+  const lookups = [...driverLookups(withRuns, input), ...workloadLookups(withRuns, input)];
+  const lookedUp = await lookUpMissingObjects(reader, withRuns, lookups);
+  const observed = await withArchives(reader, lookedUp, input);
   return { observed, quiet: needed.quiet };
 }
 
-/** Reads the named objects that partial listings lack. A failed lookup makes its namespace unreadable. */
-async function lookUpMissingObjects(
-  reader: Reader,
-  before: Observed,
-  lookups: readonly Lookup[],
+function findNeededRuns(input: SecondStageInput, sweeps: IsSweepDue): NeededAndSwept {
+  const listings = [...input.observed.values()];
+  // With this many schedules, the run lists will be too large as well, so sweeps are left to the second pass.
+  const isLarge = listings.some((one) => one.state === 'read' && one.objects.length > SMALL.atMost);
+  return { ...neededRuns(input, isLarge ? sweeps : undefined), sweeps };
+}
+
+function readerFor(reader: Reader, input: SecondStageInput, needed: NeededRuns): Reader {
+  return mayHaveOrders(input, needed) ? reader : withoutDriverJobs(reader, input.kinds, input.observed);
+}
+
+async function readOrders(given: Reader, input: SecondStageInput, needed: NeededAndSwept): Promise<Observed> {
+  const reader = readerFor(given, input, needed);
+  const lists = secondStageLists(input.observed, input, needed).filter(({ isOfOrders }) => isOfOrders);
+  const observed = await readLists(reader, input, lists, needed);
+  return withReferents(reader, observed, input);
+}
+
+function readRunsAndWorkloads(
+  given: Reader,
+  input: SecondStageInput,
+  needed: NeededAndSwept,
 ): Promise<Observed> {
-  const { find } = referentsOf(before);
-  const unknown = lookups.filter(
-    ({ type, namespace, name }) =>
-      isPartialListing(listingOf(before, type)) && find(type, namespace, name).state === 'unreadable',
-  );
-  let observed = before;
-  for (const [type, group] of Map.groupBy(unknown, (one) => one.type)) {
-    const objects: { readonly object: KubeObject }[] = [];
-    const names: Lookup[] = [];
-    const incomplete = new Map<string, string>();
-    await mapLimited(distinctBy(group, nameId), LOOKUPS_AT_ONCE, async (one) => {
-      if (incomplete.has(one.namespace)) return;
-      const read = await lookUp(reader, one);
-      if (read.state === 'failed') incomplete.set(one.namespace, read.message);
-      else names.push(one);
-      if (read.state === 'found') objects.push({ object: read.object });
-    });
-    observed = withPartialRead(observed, type, { objects, names, incomplete });
-  }
+  const reader = readerFor(given, input, needed);
+  const lists = secondStageLists(input.observed, input, needed).filter(({ isOfOrders }) => !isOfOrders);
+  return readLists(reader, input, lists, needed);
+}
+
+/** Requests the lists together. Those that are too large are then read selectively, one after another. */
+async function readLists(
+  reader: Reader,
+  input: SecondStageInput,
+  lists: readonly PlannedList[],
+  needed: NeededAndSwept,
+): Promise<Observed> {
+  const requests = lists.map(async (list) => {
+    const limit = canLookUp(list.type, input) ? SMALL : {};
+    return { list, listing: await listInNamespaces(reader, list, limit) };
+  });
+  let { observed } = input;
+  for (const { list, listing } of await Promise.all(requests))
+    observed = isTooLarge(listing)
+      ? await readLargeListSelectively(reader, { ...input, observed }, list, needed)
+      : withListResult(observed, list, listing);
   return observed;
 }
 
-/** Lists orders without the completed ones, whether or not the server can select them. */
-async function listUnfinishedOrders(
-  reader: Reader,
-  type: ResourceType,
-  without: FieldValue,
-): Promise<Listing> {
-  const reduce: ListOptions['reduce'] = (page) => page.filter((one) => !hasFieldValue(one, without));
-  const listing = await listType(reader, type, { records: 'status', without, reduce });
-  return listing.state === 'read' ? { ...listing, scope: { ...UNREAD, without } } : listing;
-}
-
-interface RunRead {
-  readonly reader: Reader;
-  readonly input: ReconcileInput;
-  readonly kind: ScheduleKind;
-  readonly list: PlannedList;
-  readonly swept: ReadonlySet<string>;
-}
-
-/** Lists the namespaces of these schedules and keeps the runs that they need. */
-async function withScan(
-  { reader, input, kind, list }: RunRead,
-  observed: Observed,
-  entries: readonly Entry[],
-  without?: FieldValue,
-): Promise<Observed> {
-  const replaces = new Set(entries.map(namespaceOf));
-  if (replaces.size === 0) return observed;
-  const namespaces = namespacesOrAll(replaces, deferredNamespaces(listingOf(observed, kind.run))?.size ?? 0);
-  const reduce = neededRunsFilter(kind, entries, input.now);
-  const listing = filterListing(
-    await listInNamespaces(reader, { ...list, namespaces }, { reduce, ...(without && { without }) }),
-    ({ metadata }) => replaces.has(metadata.namespace ?? ''),
-  );
-  if (listing.state === 'read') return withPartialRead(observed, kind.run, { ...listing, replaces });
-  const reason = listing.state === 'absent' ? `${kind.run.plural} are not served` : listing.reason;
-  const incomplete = new Map([...replaces].map((one) => [one, reason]));
-  return withPartialRead(observed, kind.run, { incomplete });
-}
-
-/** Finds recent runs by field selector and by name. Lists a whole namespace only if those could miss a run. */
-async function withRecentRuns(
-  read: RunRead,
-  before: Observed,
-  schedules: readonly KubeObject[],
-): Promise<Observed> {
-  const { reader, input, kind, swept } = read;
-  const entries = provisionalEntries({ ...input, observed: before }, kind, schedules);
-  if (kind.completed === undefined) return withScan(read, before, entries);
-  const isListed = excludedFieldValue(listingOf(before, kind.run)) !== undefined;
-  const unswept = entries.filter((entry) => !swept.has(namespaceOf(entry)));
-  const unfinished = isListed ? before : await withScan(read, before, unswept, kind.completed.field);
-  const groups = Map.groupBy(
-    unfinished === before ? entries : provisionalEntries({ ...input, observed: unfinished }, kind, schedules),
-    namespaceOf,
-  );
-  const { clear = [], doubtful = [] } = Object.groupBy(groups.values(), (group) =>
-    outpacesSweep(group, input.settings) ||
-    group.some((entry) => swept.has(namespaceOf(entry)) || needsCompletedRunScan(entry, input.now))
-      ? 'doubtful'
-      : 'clear',
-  );
-  const lookups = clear
-    .flat()
-    .flatMap((entry) =>
-      expectedRunNames(entry).map((name) => ({ type: kind.run, namespace: namespaceOf(entry), name })),
-    );
-  const observed = await lookUpMissingObjects(reader, unfinished, lookups);
-  return withScan(read, observed, doubtful.flat());
-}
-
-/** Reads only the needed objects of a list of runs or workloads that is too large to read in full. */
-async function readLargeListSelectively(
-  reader: Reader,
-  input: ReconcileInput,
-  list: PlannedList,
-  needed: NeededRuns & { readonly sweeps: IsSweepDue },
-): Promise<Observed> {
-  const { type } = list;
-  const kind = input.kinds.find(({ run }) => typeId(run) === typeId(type));
-  // Only a retention policy needs every run in memory. Other kinds filter their runs page by page below.
-  const sweeps = kind?.retention ? needed.sweeps : () => false;
-  const observed = await withSwept(reader, input.observed, list, sweeps);
-  if (kind === undefined) return observed;
-  const isUnread = ({ metadata }: KubeObject): boolean =>
-    isDeferred(listingOf(observed, type), metadata.namespace ?? '');
-  const swept = new Set([...namespacesOfKind(kind, observed)].filter(needed.sweeps));
-  const inSweep = objectsOf(observed, kind.resource)
-    .map(({ object }) => object)
-    .filter(({ metadata }) => swept.has(metadata.namespace ?? ''));
-  const schedules = [...new Set([...(needed.schedules.get(kind) ?? []), ...inSweep])].filter(isUnread);
-  const recent = await withRecentRuns({ reader, input, kind, list, swept }, observed, schedules);
-  return withPartialRead(recent, type, { schedules });
+async function withArchives(reader: Reader, before: Observed, users: KindsAndDrivers): Promise<Observed> {
+  let observed = before;
+  for (const archive of archivesOf(users)) observed = await withSchedulesInFull(reader, observed, archive);
+  return observed;
 }

@@ -1,0 +1,160 @@
+/** Reads parts of the lists that are too large to read in full. */
+
+import { LOOKUPS_AT_ONCE, listType, lookUp, type Reader } from '#app/load/list.ts';
+import type { ReconcileInput } from '#core/decide/draft.ts';
+import type { Entry } from '#core/decide/settle.ts';
+import type { Lookup } from '#core/kind/driver.ts';
+import type { ScheduleKind } from '#core/kind/kind.ts';
+import {
+  deferredNamespaces,
+  excludedFieldValue,
+  filterListing,
+  isDeferred,
+  listingOf,
+  type Observed,
+  objectsOf,
+  typeId,
+} from '#core/model/observed.ts';
+import { isPartialListing, nameId, withPartialRead } from '#core/model/partial-listing.ts';
+import { referentsOf } from '#core/model/referents.ts';
+import { distinctBy } from '#core/object/distinct.ts';
+import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import type { ResourceType } from '#core/object/resource.ts';
+import { type NeededRuns, namespacesOfKind } from '#core/read-plan/needed-runs.ts';
+import { namespaceOf, namespacesOrAll, type PlannedList } from '#core/read-plan/reading.ts';
+import {
+  expectedRunNames,
+  neededRunsFilter,
+  needsCompletedRunScan,
+  outpacesSweep,
+  provisionalEntries,
+} from '#core/read-plan/recent-runs.ts';
+import { mapLimited } from '#store/map-concurrently.ts';
+import type { Listing, ListOptions } from '#store/port.ts';
+import { type IsSweepDue, listInNamespaces, UNREAD, withSwept } from './read-swept.ts';
+
+export type NeededAndSwept = NeededRuns & { readonly sweeps: IsSweepDue };
+
+/** Lists orders without the completed ones, whether or not the server can select them. */
+export async function listUnfinishedOrders(
+  reader: Reader,
+  type: ResourceType,
+  without: FieldValue,
+): Promise<Listing> {
+  const reduce: ListOptions['reduce'] = (page) => page.filter((one) => !hasFieldValue(one, without));
+  const listing = await listType(reader, type, { records: 'status', without, reduce });
+  return listing.state === 'read' ? { ...listing, scope: { ...UNREAD, without } } : listing;
+}
+
+/** Reads the named objects that partial listings lack. A failed lookup makes its namespace unreadable. */
+export async function lookUpMissingObjects(
+  reader: Reader,
+  before: Observed,
+  lookups: readonly Lookup[],
+): Promise<Observed> {
+  const { find } = referentsOf(before);
+  const unknown = lookups.filter(
+    ({ type, namespace, name }) =>
+      isPartialListing(listingOf(before, type)) && find(type, namespace, name).state === 'unreadable',
+  );
+  let observed = before;
+  for (const [type, group] of Map.groupBy(unknown, (one) => one.type)) {
+    const objects: { readonly object: KubeObject }[] = [];
+    const names: Lookup[] = [];
+    const incomplete = new Map<string, string>();
+    await mapLimited(distinctBy(group, nameId), LOOKUPS_AT_ONCE, async (one) => {
+      if (incomplete.has(one.namespace)) return;
+      const read = await lookUp(reader, one);
+      if (read.state === 'failed') incomplete.set(one.namespace, read.message);
+      else names.push(one);
+      if (read.state === 'found') objects.push({ object: read.object });
+    });
+    observed = withPartialRead(observed, type, { objects, names, incomplete });
+  }
+  return observed;
+}
+
+interface RunRead {
+  readonly reader: Reader;
+  readonly input: ReconcileInput;
+  readonly kind: ScheduleKind;
+  readonly list: PlannedList;
+  readonly swept: ReadonlySet<string>;
+}
+
+/** Lists the namespaces of these schedules and keeps the runs that they need. */
+async function withScan(
+  { reader, input, kind, list }: RunRead,
+  observed: Observed,
+  entries: readonly Entry[],
+  without?: FieldValue,
+): Promise<Observed> {
+  const replaces = new Set(entries.map(namespaceOf));
+  if (replaces.size === 0) return observed;
+  const namespaces = namespacesOrAll(replaces, deferredNamespaces(listingOf(observed, kind.run))?.size ?? 0);
+  const reduce = neededRunsFilter(kind, entries, input.now);
+  const listing = filterListing(
+    await listInNamespaces(reader, { ...list, namespaces }, { reduce, ...(without && { without }) }),
+    ({ metadata }) => replaces.has(metadata.namespace ?? ''),
+  );
+  if (listing.state === 'read') return withPartialRead(observed, kind.run, { ...listing, replaces });
+  const reason = listing.state === 'absent' ? `${kind.run.plural} are not served` : listing.reason;
+  const incomplete = new Map([...replaces].map((one) => [one, reason]));
+  return withPartialRead(observed, kind.run, { incomplete });
+}
+
+/** Finds recent runs by field selector and by name. Lists a whole namespace only if those could miss a run. */
+async function withRecentRuns(
+  read: RunRead,
+  before: Observed,
+  schedules: readonly KubeObject[],
+): Promise<Observed> {
+  const { reader, input, kind, swept } = read;
+  const entries = provisionalEntries({ ...input, observed: before }, kind, schedules);
+  if (kind.completed === undefined) return withScan(read, before, entries);
+  const isListed = excludedFieldValue(listingOf(before, kind.run)) !== undefined;
+  const unswept = entries.filter((entry) => !swept.has(namespaceOf(entry)));
+  const unfinished = isListed ? before : await withScan(read, before, unswept, kind.completed.field);
+  const groups = Map.groupBy(
+    unfinished === before ? entries : provisionalEntries({ ...input, observed: unfinished }, kind, schedules),
+    namespaceOf,
+  );
+  const { clear = [], doubtful = [] } = Object.groupBy(groups.values(), (group) =>
+    outpacesSweep(group, input.settings) ||
+    group.some((entry) => swept.has(namespaceOf(entry)) || needsCompletedRunScan(entry, input.now))
+      ? 'doubtful'
+      : 'clear',
+  );
+  const lookups = clear
+    .flat()
+    .flatMap((entry) =>
+      expectedRunNames(entry).map((name) => ({ type: kind.run, namespace: namespaceOf(entry), name })),
+    );
+  const observed = await lookUpMissingObjects(reader, unfinished, lookups);
+  return withScan(read, observed, doubtful.flat());
+}
+
+/** Reads only the needed objects of a list of runs or workloads that is too large to read in full. */
+export async function readLargeListSelectively(
+  reader: Reader,
+  input: ReconcileInput,
+  list: PlannedList,
+  needed: NeededAndSwept,
+): Promise<Observed> {
+  const { type } = list;
+  const kind = input.kinds.find(({ run }) => typeId(run) === typeId(type));
+  // Only a retention policy needs every run in memory. Other kinds filter their runs page by page below.
+  const sweeps = kind?.retention ? needed.sweeps : () => false;
+  const observed = await withSwept(reader, input.observed, list, sweeps);
+  if (kind === undefined) return observed;
+  const isUnread = ({ metadata }: KubeObject): boolean =>
+    isDeferred(listingOf(observed, type), metadata.namespace ?? '');
+  const swept = new Set([...namespacesOfKind(kind, observed)].filter(needed.sweeps));
+  const inSweep = objectsOf(observed, kind.resource)
+    .map(({ object }) => object)
+    .filter(({ metadata }) => swept.has(metadata.namespace ?? ''));
+  const schedules = [...new Set([...(needed.schedules.get(kind) ?? []), ...inSweep])].filter(isUnread);
+  const recent = await withRecentRuns({ reader, input, kind, list, swept }, observed, schedules);
+  return withPartialRead(recent, type, { schedules });
+}
