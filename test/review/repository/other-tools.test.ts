@@ -6,13 +6,10 @@ const ENVIRONMENTS = 'environments:\n  staging:\n    values: [a.yaml]\n  product
 
 it.each([
   [{ 'helmfile.yaml': 'releases: []' }, 'helmfile --file helmfile.yaml template'],
-  [
-    { 'k8s/helmfile.yaml.gotmpl': ENVIRONMENTS },
-    'helmfile --file k8s/helmfile.yaml.gotmpl --environment production template',
-  ],
+  [{ 'k8s/helmfile.yaml.gotmpl': ENVIRONMENTS }, 'helmfile --file k8s/helmfile.yaml.gotmpl template'],
   [
     { 'helmfile.d/a.yaml': ENVIRONMENTS, 'staging/a.yaml.gotmpl': 'at: 0 1 * * *' },
-    'helmfile --file helmfile.d --environment staging template',
+    'helmfile --file helmfile.d template',
   ],
   [
     { 'jsonnetfile.json': '{}', 'environments/prod/main.jsonnet': "{ at: '0 1 * * *' }" },
