@@ -26,6 +26,8 @@ export type FailureKind =
 
 export interface WriteFailure {
   readonly kind: FailureKind;
+  /** The caller stopped waiting for the response. */
+  readonly isAbandoned?: true;
   readonly message: string;
   readonly fix?: string;
 }

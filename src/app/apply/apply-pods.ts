@@ -55,9 +55,9 @@ export async function applyPodBatch(
   const isCutShort = isAdding && parts.missing.length > 0;
   const written = await mapLimited(batch, progress.store.writesAtOnce, async (step) => {
     const own: PodProgress = { ...progress, applied: [], diagnostics: [] };
-    const skipReason = progress.stopReason() ?? (isCutShort ? EARLIER_CREATE_FAILED : undefined);
+    const skipReason = progress.stopReason() ?? (isCutShort ? { message: EARLIER_CREATE_FAILED } : undefined);
     if (skipReason !== undefined) recordChange(own, step.change, 'skipped', skipReason);
-    return { step, own, fault: skipReason ?? (await applyPodStep(own, step, parts)) };
+    return { step, own, fault: skipReason?.message ?? (await applyPodStep(own, step, parts)) };
   });
   for (const { step, own, fault: problem } of written) {
     progress.applied.push(...own.applied);

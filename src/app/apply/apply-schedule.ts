@@ -10,7 +10,14 @@ import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { applyCreates, confirmHandover } from './apply-create.ts';
 import { applyDelete, deleteReplacedRuns } from './apply-delete.ts';
 import { applyStatus, HANDED_BACK_MESSAGE } from './apply-status.ts';
-import { applyAnnotate, applyEvent, type Progress, type RunProtection, recordChange } from './writes.ts';
+import {
+  applyAnnotate,
+  applyEvent,
+  type Progress,
+  type Reason,
+  type RunProtection,
+  recordChange,
+} from './writes.ts';
 
 const SHORT_TTL_SECONDS = 3600;
 /** The number of steps that `applySchedule` takes at most. */
@@ -37,7 +44,7 @@ export async function* applySchedule(
   if (stopped !== undefined) return skip(progress, schedule, 'skipped', stopped);
   if ((await confirmHandover(progress)) === 'handedBack') {
     progress.protectedRuns.delete(schedule.uid);
-    return skip(progress, schedule, 'unnecessary', HANDED_BACK_MESSAGE);
+    return skip(progress, schedule, 'unnecessary', { message: HANDED_BACK_MESSAGE });
   }
   const victims = await deleteReplacedRuns(progress, deletesOf(schedule, true));
   const creates = await applyCreates(progress, victims);
@@ -60,7 +67,9 @@ export async function* applySchedule(
   for (const change of settlement?.events ?? [])
     if (reconciliation.isNewEvent?.(change) !== false) await applyEvent(progress, change);
   const verdict = settlement?.verdict ?? schedule.verdict;
-  const detail = creates.some(({ state }) => state === 'skipped') ? progress.stopReason() : undefined;
+  const detail = creates.some(({ state }) => state === 'skipped')
+    ? progress.stopReason()?.message
+    : undefined;
   return detail === undefined ? verdict : { ...verdict, code: 'deferred', detail };
 }
 
@@ -110,10 +119,10 @@ function skip(
   progress: Progress,
   { changes, verdict }: ScheduleChanges,
   state: 'skipped' | 'unnecessary',
-  message: string,
+  reason: Reason,
 ): Verdict {
-  for (const change of changes) recordChange(progress, change, state, message);
+  for (const change of changes) recordChange(progress, change, state, reason);
   return changes.some(({ verb }) => verb === 'create')
-    ? { ...verdict, code: 'deferred', detail: message }
+    ? { ...verdict, code: 'deferred', detail: reason.message }
     : verdict;
 }

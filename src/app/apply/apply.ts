@@ -11,9 +11,9 @@ import { applyOrder } from './apply-order.ts';
 import { applyRemovals, applySchedule, SCHEDULE_ROUNDS, UNTIL_RECORDED } from './apply-schedule.ts';
 import type { NamespaceQueue } from './namespace-queue.ts';
 import { markAdmitted, refundUnusedBudget } from './reuse-budget.ts';
-import { type Isolation, PUT_OFF, withoutIsolation } from './slow-namespaces.ts';
+import { type Isolation, withoutIsolation } from './slow-namespaces.ts';
 import { stoppedByWebhook } from './webhook-outage.ts';
-import type { Progress } from './writes.ts';
+import type { Progress, Reason } from './writes.ts';
 
 export interface ApplyOptions {
   /** Checked between writes. Writes in flight are completed. */
@@ -36,7 +36,14 @@ export interface ApplyOptions {
 }
 
 const STOPPED = 'stopped before this change';
-const OUT_OF_TIME = 'left to a later tick, because the time for cleanup is used up';
+const OUT_OF_TIME: Reason = {
+  cause: 'cleanupTime',
+  message: 'left to a later tick, because the time for cleanup is used up',
+};
+const PUT_OFF: Reason = {
+  cause: 'slowNamespace',
+  message: 'left to a later tick, because writes in this namespace are slow',
+};
 /** A namespace that had one slow write usually catches up in this time. */
 const CATCH_UP_MS = 3000;
 
@@ -112,11 +119,12 @@ function createContext(store: Store, reconciliation: Reconciliation, options: Ap
   let done = 0;
 
   function progressOf<Owner extends Keyed>(schedule: Owner): Progress<Owner> {
-    const stopReason = (): string | undefined => {
+    const stopReason = (): Reason | undefined => {
       if (options.isStopped?.() === true) halt.reason ??= STOPPED;
-      return halt.reason ?? (isPutOff(schedule.key.namespace) ? PUT_OFF : undefined);
+      if (halt.reason !== undefined) return { message: halt.reason };
+      return isPutOff(schedule.key.namespace) ? PUT_OFF : undefined;
     };
-    const cleanupStop = (): string | undefined =>
+    const cleanupStop = (): Reason | undefined =>
       stopReason() ?? (options.isOutOfTime?.() ? OUT_OF_TIME : undefined);
     const diagnostics: Diagnostic[] = [];
     lists.push(diagnostics);
@@ -180,8 +188,8 @@ async function buildReport(context: ApplyContext, options: ApplyOptions): Promis
     .filter((owner) => !tolerated.has(owner))
     .some(({ applied }) =>
       applied.some(
-        ({ change, state, message }) =>
-          change.verb !== 'event' && message !== OUT_OF_TIME && (state === 'failed' || state === 'skipped'),
+        ({ change, state, cause }) =>
+          change.verb !== 'event' && cause !== 'cleanupTime' && (state === 'failed' || state === 'skipped'),
       ),
     );
   return { schedules, retention, works, diagnostics: asWarnings(diagnostics, [...tolerated]), partial };

@@ -14,8 +14,10 @@ const MAX_HANGS = 2;
 /** How long after the deadline a slow namespace may still record why its write was abandoned. */
 const RECORDING_MS = 1000;
 
-export const ABANDONED = 'no response before the tick ran out of time';
-export const PUT_OFF = 'left to a later tick, because writes in this namespace are slow';
+const ABANDONED: WriteResult = {
+  ok: false,
+  failure: { kind: 'transient', message: 'no response before the tick ran out of time', isAbandoned: true },
+};
 
 /** Shared by all writes of one tick. */
 export interface Isolation {
@@ -51,7 +53,7 @@ export function isolateNamespaces<S extends Store>(
   /** The server may still apply an abandoned write. Run names and preconditions make that safe. */
   function awaitWrite(namespace: string, write: Promise<WriteResult>): Promise<WriteResult> {
     const abandoned = Promise.withResolvers<WriteResult>();
-    const abandon = (): void => abandoned.resolve(transientFailure(ABANDONED));
+    const abandon = (): void => abandoned.resolve(ABANDONED);
     let timer = setTimeout(() => {
       queue.markSlow(namespace);
       if (Number.isFinite(leftMs())) timer = setTimeout(abandon, Math.max(0, leftMs()));

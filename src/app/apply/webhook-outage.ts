@@ -1,12 +1,12 @@
 /** Recognizes an admission webhook that is down in one namespace. In several, it is a problem of the cluster. */
 
 import type { AppliedChange } from '#core/change/applied.ts';
-import { ABANDONED, PUT_OFF } from './slow-namespaces.ts';
 
 interface Owner {
   readonly applied: readonly AppliedChange[];
 }
 
+/** The API server reports this as an internal error, so only its message tells. */
 function namesWebhook({ message = '' }: AppliedChange): boolean {
   return message.includes('failed calling webhook');
 }
@@ -14,7 +14,7 @@ function namesWebhook({ message = '' }: AppliedChange): boolean {
 /** The writes that failed or got no time. Events are best effort. */
 function lostWrites({ applied }: Owner): readonly AppliedChange[] {
   const writes = applied.filter(({ change }) => change.verb !== 'event');
-  return writes.filter(({ state, message }) => state === 'failed' || message === PUT_OFF);
+  return writes.filter(({ state, cause }) => state === 'failed' || cause === 'slowNamespace');
 }
 
 /** Returns the owners whose writes only that webhook has stopped. */
@@ -24,7 +24,7 @@ export function stoppedByWebhook<T extends Owner>(owners: readonly T[]): readonl
   if (namespaces.size !== 1) return [];
   const isExplained = (write: AppliedChange): boolean =>
     namespaces.has(write.change.key.namespace) &&
-    (namesWebhook(write) || write.message === ABANDONED || write.message === PUT_OFF);
+    (namesWebhook(write) || write.cause === 'abandoned' || write.cause === 'slowNamespace');
   return owners.filter((owner) => {
     const lost = lostWrites(owner);
     return lost.length > 0 && lost.every(isExplained);

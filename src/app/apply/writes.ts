@@ -21,6 +21,9 @@ export interface RunProtection {
   readonly slot?: Instant;
 }
 
+/** Why a change was not made. */
+export type Reason = Pick<AppliedChange, 'cause'> & { readonly message: string };
+
 /** The state of applying the changes of one schedule, retention policy or order. */
 export interface Progress<Owner = ScheduleChanges | RetentionChanges> {
   readonly store: Store;
@@ -33,18 +36,19 @@ export interface Progress<Owner = ScheduleChanges | RetentionChanges> {
   /** By schedule UID. Shared by the whole change set. */
   readonly protectedRuns: Map<string, RunProtection>;
   /** Checked before every write. */
-  readonly stopReason: () => string | undefined;
+  readonly stopReason: () => Reason | undefined;
   /** Checked before every write that can wait for a later tick. */
-  readonly cleanupStop: () => string | undefined;
+  readonly cleanupStop: () => Reason | undefined;
 }
 
 export function recordChange(
   progress: Progress<unknown>,
   change: Change | OrderChange,
   state: AppliedChange['state'],
-  message?: string,
+  reason?: Reason | string,
 ): void {
-  progress.applied.push({ change, state, ...(message === undefined ? {} : { message }) });
+  const details = typeof reason === 'string' ? { message: reason } : reason;
+  progress.applied.push({ change, state, ...details });
 }
 
 export function reportWriteProblem(
@@ -70,7 +74,7 @@ export function failWrite(
 ): void {
   const { kind, message } = failure;
   if (kind === 'lost') progress.halt.reason ??= message;
-  recordChange(progress, change, 'failed', message);
+  recordChange(progress, change, 'failed', failure.isAbandoned ? { message, cause: 'abandoned' } : message);
   reportWriteProblem(progress, change, kind === 'conflict' ? 'ChangedMeanwhile' : 'WriteFailed', failure);
 }
 
@@ -153,7 +157,7 @@ export async function createOnce(
     return read;
   }
   const message = `${key.name} already exists and ${takenText}`;
-  recordChange(progress, change, 'failed', message);
+  recordChange(progress, change, 'failed', { message, cause: 'nameTaken' });
   reportWriteProblem(progress, change, 'NameTaken', { message });
   return { state: 'taken', object: read.object, message };
 }

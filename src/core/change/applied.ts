@@ -11,6 +11,14 @@ export interface AppliedChange {
   readonly change: Change | OrderChange;
   readonly state: (typeof CHANGE_STATES)[number];
   readonly message?: string;
+  /**
+   * Set if a rule depends on why the change was not made.
+   * - `nameTaken`: another object has the name.
+   * - `abandoned`: the tick stopped waiting for the response.
+   * - `slowNamespace`: earlier writes in the namespace have used up the time.
+   * - `cleanupTime`: the time for cleanup is used up.
+   */
+  readonly cause?: 'nameTaken' | 'abandoned' | 'slowNamespace' | 'cleanupTime';
 }
 
 export interface AppliedSchedule {

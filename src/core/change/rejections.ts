@@ -5,13 +5,14 @@ const OWN_FAULT =
   / cannot \S+ resource "|cannot set (blockOwnerDeletion|an ownerRef)|AdmissionPolicy 'minutehand[-.]/;
 /** A quota, an admission plugin, policy or webhook, or a terminating namespace. */
 const DENIED = / is forbidden: |denied the request/;
-/** A template that the API server does not accept, or a name that another object has. */
-const NOT_CREATED = / is invalid: | already exists and /;
+/** A template that the API server does not accept. */
+const INVALID = / is invalid: /;
 
 /** Whether a write failed because of the namespace or the object, so that other tenants are not affected. */
-export function isRejection({ change, state, message = '' }: AppliedChange): boolean {
+export function isRejection({ change, state, cause, message = '' }: AppliedChange): boolean {
   if (state !== 'failed' || change.verb === 'event' || OWN_FAULT.test(message)) return false;
-  return DENIED.test(message) || (change.verb === 'create' && NOT_CREATED.test(message));
+  if (cause === 'nameTaken') return true;
+  return DENIED.test(message) || (change.verb === 'create' && INVALID.test(message));
 }
 
 /** Whether at least one write failed and every failure is a rejection (see `isRejection`). */

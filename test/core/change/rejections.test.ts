@@ -17,7 +17,6 @@ test.each([
   [true, 'delete', 'admission webhook "validate.kyverno.svc" denied the request: no'],
   [true, 'create', `${FORBIDDEN}ValidatingAdmissionPolicy 'labels' with binding 'labels' denied request: no`],
   [true, 'create', 'Job.batch "a" is invalid: spec.template.spec.containers: Required value'],
-  [true, 'create', 'a already exists and is not the run for this schedule and slot'],
   [
     false,
     'create',
@@ -36,4 +35,8 @@ test.each([
 test('a rejected create does not hide a failed status write, but a failed event is ignored', () => {
   expect(isOnlyRejected([QUOTA, failed('apply', 'Unauthorized')])).toBe(false);
   expect(isOnlyRejected([QUOTA, failed('event', 'Unauthorized')])).toBe(true);
+});
+
+test('a create whose name is taken is a rejection, whatever its message', () => {
+  expect(isOnlyRejected([{ ...failed('create', 'any'), cause: 'nameTaken' }])).toBe(true);
 });
