@@ -24,8 +24,8 @@ const LAYERS = {
   '#source/': '#core/ node: yaml execa ignore p-limit picomatch zod',
   '#net/': '#core/ node: hpagent http-proxy-agent socks-proxy-agent',
   '#render/': '#core/ yaml',
-  '#store/*/': '#core/ #net/ #store/port.ts #store/map-concurrently.ts node:',
-  '#store/': '#core/',
+  '#store/*/': '#core/ #net/ #store/port.ts #store/map-concurrently.ts node: p-limit',
+  '#store/': '#core/ p-limit',
   '#app/': `#core/ #kubernetes/ ${FEATURES} #source/ #render/text/ #store/*.ts zod`,
   '#cli/': `#core/ #kubernetes/api/ ${FEATURES} #app/ #render/ @stricli/core`,
 };

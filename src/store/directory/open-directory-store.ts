@@ -1,4 +1,5 @@
 import { resolve as resolvePath } from 'node:path';
+import pLimit from 'p-limit';
 import type { LabelledReference, LiveObject, LiveReference } from '#core/kind/driver.ts';
 import type { Diagnostic } from '#core/model/diagnostic.ts';
 import { restrictToNamespaces } from '#core/model/observed.ts';
@@ -27,7 +28,7 @@ import { invalidManifestReason } from './incomplete.ts';
 import { listKind } from './list-kind.ts';
 import { indexManifests } from './manifest-index.ts';
 import { removedManifestsNote, removeOrphans } from './remove-orphans.ts';
-import { createSerialQueue, type OrphanRemoval, type Session } from './session.ts';
+import type { OrphanRemoval, Session } from './session.ts';
 
 /** Finds an object of any kind. It counts as missing only if all manifests were readable. */
 async function findLive(session: Session, reference: LiveReference): Promise<LiveObject> {
@@ -138,7 +139,7 @@ function newSession(options: DirectoryOptions): Session {
       found.set(`${diagnostic.code} ${diagnostic.what}`, diagnostic);
     },
     diagnostics: () => [...found.values()],
-    inTurn: createSerialQueue(),
+    inTurn: pLimit(1),
     listed: new Map(),
     gone: new Map(),
     openError: undefined,

@@ -68,16 +68,6 @@ export async function readObjectSources(session: Session, key: ObjectKey): Promi
   return { declared: source === undefined ? undefined : { key, manifest: source.object }, stored, tombstone };
 }
 
-/** Serialises calls. A failed call does not block the next one. */
-export function createSerialQueue(): <T>(run: () => Promise<T>) => Promise<T> {
-  let last: Promise<unknown> = Promise.resolve();
-  return (run) => {
-    const next = last.then(run, run);
-    last = next.catch(() => undefined);
-    return next;
-  };
-}
-
 /** The path for messages, based on the directory as it was passed to --state. */
 export function displayPath(session: Session, path: string): string {
   return `${session.shown.replace(/(?<=.)\/+$/, '')}/${path}`;
