@@ -14,9 +14,10 @@ import {
   toValueSync,
 } from 'liquidjs';
 import type { Rendered, RenderTemplate } from '#core/kind/driver.ts';
-import { isObject, sameValue } from '#core/object/canonical.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
+import { type VariableReads, type WatchedVariables, watchVariables } from './variable-reads.ts';
 
 /** Maximum tags, outputs and literals rendered per order. Each loop iteration counts. */
 const MAX_STEPS = 10_000;
@@ -260,8 +261,7 @@ function watch(context: Context, budget: TemplateBudget): Context {
 }
 
 function createContext(variables: JsonObject, budget: TemplateBudget): Context {
-  // Copied because `increment` mutates it.
-  const context = new Context({ ...variables }, ENGINE.options, { sync: true }, { liquid: ENGINE });
+  const context = new Context(variables, ENGINE.options, { sync: true }, { liquid: ENGINE });
   watch(context, budget);
   // A property of null is undefined, for example `Backup.Name` without a Backup.
   const read = context.readProperty.bind(context);
@@ -297,44 +297,47 @@ const ENGINE = createEngine();
 
 /** A successful rendering, and what it took from the budget. */
 interface Output extends Usage {
-  /** The JSON of each variable that the template can read. */
-  readonly inputs: readonly string[];
-  readonly rendered: Rendered;
+  readonly reads: VariableReads;
+  readonly text: string;
 }
 
 interface KnownTemplate {
-  parsed?: Template[];
+  readonly parsed: Template[];
   last?: Output;
 }
 
 const MAX_KNOWN = 500;
-/** All Plans of a class render the same templates, and most of them from the same parameters. */
+/**
+ * All Plans of a class render the same templates, and most of them from the same parameters. Tags and filters are
+ * pure, so a template that reads the same values gives the same output, whichever Plan it is rendered for.
+ */
 const knownTemplates = new Map<string, KnownTemplate>();
 
-function render(
-  template: string,
-  known: KnownTemplate,
-  variables: JsonObject,
-  budget: TemplateBudget,
-): Rendered {
-  try {
-    const context = createContext(variables, budget);
-    const emitter = createEmitter(budget);
-    known.parsed ??= ENGINE.parse(template);
-    toValueSync(ENGINE.renderer.renderTemplates(known.parsed, context, emitter));
-    return { ok: true, text: emitter.buffer };
-  } catch (error) {
-    const problem = problemOf(error);
-    // LiquidJS reports it as `undefined variable: Parameters.buckt`.
-    const [, undefinedVariable] = /^undefined variable: ([\w.]+)/.exec(problem) ?? [];
-    return { ok: false, problem, ...(undefinedVariable && { undefinedVariable }) };
-  }
+/** Throws, and keeps nothing, if the template is invalid or too long. */
+function parseOnce(template: string): KnownTemplate {
+  return memoized(knownTemplates, template, () => {
+    const parsed = ENGINE.parse(template);
+    if (knownTemplates.size >= MAX_KNOWN) knownTemplates.clear();
+    return { parsed };
+  });
 }
 
-/** Only an index and `size` can reach a variable without naming it. */
-function readableVariables(template: string, variables: JsonObject): readonly string[] {
-  const names = Object.keys(variables);
-  return /\[|\bsize\b/.test(template) ? names : names.filter((name) => template.includes(name));
+function render(parsed: Template[], variables: WatchedVariables, budget: TemplateBudget): Output {
+  const { used } = budget;
+  const before = { ...used };
+  const emitter = createEmitter(budget);
+  const reads = variables.record((scope) => {
+    const context = createContext(scope, budget);
+    toValueSync(ENGINE.renderer.renderTemplates(parsed, context, emitter));
+  });
+  return { reads, text: emitter.buffer, steps: used.steps - before.steps, work: used.work - before.work };
+}
+
+function failureOf(error: unknown): Rendered {
+  const problem = problemOf(error);
+  // LiquidJS reports it as `undefined variable: Parameters.buckt`.
+  const [, undefinedVariable] = /^undefined variable: ([\w.]+)/.exec(problem) ?? [];
+  return { ok: false, problem, ...(undefinedVariable && { undefinedVariable }) };
 }
 
 /** Returns false, and charges nothing, if the budget does not cover the cost. */
@@ -346,24 +349,24 @@ function chargeAgain({ steps, work }: Usage, used: Usage): boolean {
   return true;
 }
 
+function renderOrReuse(template: string, variables: WatchedVariables, budget: TemplateBudget): string {
+  const known = parseOnce(template);
+  const { last } = known;
+  if (last && variables.agreeWith(last.reads) && chargeAgain(last, budget.used)) return last.text;
+  known.last = render(known.parsed, variables, budget);
+  return known.last.text;
+}
+
 /** Rendering is deterministic: it does not depend on the machine or the time. */
 export const renderTemplate: RenderTemplate = (variables) => {
   const budget = newTemplateBudget();
-  const { used } = budget;
-  const texts = new Map<string, string>();
-  const inputOf = (name: string): string =>
-    memoized(texts, name, () => JSON.stringify([name, variables[name]]));
-  if (knownTemplates.size > MAX_KNOWN) knownTemplates.clear();
+  const watched = watchVariables(variables);
   return (template) => {
-    const known = memoized(knownTemplates, template, (): KnownTemplate => ({}));
-    const inputs = readableVariables(template, variables).map(inputOf);
-    const { last } = known;
-    if (last && sameValue(last.inputs, inputs) && chargeAgain(last, used)) return last.rendered;
-    const before = { ...used };
-    const rendered = render(template, known, variables, budget);
-    if (rendered.ok)
-      known.last = { inputs, rendered, steps: used.steps - before.steps, work: used.work - before.work };
-    return rendered;
+    try {
+      return { ok: true, text: renderOrReuse(template, watched, budget) };
+    } catch (error) {
+      return failureOf(error);
+    }
   };
 };
 

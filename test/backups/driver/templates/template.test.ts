@@ -111,3 +111,14 @@ it('a template that is repeated with the same variables uses up the budget', () 
   const results = Array.from({ length: 6 }, () => renderOne('{{ Text }}').ok);
   expect(results).toEqual([true, true, true, true, true, false]);
 });
+
+it.each<[string, JsonObject, JsonObject, string[]]>([
+  ['{{ A | default: "none" }}', {}, { A: 'x' }, ['none', 'x']],
+  ['{% if A %}{{ B }}{% endif %}', { A: false, B: 'x' }, { A: true, B: 'y' }, ['', 'y']],
+  ['{% increment A %}', { A: 1 }, { A: 5 }, ['1', '5']],
+  ['{% assign k = "a" | upcase %}{{ [k] }}', { A: 'x' }, { A: 'y' }, ['x', 'y']],
+  ['{% for p in A %}{{ p | first }}{% endfor %}', { A: { x: 1, y: 1 } }, { A: { y: 1, x: 1 } }, ['xy', 'yx']],
+])('%s, rendered in turn with %j and %j, gives %j each time', (template, first, second, texts) => {
+  const results = [first, second, first, second].map((variables) => renderTemplate(variables)(template));
+  expect(results).toEqual([...texts, ...texts].map((text) => ({ ok: true, text })));
+});
