@@ -5,9 +5,9 @@ import { hasFilters, selectionOf } from '#app/load/select.ts';
 import { type Call, type Loaded, type Session, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
-import { invalidOptions, MinutehandError } from '#app/result.ts';
+import { invalidOptions, MinutehandError, type Notice, notice } from '#app/result.ts';
 import type { SinkPorts, TickObserver } from '#app/sinks/sink.ts';
-import { withLease } from './lease.ts';
+import { isOverlap, withLease } from './lease.ts';
 import { evaluateOptionsOf, loadTickOptions, type PlanOptions } from './plan.ts';
 import { runTick } from './run-tick.ts';
 import type { TickResult } from './tick-result.ts';
@@ -57,6 +57,30 @@ export async function reconcileStore(call: TickCall, observer?: TickObserver): P
   return withSession({ ...call, scope: 'tick', startsRuns: true, beforeOpen }, (session) =>
     reconcileSession(session, call, startedMs, observer),
   );
+}
+
+/** A tick that has left the work to the one that holds the Lease. */
+interface SkippedTick {
+  readonly skipped: Notice;
+}
+
+/**
+ * Pods that have waited for a node start together. In the chart, the later ones leave the work to the first.
+ * @param tickSeconds the time that the chart gives a tick; undefined outside the chart
+ */
+export async function runOrSkipTick(
+  call: TickCall,
+  tickSeconds: number | undefined,
+  observer: TickObserver,
+): Promise<TickResult | SkippedTick> {
+  if (tickSeconds === undefined) return reconcileStore(call, observer);
+  try {
+    return await reconcileStore({ ...call, options: { ...call.options, isChartTick: true } }, observer);
+  } catch (error) {
+    if (!isOverlap(error, call.ports.clock(), tickSeconds)) throw error;
+    observer.onFacts({ isSkipped: true });
+    return { skipped: notice(error.message) };
+  }
 }
 
 /** The time into a tick at which it stops waiting for slow namespaces. A fifth of the time for health is kept free. */

@@ -1,10 +1,9 @@
 import { LOG_FORMATS, REJECTED_WRITES, readDuration, readLeaseName, readText } from '#app/config/parsers.ts';
 import { EXIT, type ExitCode } from '#app/exit-code.ts';
 import { hasFilters, selectionOf } from '#app/load/select.ts';
-import { invalidOptions, notice } from '#app/result.ts';
+import { invalidOptions } from '#app/result.ts';
 import type { TickObserver } from '#app/sinks/sink.ts';
-import { isOverlap } from '#app/tick/lease.ts';
-import { reconcileStore } from '#app/tick/reconcile.ts';
+import { runOrSkipTick } from '#app/tick/reconcile.ts';
 import {
   budgetFlags,
   choiceFlag,
@@ -114,7 +113,7 @@ does not change the exit code. A dry run sends nothing.`,
     const format = given['log-format'] ?? (given.output === 'text' ? 'text' : undefined);
     const flags = { ...given, output: given.output ?? 'text', ...(format && { 'log-format': format }) };
     return withTelemetry(flags, io, (log, observer) =>
-      withErrorReporting(log.io, flags, () => runOrSkipTick(withDefaultState(flags), log, observer)),
+      withErrorReporting(log.io, flags, () => runTick(withDefaultState(flags), log, observer)),
     );
   },
 });
@@ -139,29 +138,12 @@ function checkFlags(flags: Flags): void {
   if (conflict !== undefined) throw invalidOptions(conflict);
 }
 
-/** Pods that have waited for a node start together. In the chart, the later ones leave the work to the first. */
-async function runOrSkipTick(
-  flags: Flags & TelemetryFlags,
-  log: TickLog,
-  observer: TickObserver,
-): Promise<ExitCode> {
-  const { io } = log;
-  const tickSeconds = tickSecondsOf(io.env);
-  try {
-    return await runTick(flags, log, observer);
-  } catch (error) {
-    if (tickSeconds === undefined || !isOverlap(error, io.clock(), tickSeconds)) throw error;
-    printNotice(io, notice(error.message));
-    observer.onFacts({ isSkipped: true });
-    return EXIT.done;
-  }
-}
-
 async function runTick(
   flags: Flags & TelemetryFlags,
   { io, isJson }: TickLog,
   observer: TickObserver,
 ): Promise<ExitCode> {
+  const tickSeconds = tickSecondsOf(io.env);
   const store = storeOf(flags);
   const shard = shardOf(flags, io.env);
   checkFlags(flags);
@@ -171,17 +153,13 @@ async function runTick(
 
   const progress = startProgress(io, (done, total) => `applied ${done} of ${total} schedules`);
   const { health, 'rejected-writes': rejectedWrites } = flags;
-  const isChartTick = tickSecondsOf(io.env) !== undefined;
-  const tickOptions = {
-    ...options,
-    dryRun,
-    health,
-    isChartTick,
-    rejectedWrites,
-    onProgress: progress.update,
-  };
-  const result = await reconcileStore({ ports: io, ref: store, options: tickOptions }, observer);
+  const tickOptions = { ...options, dryRun, health, rejectedWrites, onProgress: progress.update };
+  const result = await runOrSkipTick({ ports: io, ref: store, options: tickOptions }, tickSeconds, observer);
   progress.clear();
+  if ('skipped' in result) {
+    printNotice(io, result.skipped);
+    return EXIT.done;
+  }
   // The JSON log replaces the text output.
   if (flags.output !== 'text' || !isJson())
     await printResult(io, flags, result, (style) =>
