@@ -42,6 +42,8 @@ export interface UnresolvedInput extends Unresolved {
   readonly id: string;
   /** All known input of the entry. It may contain secrets, so only timing values are printed. */
   readonly content: Json;
+  /** The name of the remote chart that is not available. */
+  readonly chart?: string | undefined;
   /** The entry is a schedule, or it renders one on the other side of the diff. */
   readonly holdsSchedule?: boolean;
   /** The other side of the diff renders this input. */

@@ -56,11 +56,10 @@ function textsOfLeaves(leaves: readonly JsonLeaf[], pattern: RegExp): readonly s
 }
 
 function chartNamesOf(
-  { object, reason, message }: UnresolvedInput,
+  { object, reason, chart }: UnresolvedInput,
   leaves: readonly JsonLeaf[],
 ): UnrenderedInput['chartNames'] {
   if (reason !== 'remote-chart' && object?.kind !== 'HelmRelease') return undefined;
-  const chart = /\bchart \S+\/([\w.-]+)/.exec(message)?.[1];
   return [object?.name, chart, ...textsOfLeaves(leaves, CHART_NAME)].flatMap((name) => name || []);
 }
 

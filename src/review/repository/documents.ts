@@ -33,6 +33,8 @@ export interface RenderGap {
   readonly id: string;
   readonly reason: UnresolvedReason;
   readonly message: string;
+  /** The name of the remote chart that is not available. */
+  readonly chart?: string | undefined;
   readonly file: string;
   readonly line?: number;
   readonly content: JsonObject;

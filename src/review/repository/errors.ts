@@ -4,10 +4,13 @@ import type { Fault } from '#source/text/problem.ts';
 /** Thrown when one input, such as a chart, cannot be rendered. The rest of the repository still is. */
 export class Unresolvable extends Error {
   readonly reason: UnresolvedReason;
+  /** The name of the remote chart that is not available. */
+  readonly chart: string | undefined;
 
-  constructor(reason: UnresolvedReason, message: string) {
+  constructor(reason: UnresolvedReason, message: string, chart?: string) {
     super(message);
     this.reason = reason;
+    this.chart = chart;
   }
 }
 

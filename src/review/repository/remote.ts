@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { UnresolvedReason } from '#core/model/unresolved.ts';
 import { defaultLimits } from '#source/limits.ts';
 import { type Checkout, openCheckout } from './checkout.ts';
@@ -35,6 +35,7 @@ export interface RemoteChart {
 interface Download {
   readonly reason: UnresolvedReason;
   readonly label: string;
+  readonly chart?: string;
   readonly segments: readonly string[];
   /** The version or revision cannot move, so a cached copy stays valid. */
   readonly isPinned: boolean;
@@ -57,7 +58,7 @@ export function isRemote(reference: string): boolean {
 }
 
 function cached(
-  { reason, label, segments, isPinned, into }: Download,
+  { reason, label, chart, segments, isPinned, into }: Download,
   workspace: Workspace,
 ): Promise<string> {
   const names = segments.map((one) => encodeURIComponent(one).replace(/^\./, '%2E').replaceAll('*', '%2A'));
@@ -65,12 +66,12 @@ function cached(
   return workspace.once(`download ${path} ${label}`, async () => {
     if (existsSync(path) && (isPinned || !workspace.fetch)) return path;
     if (!workspace.fetch)
-      throw new Unresolvable(reason, `${label} is not in the cache; --fetch downloads it`);
+      throw new Unresolvable(reason, `${label} is not in the cache; --fetch downloads it`, chart);
     try {
       return await workspace.once(`fetch ${path}`, () => replace(path, into));
     } catch (error) {
       if (error instanceof RepositoryError) throw error;
-      throw new Unresolvable(reason, `${label} could not be fetched: ${(error as Error).message}`);
+      throw new Unresolvable(reason, `${label} could not be fetched: ${(error as Error).message}`, chart);
     }
   });
 }
@@ -128,6 +129,7 @@ export function fetchChartArchive(
   return cached(
     {
       reason: 'remote-chart',
+      chart: basename(name),
       label: `chart ${normalizeUrl(repository)}/${name} ${version}`.trim(),
       segments: ['charts', ...normalizeUrl(repository).split('/'), `${name}-${version}.tgz`],
       isPinned: isDigest || /^v?\d+\.\d+\.\d+\S*$/.test(version),

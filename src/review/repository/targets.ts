@@ -296,6 +296,7 @@ function toUnresolved(
     id,
     reason,
     message: lacksValues && isGuess ? `${message}; ${PIPELINE_ADVICE}` : message,
+    chart: item.chart,
     content,
     file,
     line,

@@ -15,6 +15,8 @@ export interface UnresolvedRender {
   readonly id: string;
   readonly reason: UnresolvedReason;
   readonly message: string;
+  /** The name of the remote chart that is not available. */
+  readonly chart?: string | undefined;
   readonly content: Json;
   readonly owner: RenderedObject | undefined;
   readonly file?: string | undefined;
@@ -37,7 +39,7 @@ export function describeFailedRender(
   owner: RenderedObject | undefined,
   scope: Scope,
 ): UnresolvedRender {
-  const { reason, message } = error;
+  const { reason, message, chart } = error;
   const { checkout, workspace, inputs, deployed } = scope;
   const files = new Set([
     ...inputs,
@@ -57,6 +59,7 @@ export function describeFailedRender(
     id: idOf(owner),
     reason: isUncertain ? 'unknown-variable' : reason,
     message,
+    chart,
     content,
     owner,
     hidesGitOpsObjects,

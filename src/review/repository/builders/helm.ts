@@ -124,7 +124,14 @@ async function copyChart(directory: string, to: string, copy: ChartCopy, reader:
     if (error?.reason === 'build-failed') throw error;
     const id = scalarTextAt(dependency, 'alias') || scalarTextAt(dependency, 'name');
     if (error)
-      copy.gaps.push({ id, file, reason: error.reason, message: error.message, content: { dependency } });
+      copy.gaps.push({
+        id,
+        file,
+        reason: error.reason,
+        message: error.message,
+        chart: error.chart,
+        content: { dependency },
+      });
     else dependencies.push(dependency);
   }
   if (copy.gaps.length > 0)
@@ -251,7 +258,7 @@ async function render<T>(
       const [gap] = copy.gaps;
       throw gap === undefined
         ? error
-        : new Unresolvable(gap.reason, `${gap.message}; without it, ${error.message}`);
+        : new Unresolvable(gap.reason, `${gap.message}; without it, ${error.message}`, gap.chart);
     },
   );
   return [output, withValues(copy.gaps, release, reader)];

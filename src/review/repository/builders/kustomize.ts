@@ -75,7 +75,7 @@ export async function kustomize(
       if (slimmed?.size) return kustomize(directory, kustomization, reader, { ...options, keepsCrds: true });
       const [gap] = gaps;
       if (gap !== undefined)
-        throw new Unresolvable(gap.reason, `the build needs a missing part: ${gap.message}`);
+        throw new Unresolvable(gap.reason, `the build needs a missing part: ${gap.message}`, gap.chart);
       const names = /(?:\.\.\/|[\da-f]{32}\/)*([\da-f]{32})/g;
       throw buildFailed(
         message.replace(names, (_, id: string) => stagedOrigins(workspace).get(id)?.file ?? 'generated file'),

@@ -54,7 +54,9 @@ export async function withOwnChart(
     const message = `${error.message}; its values were evaluated with this program's own chart`;
     return {
       ...output,
-      gaps: [{ id: 'chart', reason: error.reason, message, content: originOf(home.content) }],
+      gaps: [
+        { id: 'chart', reason: error.reason, message, chart: error.chart, content: originOf(home.content) },
+      ],
     };
   }
 }

@@ -146,6 +146,7 @@ function optional(
         id: partId(name, draft),
         reason: error.reason,
         message: error.message,
+        chart: error.chart,
         file,
         line,
         content: content(),
