@@ -1,5 +1,6 @@
 import type { BackupSummary, JudgedSummary, RestoreRow } from '#app/manual/restore/document.ts';
 import { isService } from '#backups/api/reference.ts';
+import { remarksIn } from '#backups/restore/restore-remarks.ts';
 import { writerText } from '#backups/storage/writers.ts';
 import type { CommonFlags } from '#cli/args/flags.ts';
 import { listed } from '#core/text/plural.ts';
@@ -105,12 +106,6 @@ type Flags = CommonFlags & {
   readonly parameter?: ParameterList | undefined;
   readonly 'despite-running'?: boolean;
 };
-
-/** The stored message of a success repeats the result before its warnings and notes. */
-function remarksIn(message = ''): readonly string[] {
-  const parts = message.split(/; (?=warning: |note: )/);
-  return parts.filter((part) => !/^(Job \S+ is complete)?$/.test(part));
-}
 
 function resultLines(
   { restoreJob, namespace, state, outcome, message }: RestoreRow,

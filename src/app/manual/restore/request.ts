@@ -14,7 +14,7 @@ import {
   type UseCaseResult,
 } from '#app/result.ts';
 import { MAX_RESTORE_JOB_NAME } from '#backups/api/name-limits.ts';
-import { annotatedParameters, type Parameters, recordedParameters } from '#backups/api/parameters.ts';
+import { annotatedParameters, type Parameters } from '#backups/api/parameters.ts';
 import { isOfSameApplication } from '#backups/api/plan-backups.ts';
 import { type Application, applicationIn, referenceText } from '#backups/api/reference.ts';
 import { PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
@@ -23,9 +23,9 @@ import { engineIn } from '#backups/database/engine.ts';
 import { recordedRestores } from '#backups/restore/past-restores.ts';
 import { plannedDestination } from '#backups/restore/restore-destination.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { restoreNotes } from '#backups/restore/restore-remarks.ts';
 import { lossText } from '#backups/storage/artifact-state.ts';
 import { lacksDatabase } from '#backups/storage/contents.ts';
-import { hasReplacedRestore } from '#backups/storage/formats.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { MANUAL_ANNOTATION } from '#core/object/annotations.ts';
 import { sameValue } from '#core/object/canonical.ts';
@@ -97,15 +97,6 @@ function restoreJob(
       ...(targetApplicationRef && { targetApplicationRef }),
     },
   };
-}
-
-/** The strategy's notes, without the names of the databases, which the command states as what it overwrites. */
-function restoreNotes({ notes = '', contents, object }: RestorePoint): string {
-  if (hasReplacedRestore(recordedParameters(object))) return '';
-  const [only, ...others] = contents?.databases ?? [];
-  const advice = others.length > 0 ? 'To restore one database alone, pass --parameter database=NAME.' : '';
-  const rest = notes.replace(/The Backup has the databases .+? --parameter database=NAME\./, advice).trim();
-  return others.length > 0 ? rest : rest.replace(`${only}: A restore`, 'A restore');
 }
 
 /** Warnings about a Backup that the user should see before it overwrites the target. */
