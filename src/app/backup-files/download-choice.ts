@@ -11,7 +11,7 @@ import { keyOf } from '#core/object/key.ts';
 
 /** Selects the same Backup as `restore`, even if the Plan was deleted. */
 export async function chooseOfPlan(session: Session, name: string, filter: ChoiceFilter): Promise<Selected> {
-  const plan = await findPlan(session, name);
+  const { plan } = await findPlan(session, name);
   const observed = await listTypes(session, [BACKUP, RESTORE_JOB], () => inNamespacesOf([keyOf(plan)]));
   return selectForPlan(plan, session, referentsOf(observed), filter);
 }

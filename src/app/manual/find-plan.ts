@@ -20,12 +20,19 @@ function formerPlan({ key, plan = '', object }: RestorePoint): KubeObject {
   };
 }
 
+interface FoundPlan {
+  readonly plan: KubeObject;
+  /** The Backups of all Plans in the searched namespaces. */
+  readonly backups: readonly KubeObject[];
+}
+
 /** Finds a Plan that exists, or that has left Backups. */
-export async function findPlan(session: Session, name: string): Promise<KubeObject> {
+export async function findPlan(session: Session, name: string): Promise<FoundPlan> {
   const { namespace } = session.options;
   const existing = await listAll(session, PLAN, namespace);
-  const backups = (await listAll(session, BACKUP, namespace)).map(restorePointOf).sort(compareRestorePoints);
-  const plans = [...existing, ...backups.map(formerPlan)].map((plan) => ({ plan, key: keyOf(plan) }));
+  const backups = await listAll(session, BACKUP, namespace);
+  const points = backups.map(restorePointOf).sort(compareRestorePoints);
+  const plans = [...existing, ...points.map(formerPlan)].map((plan) => ({ plan, key: keyOf(plan) }));
   const named = plans.filter(({ key }) => key.name === name);
   // `distinctBy` keeps the last item. The existing Plan must win, or else the newest Backup's placeholder.
   const matches = preferContextNamespace(
@@ -39,5 +46,5 @@ export async function findPlan(session: Session, name: string): Promise<KubeObje
   }
   if (matches.length > 1) throw ambiguousName(matches, 'Plans');
   warnOutsideContext(session, match.key);
-  return match.plan;
+  return { plan: match.plan, backups };
 }

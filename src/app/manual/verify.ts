@@ -1,8 +1,7 @@
-import { inNamespacesOf, listTypes } from '#app/load/list.ts';
 import { type Call, prepareStore, type Session, withSession } from '#app/load/session.ts';
 import type { Optional, WriteOptions } from '#app/options.ts';
-import { warnOutsideContext } from '#app/query/object-ref.ts';
-import { rejected, type UseCaseResult } from '#app/result.ts';
+import { kindAndName, matchesType, warnOutsideContext } from '#app/query/object-ref.ts';
+import { invalidOptions, rejected, type UseCaseResult } from '#app/result.ts';
 import {
   ACTIVE_LABEL,
   VERIFY_HINT_ANNOTATION,
@@ -19,9 +18,8 @@ import { testParameters } from '#backups/restore-test/verification.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
 import { preconditionOf } from '#core/model/change.ts';
 import { isError } from '#core/model/diagnostic.ts';
-import { referentsOf } from '#core/model/referents.ts';
+import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
-import { keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import {
@@ -111,11 +109,10 @@ async function awaitResult(
 }
 
 async function findNewestBackup(session: Session, planName: string): Promise<RestorePoint> {
-  const plan = await findPlan(session, planName);
-  const observed = await listTypes(session, [BACKUP], () => inNamespacesOf([keyOf(plan)]));
-  const backups = backupsOfPlan(plan, referentsOf(observed), session.now);
-  if (backups === undefined) throw rejected(`the Backups of Plan ${planName} could not be read: try again`);
-  const [newest] = withoutUndo(backups);
+  const { plan, backups } = await findPlan(session, planName);
+  const observed = observedOf(backups.map((object) => ({ object })));
+  const ready = backupsOfPlan(plan, referentsOf(observed), session.now) ?? [];
+  const [newest] = withoutUndo(ready);
   if (newest !== undefined) return newest;
   const run = `minutehand run plan/${planName} -n ${plan.metadata.namespace}`;
   throw rejected(`Plan ${planName} has no Ready Backup of the Job driver: take one with ${run}`);
@@ -123,6 +120,14 @@ async function findNewestBackup(session: Session, planName: string): Promise<Res
 
 /** The name of a Backup, or a Plan whose newest Backup is meant. */
 type TestSubject = string | { readonly plan: string };
+
+/** Parses `plan/NAME`, `backup/NAME` or the name of a Backup. */
+export function parseTestSubject(text: string): TestSubject {
+  const [kind, name] = kindAndName(text.includes('/') ? text : `backup/${text}`);
+  if (matchesType(kind, PLAN)) return { plan: name };
+  if (matchesType(kind, BACKUP)) return name;
+  throw invalidOptions(`"${text}" cannot be tested: use plan/NAME or backup/NAME`);
+}
 
 async function findSubject(session: Session, subject: TestSubject): Promise<RestorePoint> {
   if (typeof subject !== 'string') return findNewestBackup(session, subject.plan);

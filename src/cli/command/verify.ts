@@ -1,7 +1,4 @@
-import { verifyBackup } from '#app/manual/verify.ts';
-import { matchesType } from '#app/query/object-ref.ts';
-import { invalidOptions } from '#app/result.ts';
-import { BACKUP, PLAN } from '#backups/api/resources.ts';
+import { parseTestSubject, verifyBackup } from '#app/manual/verify.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import {
   type CommonFlags,
@@ -54,13 +51,10 @@ The result is stored on the Backup, and a failure makes its Plan unhealthy.`,
     2,
   ),
   run(given, io, args) {
-    const [name, kind = 'backup', ...rest] = referenceOf(args).split('/').reverse();
-    const isPlan = matchesType(kind, PLAN);
-    if (!name || rest.length > 0 || !(isPlan || matchesType(kind, BACKUP)))
-      throw invalidOptions(`"${args.join(' ')}" cannot be tested: use plan/NAME or backup/NAME`);
+    const subject = parseTestSubject(referenceOf(args));
     const flags = withDefaultState(given);
     const options = { waitSeconds: flags.wait, parameters: Object.fromEntries(flags.parameter ?? []) };
-    const verifying = verifyBackup(callOf(io, flags, options), isPlan ? { plan: name } : name);
+    const verifying = verifyBackup(callOf(io, flags, options), subject);
     return presentResult(
       io,
       flags,
