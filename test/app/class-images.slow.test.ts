@@ -1,7 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
-import { EXTENSION_CLASSES } from '#backups/driver/job/extension-advice.ts';
 import { helmChart } from '#test/support/helm.ts';
 import { list } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
@@ -124,11 +122,6 @@ describeWith(['helm'], "the images of the chart's classes", () => {
       expect(await findings(await render(parse(values)), database({ image, className }))).toEqual([]);
     },
   );
-
-  test("the printed images are those of the chart's classes", () => {
-    const { classes } = parse(readFileSync('charts/minutehand/values.yaml', 'utf8')).backups;
-    for (const [name, image] of Object.entries(EXTENSION_CLASSES)) expect(classes[name].image).toBe(image);
-  });
 
   test.each([
     [{ parameters: { serverVersion: '16.4' } }, []],

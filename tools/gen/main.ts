@@ -3,6 +3,7 @@ import { CRDS } from './crd/files.ts';
 import { DIAGNOSTIC_CODES } from './diagnostic-codes.ts';
 import { EDITOR_SCHEMAS } from './editor-schema.ts';
 import { EXAMPLES } from './examples.ts';
+import { EXTENSION_CLASSES } from './extension-classes.ts';
 import { type Generated, isFresh, refresh } from './generated.ts';
 import { KUBERNETES_TYPES } from './kubernetes-types.ts';
 import { DASHBOARD } from './monitoring/dashboard.ts';
@@ -21,6 +22,7 @@ const OUTPUTS: readonly Generated[] = [
   ...CRDS,
   OWN_RULES,
   ROLE_GRANTS,
+  EXTENSION_CLASSES,
   DIAGNOSTIC_CODES,
   TIMELINE_PAGE,
   KUBERNETES_TYPES,

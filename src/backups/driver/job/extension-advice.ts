@@ -13,6 +13,7 @@ import type { Referent } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
+import shippedClasses from './extension-classes.json' with { type: 'json' };
 
 interface ClassChoice {
   readonly application: Application;
@@ -23,11 +24,9 @@ interface ClassChoice {
   readonly serverImage: string | undefined;
 }
 
-/** The shipped classes, for an installation that lacks them. A test compares them with the chart's values. */
-export const EXTENSION_CLASSES: Readonly<Record<string, string>> = {
-  pgvector: 'docker.io/pgvector/pgvector:pg{version}',
-  postgis: 'ghcr.io/cloudnative-pg/postgis:{version}-3-standard-trixie',
-};
+/** The chart's classes, for an installation that lacks them. */
+const SHIPPED: Readonly<Record<string, { readonly image: string; readonly defaultVersion: string }>> =
+  shippedClasses;
 
 function parametersOf(name: string, { findClass, application }: ClassChoice): Parameters | undefined {
   const entry = resolveBackupClass(findClass(name), application);
@@ -47,9 +46,9 @@ function settingsNote(name: string, choice: ClassChoice): string {
 }
 
 function valuesOf(name: string, { serverImage }: ClassChoice): string {
-  const shipped = EXTENSION_CLASSES[name];
-  const image = JSON.stringify((shipped ?? serverImage ?? 'IMAGE').slice(0, 300));
-  const more = shipped ? ', defaultVersion: "18"' : '';
+  const shipped = SHIPPED[name];
+  const image = JSON.stringify((shipped?.image ?? serverImage ?? 'IMAGE').slice(0, 300));
+  const more = shipped ? `, defaultVersion: "${shipped.defaultVersion}"` : '';
   const values = `\`backups: { classes: { ${name}: { type: postgres, image: ${image}${more} } } }\``;
   return shipped || serverImage ? values : `${values}, with an IMAGE that has the extension,`;
 }
