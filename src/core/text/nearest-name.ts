@@ -55,11 +55,37 @@ const LETTERS_PER_TYPO = 5;
 /** Long names often differ in one short word, as `sonarr-backup-secret` and `radarr-backup-secret` do. */
 const MAX_TYPOS = 2;
 
-/** Like `nearestName`, for objects. Names that differ in a number or a short suffix, as db-ro and db-rw do, both exist. */
+/** Whether this many edits can turn the rest of `a` into the rest of `b`. For few edits, it is far cheaper than the distance. */
+function isWithinEdits(a: string, b: string, edits: number, fromA = 0, fromB = 0): boolean {
+  if (Math.abs(a.length - fromA - (b.length - fromB)) > edits) return false;
+  let i = fromA;
+  let j = fromB;
+  while (i < a.length && j < b.length && a[i] === b[j]) {
+    i += 1;
+    j += 1;
+  }
+  if (i === a.length || j === b.length) return true;
+  if (edits === 0) return false;
+  const isSwap = a[i] === b[j + 1] && a[i + 1] === b[j];
+  return (
+    isWithinEdits(a, b, edits - 1, i + 1, j + 1) ||
+    isWithinEdits(a, b, edits - 1, i + 1, j) ||
+    isWithinEdits(a, b, edits - 1, i, j + 1) ||
+    (isSwap && isWithinEdits(a, b, edits - 1, i + 2, j + 2))
+  );
+}
+
+function stemOf(name: string): string {
+  return name.replace(/\d+|-\w{1,2}$/g, '');
+}
+
+/** Names that differ in a number or a short suffix, as db-ro and db-rw do, both exist. */
+export function mayBeTypoOf(name: string, known: string): boolean {
+  return isWithinEdits(name, known, MAX_TYPOS) && stemOf(name) !== stemOf(known);
+}
+
+/** Like `nearestName`, for objects. */
 export function misspelledName(name: string, known: readonly string[]): string | undefined {
-  const stem = (text: string): string => text.replace(/\d+|-\w{1,2}$/g, '');
-  const isClose = (one: string): boolean =>
-    Math.abs(one.length - name.length) <= MAX_TYPOS && editDistance(name, one, MAX_TYPOS) <= MAX_TYPOS;
-  const candidates = known.filter((one) => isClose(one) && stem(one) !== stem(name));
+  const candidates = known.filter((one) => mayBeTypoOf(name, one));
   return nearestName(name, candidates, LETTERS_PER_TYPO);
 }

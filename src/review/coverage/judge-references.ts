@@ -102,7 +102,7 @@ export function referenceJudge(
     const formerClasses = base && role === 'snapshotClass' ? peersOf(reference) : [];
     return {
       key,
-      siblings,
+      siblings: (accepts) => siblings.filter((one) => accepts(one.key.name)),
       replacesDeclared,
       isKindDeclared: siblings.length > 0,
       userName: via[0]?.name ?? '',

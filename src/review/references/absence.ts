@@ -5,7 +5,7 @@
 
 import type { UnusedDeclaration } from '#core/model/unresolved.ts';
 import type { ObjectKey } from '#core/object/object.ts';
-import { misspelledName } from '#core/text/nearest-name.ts';
+import { mayBeTypoOf, misspelledName } from '#core/text/nearest-name.ts';
 import type { UnrenderedInput } from '#review/coverage/unrendered.ts';
 import { createsByDefault, createsStorage, isProvided, takesOver } from './other-creators.ts';
 import { CLAIM } from './workload-needs.ts';
@@ -34,6 +34,8 @@ export interface Sibling {
   readonly isNamedByUser?: () => boolean;
 }
 
+type NameTest = (name: string) => boolean;
+
 /** Counts the other objects that are needed for the same purpose. */
 export interface Peers {
   readonly declared: number;
@@ -47,8 +49,11 @@ export interface Absence {
   readonly key: ObjectKey;
   readonly userName: string;
   readonly purpose: Purpose;
-  /** It may leave out those that have another name and another namespace. */
-  readonly siblings: readonly Sibling[];
+  /**
+   * There can be thousands, so each rule selects them by name first. Those that have another name and another namespace
+   * may be left out.
+   */
+  readonly siblings: (accepts: NameTest) => readonly Sibling[];
   /** The manifests declare an object of this kind, in any namespace. */
   readonly isKindDeclared: boolean;
   readonly peers: () => Peers;
@@ -126,8 +131,8 @@ function isOfBackup({ purpose }: Absence): boolean {
   return purpose === 'source' || purpose === 'storage';
 }
 
-function visibleSiblings({ siblings }: Absence): readonly Sibling[] {
-  return siblings.filter(({ isVisible }) => isVisible);
+function visibleSiblings({ siblings }: Absence, accepts: NameTest): readonly Sibling[] {
+  return siblings(accepts).filter(({ isVisible }) => isVisible);
 }
 
 /** Whether this is the only reference of its sort that the manifests leave open, apart from rare exceptions. */
@@ -146,7 +151,8 @@ const inUnusedFile: Rule = ({ findUnused }) => {
 };
 
 const misspelled: Rule = (absence) => {
-  const names = visibleSiblings(absence).map(({ key }) => key.name);
+  const similar = visibleSiblings(absence, (name) => mayBeTypoOf(absence.key.name, name));
+  const names = similar.map(({ key }) => key.name);
   return didYouMean(misspelledName(absence.key.name, names));
 };
 
@@ -158,9 +164,11 @@ const resemblesClassInUse: Rule = ({ key, classesInUse = [] }) => {
 /** Kustomize and Helm add a hash, a prefix or a suffix to names, but not to every reference. */
 const lacksAffix: Rule = (absence) => {
   const { key, userName } = absence;
-  const found = visibleSiblings(absence).find((one) => {
+  const wanted = withoutHash(key.name);
+  const overlaps: NameTest = (name) => name.includes(wanted) || key.name.includes(withoutHash(name));
+  const found = visibleSiblings(absence, overlaps).find((one) => {
     const name = withoutHash(one.key.name);
-    if (name === withoutHash(key.name)) return true;
+    if (name === wanted) return true;
     if (!one.isOfSameBuild || one.isNamedByUser?.()) return false;
     return addsAffix(name, key.name, userName) || addsAffix(key.name, name, userName);
   });
@@ -172,7 +180,7 @@ const inOtherNamespace: Rule = (absence) => {
   // The Secrets of pods are often copied between namespaces by hand.
   const mayBeCopied = ({ isAdded, isOfSameBuild }: Sibling): boolean =>
     key.kind === 'Secret' && !isOfBackup(absence) && !isAdded && !isOfSameBuild;
-  const found = siblings.find((one) => one.key.name === key.name && !mayBeCopied(one));
+  const found = siblings((name) => name === key.name).find((one) => !mayBeCopied(one));
   if (found === undefined || !(isNew || isException(absence))) return undefined;
   return {
     clause: `is declared only in the namespace ${found.key.namespace}`,
@@ -180,20 +188,24 @@ const inOtherNamespace: Rule = (absence) => {
   };
 };
 
-function isRelated({ key: { name }, isAdded, isOfSameBuild }: Sibling, absence: Absence): boolean {
+function relativesOf(absence: Absence): readonly Sibling[] {
   const { key, isNew } = absence;
   if (isOfBackup(absence)) {
-    if (HAS_SIMILAR_NAMES.test(key.kind)) return false;
-    return differsByWords(key.name, name) || (key.kind === 'Secret' && BACKUP_WORD.test(name));
+    if (HAS_SIMILAR_NAMES.test(key.kind)) return [];
+    const isRelated: NameTest = (name) =>
+      differsByWords(key.name, name) || (key.kind === 'Secret' && BACKUP_WORD.test(name));
+    return visibleSiblings(absence, isRelated);
   }
-  if (!isOfSameBuild || !sharesHalfOfWords(name, key.name)) return false;
   // Programs often read a ConfigMap or a Secret that no pod names, but an account exists for pods to run as.
-  return isAdded === true || (key.kind === 'ServiceAccount' && (isNew || isException(absence)));
+  const isSuspectAccount = key.kind === 'ServiceAccount' && (isNew || isException(absence));
+  if (!isNew && !isSuspectAccount) return [];
+  const similar = visibleSiblings(absence, (name) => sharesHalfOfWords(name, key.name));
+  return similar.filter(({ isOfSameBuild, isAdded }) => isOfSameBuild && (isAdded || isSuspectAccount));
 }
 
 /** The manifests declare an object with a related name, and nothing uses that object. */
 const unusedRelative: Rule = (absence) => {
-  const found = visibleSiblings(absence).find((one) => isRelated(one, absence) && !one.isUsed());
+  const found = relativesOf(absence).find((one) => !one.isUsed());
   const mistake = didYouMean(found?.key.name);
   const isNewAccount = found?.isAdded === true && found.key.kind === 'ServiceAccount';
   return mistake && { ...mistake, isStrong: isNewAccount };
@@ -236,7 +248,7 @@ function mayBeInUnrendered(absence: Absence, { isStrong }: Mistake): boolean {
   const inputs = absence.unrendered();
   if (isStrong) return inputs.some((one) => takesOver(one, key));
   if (purpose !== 'storage') return inputs.some((one) => createsByDefault(one, key));
-  const knownNames = [...siblings.map((one) => one.key.name), ...classesInUse];
+  const knownNames = [...siblings(() => true).map((one) => one.key.name), ...classesInUse];
   return inputs.some((one) => createsStorage(one, key, knownNames));
 }
 

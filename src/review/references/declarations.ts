@@ -46,8 +46,14 @@ export function declaredBy(source: Manifest, rules: ReferenceRules): readonly De
   return keys.map((key) => ({ source, key: isAnywhere ? { ...key, namespace: '' } : key }));
 }
 
+/** Whether the declaration is in the namespace in which the user looks for the wanted object. */
+export function isVisible({ key }: Declaration, user: Manifest, wanted: ObjectKey): boolean {
+  return user.lacksNamespace || key.namespace === '' || key.namespace === wanted.namespace;
+}
+
 export function indexDeclarations(side: Inventory, rules: ReferenceRules): Declarations {
   const byKind = new Map<string, readonly Declaration[]>();
+  const byName = new Map<readonly Declaration[], ReadonlyMap<string, readonly Declaration[]>>();
   const needs = new Map<Manifest, readonly Need[]>();
   const ofKind: Declarations['ofKind'] = (cluster, kind) =>
     memoized(byKind, `${cluster} ${kind}`, () => {
@@ -55,10 +61,11 @@ export function indexDeclarations(side: Inventory, rules: ReferenceRules): Decla
       const sources = side.all.filter((one) => one.cluster === cluster && kinds.includes(one.key.kind));
       return sources.flatMap((one) => declaredBy(one, rules));
     });
-  const visible: Declarations['visible'] = (user, { kind, namespace }) =>
-    ofKind(user.cluster, kind).filter(
-      ({ key }) => user.lacksNamespace || key.namespace === '' || key.namespace === namespace,
-    );
+  const named = (cluster: string, { kind, name }: ObjectKey): readonly Declaration[] => {
+    const all = ofKind(cluster, kind);
+    const index = memoized(byName, all, () => Map.groupBy(all, ({ key }) => key.name));
+    return index.get(name) ?? [];
+  };
   return {
     users: side.all.filter(({ key }) => WORKLOADS.includes(key.kind) || rules.scheduleNeeds.has(key.kind)),
     schedules: side.all.filter(({ key }) => rules.scheduleNeeds.has(key.kind)),
@@ -71,8 +78,8 @@ export function indexDeclarations(side: Inventory, rules: ReferenceRules): Decla
           .filter(isLiteralNeed);
       }),
     ofKind,
-    visible,
-    find: (user, key) => visible(user, key).filter((one) => one.key.name === key.name),
+    visible: (user, key) => ofKind(user.cluster, key.kind).filter((one) => isVisible(one, user, key)),
+    find: (user, key) => named(user.cluster, key).filter((one) => isVisible(one, user, key)),
   };
 }
 

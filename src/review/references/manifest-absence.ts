@@ -8,7 +8,7 @@ import { textAt } from '#core/object/value-at.ts';
 import { isReferenceTo, type UnrenderedInput } from '#review/coverage/unrendered.ts';
 import { fieldOf, type Inventory, isSameObject } from '#review/merge/inventory.ts';
 import type { Absence, Peers, Purpose, Sibling } from './absence.ts';
-import type { Declaration, Declarations } from './declarations.ts';
+import { type Declaration, type Declarations, isVisible } from './declarations.ts';
 import { isProvided } from './other-creators.ts';
 
 /** What is known about a cluster or overlay in addition to its rendered objects. */
@@ -117,11 +117,12 @@ function isUsedByRunningPod(key: ObjectKey, set: ManifestSet): boolean {
 
 export function absenceIn(set: ManifestSet, user: Manifest, key: ObjectKey, purpose: Purpose): Absence {
   const { declarations, base, unrendered, findUnused, isInOtherTarget } = set;
-  const visible = new Set(declarations.visible(user, key));
   const declared = declarations.ofKind(user.cluster, key.kind);
-  const siblings = declared
-    .filter((one) => visible.has(one) || one.key.name === key.name)
-    .map((one) => ({ ...siblingOf(one, user, set), isVisible: visible.has(one) }));
+  const candidates = declared.filter((one) => isVisible(one, user, key) || one.key.name === key.name);
+  const siblings: Absence['siblings'] = (accepts) =>
+    candidates
+      .filter((one) => accepts(one.key.name))
+      .map((one) => ({ ...siblingOf(one, user, set), isVisible: isVisible(one, user, key) }));
   const isOfPod = purpose === 'run' || purpose === 'workload';
   const isNew = base !== undefined;
   return {

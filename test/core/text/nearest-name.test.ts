@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nearestName } from '#core/text/nearest-name.ts';
+import { mayBeTypoOf, nearestName } from '#core/text/nearest-name.ts';
 
 const KNOWN = ['timeZone', 'schedule', 'suspend', 'startingDeadlineSeconds', 'jobTemplate'];
 
@@ -23,4 +23,17 @@ describe('suggesting a name for a typo', () => {
     expect(nearestName('suspent', ['suspended', 'suspend'])).toBe('suspend');
     expect(nearestName('suspent', ['suspend', 'suspended'])).toBe('suspend');
   });
+});
+
+test.each([
+  ['bakcup-kye', true],
+  ['ackup-ke', true],
+  ['xbackup-keys', true],
+  ['bockup-kay', true],
+  ['bockap-kay', false],
+  ['abkcup-kye', false],
+  ['backup-keyxyz', false],
+  ['backup-key2', false],
+])('mayBeTypoOf(%s, backup-key) is %s', (name, expected) => {
+  expect(mayBeTypoOf(name, 'backup-key')).toBe(expected);
 });
