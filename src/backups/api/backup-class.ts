@@ -196,7 +196,8 @@ export function absentBackupReferents(
   const path = ['spec', 'backupClassName'];
   const ofClass = absentReferent({ type: BACKUP_CLASS, namespace: '', name, path, why }, referents);
   const isOfChart = applicationGroup(applicationRef) !== APPLICATION_GROUP;
-  const fix = "to check the server against its class, also pass the chart's output of helm template with -f";
+  const fix =
+    "none, if Minutehand's chart installs this class. To check the class too, save that chart's helm template output to a file, and add the file with -f";
   return [
     ...ofClass.map((one) => (isOfChart ? { ...one, fix } : one)),
     ...absentApplication(applicationRef, { namespace, path: ['spec', 'applicationRef'], referents }),
