@@ -49,7 +49,11 @@ function idleDetail(verdict: Verdict, view: VerdictView): string {
 /** Finds the schedule with the earliest next slot. */
 function soonest(idle: readonly IdleSchedule[]): IdleSchedule | undefined {
   const at = (one: IdleSchedule | undefined): number => (one && nextSlotOf(one.schedule.verdict)) ?? Infinity;
-  return idle.reduce<IdleSchedule | undefined>((best, one) => (at(one) < at(best) ? one : best), undefined);
+  const running = idle.filter(({ view }) => !view.isSuspended);
+  return running.reduce<IdleSchedule | undefined>(
+    (best, one) => (at(one) < at(best) ? one : best),
+    undefined,
+  );
 }
 
 const MAX_NAMED = 5;

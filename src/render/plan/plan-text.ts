@@ -3,6 +3,7 @@ import { timingOf } from '#core/decide/entry-timing.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
 import { formatDuration } from '#core/time/duration.ts';
+import type { Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { utcText } from '#render/text/moment-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -10,6 +11,7 @@ import type { UnreadOptions } from '#render/text/unread-text.ts';
 import { idleText, isIdle } from './idle-text.ts';
 import { orderChangesText, retentionText, scheduleText } from './schedule-text.ts';
 import { summaryText } from './summary-text.ts';
+import type { VerdictView } from './verdict-text.ts';
 
 export type PlanView = Pick<Reconciliation, 'changeSet' | 'entries' | 'works'>;
 
@@ -36,12 +38,8 @@ export function planText(plan: PlanView, options: PlanTextOptions): string {
   const isBrief = (schedule: ScheduleChanges): boolean =>
     isIdle(schedule) || (manyObserved && isObserved(schedule));
   const active = schedules.filter((schedule) => !isBrief(schedule));
-  const blocks = active.map((schedule) =>
-    scheduleText(schedule, { now, zone: zoneOf(plan, schedule) }, options),
-  );
-  const idle = schedules
-    .filter(isBrief)
-    .map((schedule) => ({ schedule, view: { now, zone: zoneOf(plan, schedule) } }));
+  const blocks = active.map((schedule) => scheduleText(schedule, viewOf(plan, schedule, now), options));
+  const idle = schedules.filter(isBrief).map((schedule) => ({ schedule, view: viewOf(plan, schedule, now) }));
   const rest = idle.length === 0 ? [] : [idleText(idle, limit, options)];
   const parts = [
     `${heading}, grace ${formatDuration(graceSeconds)}`,
@@ -52,4 +50,9 @@ export function planText(plan: PlanView, options: PlanTextOptions): string {
     summaryText(plan, options),
   ];
   return `${parts.join('\n\n')}\n`;
+}
+
+export function viewOf(plan: PlanView, schedule: ScheduleChanges, now: Instant): VerdictView {
+  const entry = plan.entries.get(keyId(schedule.key));
+  return { now, zone: zoneOf(plan, schedule), isSuspended: entry?.decision?.state === 'suspended' };
 }

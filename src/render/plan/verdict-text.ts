@@ -68,6 +68,8 @@ export interface VerdictView {
   readonly now: Instant;
   /** The schedule's zone. If undefined, only UTC is shown. */
   readonly zone: Zone | undefined;
+  /** The verdict does not tell: a schedule that was just resumed also has the code `suspended`. */
+  readonly isSuspended?: boolean;
 }
 
 /** A labelled line of escaped text. */
@@ -78,6 +80,7 @@ export interface Fact {
 
 /** Formats the next slot and the time until it, or states that there is none. */
 export function nextText(verdict: Verdict, view: VerdictView): string {
+  if (view.isSuspended) return 'none until resumed';
   const next = nextSlotOf(verdict);
   if (next === undefined) return 'none';
   const until = verdict.nextUntil ?? verdict.foreseen?.nextUntil;

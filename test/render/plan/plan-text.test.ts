@@ -188,7 +188,7 @@ describe('idle schedules in the plan output', () => {
     expect(plan(NOW, idle)).toBe(`Plan for Sun 2026-11-29 03:00:40 UTC, grace 1m30s
 
 waiting    CronJob harbor/later           next Sun 2026-11-29 16:15 +05:45 Asia/Kathmandu (10:30 UTC), in 7 h 29 min
-suspended  CronJob harbor/off             due since Sun 2026-11-29 03:00 UTC; next Mon 2026-11-30 03:00 UTC, in 23 h 59 min
+suspended  CronJob harbor/off             due since Sun 2026-11-29 03:00 UTC; next none until resumed
 waiting    EtcdDefragPolicy harbor/quiet  next Mon 2026-11-30 03:00 UTC, in 23 h 59 min
 
 3 schedules: 1 suspended, 2 waiting.
