@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # The restore step for MariaDB and MySQL. These servers cannot roll back a CREATE or DROP, so the restore keeps the old
 # tables under other names until all databases are loaded. A journal in each database says how to put them back.
+# A dump of the target would be no substitute, because it could fail to load for the same reason as the Backup.
 #
 # Reads: DUMP, FORMAT, DATABASE, DISCARD_EXCLUDED, and the connection and the capacity from command/restore.sh
 # Leaves: the Backup's databases on the server. After a failure or SIGTERM, `undo_restore` puts the old contents back.

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Restores inside the target, in one transaction that drops PGUSER's objects and creates them again.
+# This serves a merge, and owners without CREATEDB, such as CloudNativePG's default user.
 #
 # Reads swap_obstacle, and what read_dump, connect, create_roles and find_foreign_entries leave.
 # Leaves the restored target, and:

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Makes a Backup's artifact from the dumps of its databases. If one dump fails, there is no artifact.
+# pg_dump writes files of its own, because only then does it record the offsets for a parallel restore.
 #
 # Reads DATABASES and PGDATABASE.
 # Leaves ./dump, ./data-bytes (the size of the largest database), and for a single database ./roles.

@@ -1,5 +1,6 @@
 # Reads every key of a server with Lua, and prints commands that create the keys, or digests that compare them.
 # The scripts only read, and each call covers one page of SCAN, so that it blocks the server only briefly.
+# The server's own DEBUG DIGEST is disabled by default.
 #
 # Reads: probe from set_up
 # Leaves: value_limit, the size of the largest value that the target accepts (read_value_limit), and ./page

@@ -22,6 +22,7 @@ uninterrupted() { # COMMAND...
 }
 
 # All processes are stopped first, so that none can start another, or react to the end of another, before its signal.
+# A client could otherwise mistake the end of a killed input for the end of the dump.
 # shellcheck disable=SC2086 # Lists of numbers.
 cancel() { # PID, or empty if the steps have not started
   local found="$1" stopped=''

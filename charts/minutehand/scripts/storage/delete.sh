@@ -1,5 +1,6 @@
 #!/bin/sh
 # Deletes an artifact, but only if it is the Backup's own and the artifacts that replace it are intact.
+# It lists the directory again afterwards, because a setting such as RCLONE_DRY_RUN makes rclone delete nothing.
 #
 # Reads:
 #   URI, CHECKSUM    the artifact, and its recorded checksum or nothing

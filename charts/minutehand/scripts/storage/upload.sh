@@ -1,5 +1,6 @@
 #!/bin/sh
 # Stores the dump as the artifact at URI, reads each file back, and writes the record last.
+# rclone's success is no proof: with a setting such as RCLONE_DRY_RUN, it succeeds without doing anything.
 #
 # Reads: URI, the settings in the header of artifact-write.sh, ./dump, and ./roles if the dump container has left it
 #   PREVIOUS_URI is the artifact of the Plan's newest Backup, or nothing.
