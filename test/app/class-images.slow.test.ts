@@ -105,7 +105,7 @@ describeWith(['helm'], "the images of the chart's classes", () => {
   test('without any class in the manifests, validate says how to include those of the chart', async () => {
     const cwd = await temporaryFolder({ 'app.json': list(...database({ image: IMMICH })) });
     const { stdout, stderr } = await runMinutehand(['validate', '-f', '.'], { cwd });
-    expect(stdout + stderr).toMatch(/fix: .*helm template/);
+    expect(stdout + stderr).toMatch(/fix: .*helm\s+template/s);
   });
 
   test('a Plan without restore tests needs no class for its extension', async () => {
