@@ -11,15 +11,13 @@ const ALONE = ['test/cluster/bad-day/*.test.ts'];
 
 /**
  * Slow tests for which `.ci/run` has no time. Only `npm run test:long` runs them. Most repeat a tested behaviour with
- * further images, layouts, servers or recordings.
+ * further images, servers or recordings.
  */
 const LONG = [
   'test/review/merge/observed.slow.test.ts',
   'test/cluster/backups/{lost-backups,round-trip,three-steps}.test.ts',
   'test/cluster/built-in-controller.test.ts',
   'test/cluster/soak/soak.test.ts',
-  'test/system/strategies/contract/tls.slow.test.ts',
-  'test/system/strategies/layouts/layouts.slow.test.ts',
   'test/system/strategies/{postgres,redis}-images.slow.test.ts',
   'test/system/strategies/s3-servers.slow.test.ts',
 ];

@@ -27,7 +27,6 @@ async function define(release: string): Promise<void> {
       const secrets = servers.secretsOf(className);
       const site = await openStoredBackups(backups, await resources.directory(), { secrets });
       const images = () => containersOf(site.last.job).map(({ image }) => image);
-      site.isStorageQuick = false;
       await servers.rclone('copy', site.storage, `:${bucket}`);
       await servers.write('changed');
 

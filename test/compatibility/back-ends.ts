@@ -70,7 +70,6 @@ export async function recordBackEnds(root: string): Promise<BackEndRecording[]> 
     const setup: Setup = { className, application, values: { claim: '', bucket } };
     const secrets = servers.secretsOf(className);
     const site = await ChartSite.open({ ...setup, secrets }, await resources.directory());
-    site.isStorageQuick = false;
     const taken = await site.take();
     assert(taken.ok, `${taken.message}`);
     await servers.rclone('copy', `:${bucket}`, site.storage);

@@ -108,7 +108,7 @@ export async function startClassSite(stack: AsyncDisposableStack, checkout: stri
   const { PGHOST: host, PGPORT: port } = services.secrets['orders-backup'];
   const root = { host, port: mariadb.port, 'mariadb-root-password': PASSWORD };
   const secrets = {
-    'backup-s3': services.quickS3,
+    'backup-s3': services.secrets['backup-s3'],
     'shop-passphrase': { PASSPHRASE: 'correct horse $battery\n' },
     'postgres-login': { host, port, adminpass: PASSWORD },
     ledger: { host, port, 'postgres-password': PASSWORD },

@@ -20,7 +20,6 @@ export async function recordRestores(root: string): Promise<RestoresRecording> {
   stack.defer(server.stop);
   const db = await Database.on(server, 'the administrator');
   const site = await ChartSite.open(db.setup, await resources.directory());
-  site.isStorageQuick = false;
   const taken = await site.take();
   assert(taken.ok, `${taken.message}`);
 

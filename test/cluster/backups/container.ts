@@ -49,8 +49,6 @@ export interface Image {
   readonly hostname?: string;
   /** A file that replaces /etc/hosts. */
   readonly hosts?: string;
-  /** Whether the storage containers get quick-rclone.sh, for a test that is not about the storage. */
-  readonly isStorageQuick?: boolean;
   /** Whether the scripts wait for a server that refuses connections, as they do in a cluster. Default: false. */
   readonly isPatient?: boolean;
   /** An empty directory that any user can write to. It replaces the pod's working directory. */
@@ -98,22 +96,21 @@ function expand(text: string, variables: Record<string, string>): string {
 const rcloneImages = new Map<string, Promise<string>>();
 
 /** Returns a PATH with only rclone and busybox, as in the rclone image. */
-async function buildRcloneImage(parent: string, isQuick: boolean): Promise<string> {
+async function buildRcloneImage(parent: string): Promise<string> {
   const bin = await mkdtemp(join(parent, 'rclone-image-'));
   await chmod(bin, 0o755);
   // The original may be in a home directory that the pod's user cannot enter.
   const rclone = await realpath(locate('rclone') ?? 'rclone');
-  const copy = join(bin, isQuick ? 'real-rclone' : 'rclone');
+  const copy = join(bin, 'rclone');
   await link(rclone, copy).catch(() => copyFile(rclone, copy));
-  if (isQuick) await copyFile(join(import.meta.dirname, 'quick-rclone.sh'), join(bin, 'rclone'));
   await execa(locate('busybox') ?? 'busybox', ['--install', '-s', bin]);
   return bin;
 }
 
 /** In a test run, the pods share their image. A benchmark or a recording builds it in the pod's directory. */
-function rcloneImage(root: string, isQuick = false): Promise<string> {
+function rcloneImage(root: string): Promise<string> {
   const parent = process.env['MINUTEHAND_TEST_RUN'] ?? root;
-  return memoized(rcloneImages, `${parent} ${isQuick}`, () => buildRcloneImage(parent, isQuick));
+  return memoized(rcloneImages, parent, () => buildRcloneImage(parent));
 }
 
 /** Returns the files of a Secret or downward API volume. Treats every Secret as optional. */
@@ -202,9 +199,8 @@ async function runContainer(
     return expand(word, variables).replaceAll('/dev/termination-log', log);
   });
   const isStorage = container.image.includes('rclone');
-  const isQuick = image.isStorageQuick === true || 'SERVED_DIRECTORY' in variables;
   const { path = PATH, hasPasswdEntry = true }: Image = isStorage
-    ? { path: await rcloneImage(root, isQuick), hasPasswdEntry: false }
+    ? { path: await rcloneImage(root), hasPasswdEntry: false }
     : image;
   const readOnly = mounts.filter((one) => one.readOnly).map((one) => one.directory);
   if (container.securityContext?.readOnlyRootFilesystem) readOnly.push('/');

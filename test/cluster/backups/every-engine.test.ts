@@ -87,7 +87,7 @@ async function define() {
   /** Applies the guide's Plan for a class, and takes a Backup. */
   async function backUp(name, { variable, port = '', path, claims, annotations, password = PASSWORD }) {
     const secrets = {
-      'backup-s3': services.quickS3,
+      'backup-s3': services.secrets['backup-s3'],
       login: { host: '127.0.0.1', port, admin: password },
     };
     const { image, defaultVersion } = classes[name];

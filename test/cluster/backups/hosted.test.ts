@@ -60,7 +60,7 @@ async function define() {
     await writeFile(hosts, '127.0.0.1 localhost orders.shop.svc orders-copy.shop.svc catalog.shop.svc\n');
     server = await sharedServer();
     services = await startServices(server.start);
-    secrets['backup-s3'] = services.quickS3;
+    secrets['backup-s3'] = services.secrets['backup-s3'];
     await kubectl('create namespace shop');
     await kubectl('label namespace shop pod-security.kubernetes.io/enforce=restricted');
     await kubectl('create serviceaccount backup');

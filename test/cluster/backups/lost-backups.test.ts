@@ -157,7 +157,7 @@ else
         const server = await sharedServer();
         [services, postgres] = await Promise.all([startServices(server.start), startPostgres(VERSION)]);
         await postgres.sql('CREATE DATABASE shop');
-        secrets['backup-s3'] = services.quickS3;
+        secrets['backup-s3'] = services.secrets['backup-s3'];
         for (const image of ['docker.io/library/postgres:17', `postgres:${VERSION}`])
           images[image] = postgres.env.PATH;
         site = await installSite(server, { secrets, images });

@@ -133,7 +133,7 @@ else
       beforeAll(async () => {
         const server = await sharedServer();
         services = await startServices(server.start);
-        secrets['backup-s3'] = services.quickS3;
+        secrets['backup-s3'] = services.secrets['backup-s3'];
         site = await installSite(server, { secrets, images });
         await site.kubectl('delete plan sessions');
         // The schemas differ in size.

@@ -297,7 +297,6 @@ else
         vi.stubEnv('PATH', PATH);
         const server = await sharedServer();
         services = await startServices(server.start);
-        Object.assign(services.secrets['backup-s3'], services.quickS3);
         await install(server);
       });
       afterAll(async () => {

@@ -130,7 +130,5 @@ export async function startServices(start: Start) {
     await Promise.all(processes.map((one) => one.stop('SIGINT')));
     await rm(root, { recursive: true, force: true });
   };
-  /** Secret backup-s3 for a test that is not about the storage: its pods get quick-rclone.sh. */
-  const quickS3 = { ...secrets['backup-s3'], SERVED_DIRECTORY: join(root, 's3') };
-  return { secrets, quickS3, bucket, claims, cutEndpoint: `http://${HOST}:${cutPort}`, sql, redis, stop };
+  return { secrets, bucket, claims, cutEndpoint: `http://${HOST}:${cutPort}`, sql, redis, stop };
 }

@@ -25,7 +25,7 @@ function define() {
     services = await startServices(server.start);
     const { PGHOST: host, PGPORT: port, PGPASSWORD } = services.secrets['orders-backup'];
     secrets = {
-      'backup-s3': services.quickS3,
+      'backup-s3': services.secrets['backup-s3'],
       'db-postgresql': { host, port, 'postgres-password': PGPASSWORD },
     };
     for (const name of DATABASES) {

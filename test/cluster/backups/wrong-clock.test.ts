@@ -58,7 +58,7 @@ function define() {
   beforeAll(async () => {
     const server = await sharedServer();
     services = await startServices(server.start);
-    site = await installSite(server, { secrets: { ...services.secrets, 'backup-s3': services.quickS3 } });
+    site = await installSite(server, { secrets: services.secrets });
     await site.kubectl('delete plan sessions');
     const patch = JSON.stringify({ spec: { schedule: { cron: DAILY } } });
     await mustKubectl(server, ['patch', 'plan', 'orders', '-n', 'shop', '--type=merge', '-p', patch]);

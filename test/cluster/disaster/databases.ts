@@ -55,13 +55,8 @@ export async function startDatabases(resources) {
   }
   const inSurvivors = (text: string) => Promise.all(SURVIVORS.map((name) => services.sql(text, name)));
 
-  /** The pods of nights that only make history save most starts of rclone. */
-  function useRealRclone(isReal: boolean) {
-    secrets['backup-s3'] = isReal ? services.secrets['backup-s3'] : services.quickS3;
-  }
   return {
     secrets,
-    useRealRclone,
     inSurvivors,
     wiki: mariadb.sql,
     bucket: services.bucket,

@@ -55,7 +55,6 @@ async function define() {
     for (const night of [1, 2, 3]) {
       await databases.fill(`night ${night}`, 5 + night);
       if (night === 3) await production.apply(HOSTED);
-      databases.useRealRclone(night === 3);
       await production.night(night);
     }
     expect(await reasons(production)).toEqual(forEachPlan('Succeeded'));
@@ -68,7 +67,6 @@ async function define() {
 
   /** Runs the guide's restore with a wiki server that has no database, and then repeats the guide's commands. */
   async function recoverTwice(cluster, original) {
-    databases.useRealRclone(true);
     await databases.wiki('DROP DATABASE app');
     const { stdout, failures } = await cluster.complete(`${RESTORE} --yes`);
     expect(failures).toEqual([expect.stringContaining('The server has no database')]);
@@ -83,12 +81,10 @@ async function define() {
     expect(await databases.state()).toEqual(current);
     expect(await databases.inSurvivors('TABLE entries')).toEqual(['in no Backup', 'in no Backup']);
     expect(JSON.stringify(cluster.alerts())).not.toContain('-undo');
-    databases.useRealRclone(false);
   }
 
   /** Restores the wiki's oldest Backup by mistake, and runs the printed undo command. */
   async function undoWrongRestore(cluster) {
-    databases.useRealRclone(true);
     await databases.wiki('CREATE TABLE app.drafts AS SELECT * FROM app.pages');
     const [before, alerts] = [await databases.state(), cluster.alerts()];
     const wrong = stored().find(({ plan, takenAt }) => plan === 'wiki' && nightOf(takenAt) === 2);
@@ -114,7 +110,6 @@ async function define() {
       await cp(copy, directory(), COPY);
       // The second story is only about the writers, so it has no survivors.
       if (hasStaging) for (const file of globSync(join(directory(), 'shop/invoices-*'))) await rm(file);
-      databases.useRealRclone(false);
       const [{ writer }] = stored();
       const staging = hasStaging ? await newCluster() : undefined;
 

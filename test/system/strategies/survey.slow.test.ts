@@ -34,7 +34,7 @@ class Writer extends StorageCluster {
     );
     const { metadata, spec } = job.spec.template;
     const pod = { ...spec, annotations: metadata.annotations, initContainers: [], containers };
-    return runContainers(pod, {}, { backups: this.#volume }, { isStorageQuick: true });
+    return runContainers(pod, {}, { backups: this.#volume });
   }
 
   /** Runs ticks at this hour, and returns the Plan's health. */

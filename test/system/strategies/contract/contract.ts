@@ -98,9 +98,8 @@ export function describeContract<S extends Subject>(
       });
     }
 
-    async function backUp(subject: S, isStorageQuick: boolean) {
+    async function backUp(subject: S) {
       const site = await ChartSite.open(subject.setup, await directory());
-      site.isStorageQuick = isStorageQuick;
       succeeds(await site.take());
       return { site, original: await subject.state() };
     }
@@ -108,20 +107,20 @@ export function describeContract<S extends Subject>(
     /** The first Backup of the prepared data. Each test that only restores gets a copy. */
     let shared: { readonly backups: StoredBackups; readonly original: unknown } | undefined;
 
-    async function shareBackup(subject: S, isStorageQuick: boolean) {
-      if (shared && isStorageQuick) {
+    async function shareBackup(subject: S) {
+      if (shared) {
         const site = await openStoredBackups(shared.backups, await directory(), subject.setup);
         return { site, original: shared.original };
       }
-      const { site, original } = await backUp(subject, isStorageQuick);
+      const { site, original } = await backUp(subject);
       shared = { backups: storedBackupsOf(site), original };
       return { site, original };
     }
 
-    async function backedUp<Result>(before?: (subject: S) => Promise<Result>, isStorageQuick = true) {
+    async function backedUp<Result>(before?: (subject: S) => Promise<Result>) {
       const subject = await engine.prepare(role);
       const expected = await before?.(subject);
-      const { site, original } = await (before ? backUp : shareBackup)(subject, isStorageQuick);
+      const { site, original } = await (before ? backUp : shareBackup)(subject);
       const restore = async (kill?: AbortSignal) => {
         await site.use(subject.setup);
         return site.restoreNewest({}, kill);
@@ -149,7 +148,7 @@ export function describeContract<S extends Subject>(
     }
 
     test('1, 3, 4: a complete Backup lists its databases, is healthy, passes its test and restores exactly', async () => {
-      const { subject, site, changed, restoresExactly } = await backedUp(undefined, false);
+      const { subject, site, changed, restoresExactly } = await backedUp();
       succeeds(await site.verify(engine.checks[0]));
       const health = await site.health();
       expect(health.state, JSON.stringify(health)).toBe('healthy');

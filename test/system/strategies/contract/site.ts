@@ -68,8 +68,6 @@ function isRetried({ spec }, { name, exitCode }): boolean {
 export class ChartSite extends StorageCluster {
   setup: Setup;
   storage: string;
-  /** The round trip of each class and the storage tests run the real rclone. */
-  isStorageQuick = true;
   /** The Job and the containers of the latest pod. */
   last;
   #signal: AbortSignal | undefined;
@@ -114,7 +112,6 @@ export class ChartSite extends StorageCluster {
         ...image,
         hostname: `${nameOf(job)}-abcde`,
         signal: this.#signal,
-        isStorageQuick: this.isStorageQuick,
       },
     );
     this.last = { job, results };
