@@ -1,9 +1,13 @@
 import { resolveTarget } from '#backups/database/target.ts';
 import { renderJobSpec } from '#backups/driver/job/job.ts';
 import { renderTemplate } from '#backups/driver/templates/template.ts';
+import { memoized } from '#core/object/memoized.ts';
 import type { JsonObject } from '#core/object/object.ts';
 import type { PodSpec } from '#test/cluster/backups/container.ts';
 import { shippedStrategy } from '#tools/gen/strategies.ts';
+
+/** Building a strategy reads every script. */
+const strategies = new Map<string, ReturnType<typeof shippedStrategy>>();
 
 /**
  * Renders a pod of a shipped strategy. `standIns` replaces containers, by name, with shell commands.
@@ -14,7 +18,7 @@ export function podOf(
   template: string,
   variables: JsonObject,
   standIns: Record<string, string>,
-  spec = shippedStrategy(strategy),
+  spec = memoized(strategies, strategy, () => shippedStrategy(strategy)),
 ): PodSpec {
   const parameters = (variables['Parameters'] ?? {}) as Record<string, string>;
   const application = {

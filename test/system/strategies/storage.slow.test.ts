@@ -4,8 +4,10 @@ import { chmod, mkdir, readdir, readFile, rm, truncate, utimes, writeFile } from
 import { createServer as createHttpServer, request as forward } from 'node:http';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
+import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { type ArtifactState, artifactLossInMessage } from '#backups/storage/artifact-state.ts';
+import { memoized } from '#core/object/memoized.ts';
 import { runContainers, type Secrets } from '#test/cluster/backups/container.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
@@ -49,7 +51,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   const replacements: Record<string, string> = {};
   beforeAll(async () => {
     for (const destination of ['s3', 'volume'])
-      replacements[destination] = (await stored(backupOn(destination))).line();
+      replacements[destination] = (await stored(destination)).line();
   });
 
   /** A Backup that is not stored yet, by default in a namespace of its own. */
@@ -98,9 +100,23 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   }
   type Backup = ReturnType<typeof backupOn>;
 
-  async function stored(backup = backupOn('s3'), secrets?: Secrets) {
+  async function uploaded(backup: Backup, secrets?: Secrets) {
     expect(await backup.upload(secrets)).toMatchObject({ exitCode: 0, output: '' });
     return backup;
+  }
+
+  const originals = new Map<string, Promise<Backup>>();
+
+  /** A copy of an uploaded Backup, in a namespace of its own. An upload starts rclone a dozen times. */
+  async function stored(destination = 's3', secrets?: Secrets) {
+    const key = JSON.stringify([destination, secrets]);
+    const original = await memoized(originals, key, () => uploaded(backupOn(destination), secrets));
+    const copy = backupOn(destination);
+    const URI = original.artifact.URI.replace(original.job.Namespace, copy.job.Namespace);
+    Object.assign(copy.artifact, original.artifact, { URI });
+    copy.job.UID = original.job.UID;
+    await execa('cp', ['-a', dirname(original.file()), dirname(copy.file())]);
+    return copy;
   }
 
   /** The layout of 0.2.0: no uid in the key, and no record. */
@@ -120,7 +136,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     ['volume', false],
     ['volume', true],
   ])('stores, fetches and deletes on %s, encrypted: %s', async (destination, encrypted) => {
-    const backup = await stored(backupOn(destination), encrypted ? passphrase(`${PHRASE}\n`) : {});
+    const backup = await uploaded(backupOn(destination), encrypted ? passphrase(`${PHRASE}\n`) : {});
     const [bytes, roles] = [await readFile(backup.file()), await readFile(backup.file('.roles'))];
     expect([bytes.includes('customers'), roles.includes('owners')]).toEqual([!encrypted, !encrypted]);
     expect(await readFile(backup.file('.sha256'), 'utf8')).toBe(`${sha256(bytes)}\n`);
@@ -141,7 +157,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   });
 
   test('two clusters that back up the same slot keep separate artifacts', async () => {
-    const first = await stored(backupOn('s3', { bucket: 'backups/prefix/' }));
+    const first = await uploaded(backupOn('s3', { bucket: 'backups/prefix/' }));
     const second = backupOn('s3', { bucket: 'backups/prefix/' }, first.job.Namespace);
     expect([await second.upload({}, 'other'), await second.remove()]).toMatchObject([
       { exitCode: 0 },
@@ -260,7 +276,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   test('a deletion fails on an empty or write-protected volume', async ({ onTestFinished }) => {
     const backup = backupOn('volume');
     expect(await backup.remove()).toMatchObject(failure(/another volume/));
-    await stored(backup);
+    await uploaded(backup);
     await chmod(dirname(backup.file()), 0o555);
     onTestFinished(() => chmod(dirname(backup.file()), 0o755));
     expect(await backup.remove()).toMatchObject(failure(/permission denied/));
@@ -293,8 +309,8 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   test.each(LOSSES.map((loss, index) => [index % 2 ? 'volume' : 's3', ...loss] as const))(
     'on %s, an artifact that %s is reported by a check and a restore, and stops a deletion',
     async (destination, _, damage, phrase, state) => {
-      const old = await stored(backupOn(destination));
-      const newer = await stored(backupOn(destination), passphrase(PHRASE));
+      const old = await stored(destination);
+      const newer = await stored(destination, passphrase(PHRASE));
       await damage(newer);
       const secrets = passphrase(phrase);
       const check = await newer.check(`${newer.line()}\n${old.line()}`, secrets);
@@ -316,7 +332,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   });
 
   test('damage in the first encrypted block is reported as a change, not as a missing passphrase', async () => {
-    const backup = await stored(backupOn('s3'), passphrase(PHRASE));
+    const backup = await stored('s3', passphrase(PHRASE));
     await writeFile(backup.file(), (await readFile(backup.file())).fill(1, 40));
     await utimes(backup.file(), 1000, 1000);
     expect((await backup.check(backup.line(), passphrase(PHRASE))).message).toBe('{"artifacts":"C"}');
@@ -330,7 +346,7 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
 
   test('a check keeps the known state of an older artifact that cannot be read', async () => {
     const secrets = passphrase(PHRASE);
-    const older = await stored(backupOn('volume'), secrets);
+    const older = await stored('volume', secrets);
     await chmod(older.file(), 0);
     const lines = [
       replacements.volume,
@@ -377,14 +393,14 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
       /Pin this Backup.*Nothing was deleted/,
     ],
   ])('a deletion with %s keeps the artifact', async (_, lines, message) => {
-    const backup = await stored(backupOn('volume'));
+    const backup = await stored('volume');
     expect(await backup.remove({}, lines)).toMatchObject(failure(message));
     expect(await backup.files()).toHaveLength(4);
   });
 
   test('a replacement in S3 with its own encryption Secret lets a deletion on a volume succeed', async () => {
     const [named, secrets] = [{ encryptionSecret: 'key' }, { key: { PASSPHRASE: PHRASE } }];
-    const [old, newer] = [await stored(backupOn('volume')), await stored(backupOn('s3', named), secrets)];
+    const [old, newer] = [await stored('volume'), await uploaded(backupOn('s3', named), secrets)];
     expect(await old.remove(secrets, newer.line(), named)).toMatchObject({ exitCode: 0 });
     expect(await old.files()).toEqual([]);
   });
@@ -403,9 +419,9 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   ])(
     'whether the next backup with %s warns about older artifacts: %s',
     async (_, warns, parameters, secrets) => {
-      const first = await stored(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
+      const first = await uploaded(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
       const { Namespace } = first.job;
-      await stored(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
+      await uploaded(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
       const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
       expect(message.includes('\nwarning: ')).toBe(warns);
       expect(artifactLossInMessage(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
@@ -424,7 +440,9 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   });
 
   test('a missing or wrong passphrase fails the download', async () => {
-    const backup = await stored(backupOn('s3', { encryptionSecret: 'key' }), { key: { PASSPHRASE: PHRASE } });
+    const backup = await uploaded(backupOn('s3', { encryptionSecret: 'key' }), {
+      key: { PASSPHRASE: PHRASE },
+    });
     expect(await backup.download()).toMatchObject(failure(/is encrypted, but Secret key is missing/));
     expect(await backup.download({ key: { PASSPHRASE: 'wrong' } })).toMatchObject(
       failure(/does not decrypt/),
