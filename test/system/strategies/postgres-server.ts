@@ -3,6 +3,7 @@ import { chmod, copyFile, cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/p
 import { homedir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
+import { memoized } from '#core/object/memoized.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
 import { preparedDirectory } from '#test/support/prepared-directory.ts';
@@ -22,11 +23,8 @@ export const findPostgres = (version: number) =>
     existsSync(join(prefix, 'bin/initdb')),
   );
 
-/** Returns a PATH with that version. The server's user may be unable to enter the home directory. */
-async function install(version: number, root: string, prefix = findPostgres(version)): Promise<string> {
-  if (prefix === undefined) throw new Error(`PostgreSQL ${version} is not installed`);
-  if (!(prefix.startsWith(TOOLS) && 'uid' in USER)) return `${prefix}/bin:/usr/bin:/bin`;
-  const copy = join(root, 'tools');
+async function copyInstallation(prefix: string, parent: string): Promise<string> {
+  const copy = await mkdtemp(`${parent}/`);
   await execa('cp', ['-alT', prefix, copy]).catch(() => execa('cp', ['-aT', prefix, copy]));
   // conda writes the prefix into the programs, so its replacement needs the same length.
   for (const program of ['initdb', 'postgres'].map((name) => join(copy, 'bin', name))) {
@@ -34,12 +32,28 @@ async function install(version: number, root: string, prefix = findPostgres(vers
     await rm(program);
     await writeFile(program, bytes, { encoding: 'latin1', mode: 0o755 });
   }
+  return copy;
+}
+
+const installations = new Map<string, Promise<string>>();
+
+/** Returns a PATH with that version. The server's user may be unable to enter the home directory. */
+async function install(version: number, root: string, options: ServerOptions): Promise<string> {
+  const { prefix = findPostgres(version), hasOwnPrograms } = options;
+  if (prefix === undefined) throw new Error(`PostgreSQL ${version} is not installed`);
+  if (!(prefix.startsWith(TOOLS) && 'uid' in USER)) return `${prefix}/bin:/usr/bin:/bin`;
+  // The servers of a test run share a copy, if its path fits into the programs.
+  const shared = process.env['MINUTEHAND_TEST_RUN'] ?? root;
+  const parent = !hasOwnPrograms && `${shared}/XXXXXX`.length <= prefix.length ? shared : root;
+  const copy = await memoized(installations, `${parent} ${prefix}`, () => copyInstallation(prefix, parent));
   return `${copy}/bin:/usr/bin:/bin`;
 }
 
 export interface ServerOptions {
   /** Another installation of the version, such as one with an extension. */
   readonly prefix?: string;
+  /** Whether the test changes the installation, so that other servers cannot share it. */
+  readonly hasOwnPrograms?: boolean;
   /** Lines of postgresql.conf. */
   readonly settings?: readonly string[];
   /** The size of a file system for the data, and of another for the log. */
@@ -52,14 +66,14 @@ export interface ServerOptions {
 /** Starts a server on loopback. `env` has the PATH of its programs and the credentials of its superuser. */
 export async function startPostgres(
   version: number,
-  { prefix, settings = [], volume, logVolume, primary }: ServerOptions = {},
+  { prefix, hasOwnPrograms, settings = [], volume, logVolume, primary }: ServerOptions = {},
 ) {
   const root = await mkdtemp('/tmp/minutehand-pg-');
   await chmod(root, 0o777);
-  await cp(SCRIPTS, join(root, 'scripts'), { recursive: true });
+  const scripts = await preparedDirectory('scripts', root, (copy) => cp(SCRIPTS, copy, { recursive: true }));
   await writeFile(join(root, 'password'), PASSWORD);
   const env = {
-    PATH: await install(version, root, prefix),
+    PATH: await install(version, root, { prefix, hasOwnPrograms }),
     PGHOST: '127.0.0.1',
     PGPORT: `${await freePort()}`,
     PGUSER: 'postgres',
@@ -108,7 +122,7 @@ export async function startPostgres(
     await chmod(cwd, 0o777);
     for (const file of ['dump', 'roles'])
       if (from && existsSync(join(from, file))) await copyFile(join(from, file), join(cwd, file));
-    const script = join(root, 'scripts/postgres', SCRIPT_OF_STEP[name]);
+    const script = join(scripts, 'postgres', SCRIPT_OF_STEP[name]);
     const HOSTNAME = `${basename(cwd)}-abcde`;
     const pod = options({ TERMINATION_LOG: 'message', HOSTNAME, CONNECT_WAIT_SECONDS: '0', ...more });
     const child = execa('env', image ? await inImage(image, root, pod.env.PATH, script) : [script], {

@@ -25,6 +25,12 @@ export const MISSING_MYSQL = existsSync(join(MYSQL, 'bin/mysqld')) ? [] : ['MySQ
 const SLIM =
   'awk base64 bash cat cp cut date dd env fold grep gzip head id ls md5sum mkdir mktemp mv paste rm sed seq sh sleep sort stat tail tee touch tr truncate wc';
 
+/** These settings save CPU time and waits for the disk, and change no result of a statement that the scripts run. */
+const CHEAPER = {
+  mariadb: ['--debug-no-sync', '--innodb-flush-method=nosync'],
+  mysql: ['--innodb-flush-method=nosync', '--innodb-log-writer-threads=OFF', '--performance-schema=OFF'],
+};
+
 /** The client's options for a login over TCP. */
 export function loginOf({ port }: Server, user: string): string[] {
   return ['--protocol=tcp', '-h127.0.0.1', `-P${port}`, `-u${user}`, `-p${PASSWORD}`];
@@ -33,12 +39,14 @@ export function loginOf({ port }: Server, user: string): string[] {
 /** Returns the PATH of the class's image. The pod's user may be unable to enter the directory of the originals. */
 export async function imagePath(format: Format, root: string, prefix = MYSQL): Promise<string> {
   if (format === 'mariadb') return PATH;
-  const copy = (mode: string) => execa('cp', [mode, `${prefix}/.`, join(root, 'mysql')]);
-  await copy('-al').catch(() => copy('-a'));
+  const programs = await preparedDirectory(prefix, root, (directory) => {
+    const copy = (mode: string) => execa('cp', [mode, `${prefix}/.`, directory]);
+    return copy('-al').catch(() => copy('-a'));
+  });
   await mkdir(join(root, 'bin'));
   for (const name of SLIM.split(' '))
     await symlink((name === 'awk' && locate('gawk')) || locate(name), join(root, 'bin', name));
-  return `${root}/bin:${root}/mysql/bin`;
+  return `${root}/bin:${programs}/bin`;
 }
 
 /** Starts a server with default settings, except that it does not wait for the disk. Its user is root with PASSWORD. */
@@ -58,6 +66,8 @@ export async function startServer(
     `--tmpdir=${parent}`,
     '--innodb-flush-log-at-trx-commit=0',
     '--sync-binlog=0',
+    '--skip-innodb-doublewrite',
+    ...CHEAPER[format],
   ];
   // The line starts with the path of the program's copy.
   const version = (await run([`${format}d`, '--version'])).replace(/^\S+/, format);

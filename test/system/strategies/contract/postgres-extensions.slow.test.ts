@@ -41,11 +41,11 @@ const SCHEDULER = `
 describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL extensions', () => {
   describe.skipIf(!findPostgres(17) || process.getuid?.() !== 0)('on 17', async () => {
     const { directory } = await suiteResources();
-    const [server, stock] = [useServer(17), useServer(17)];
+    const [server, stock] = [useServer(17, { hasOwnPrograms: true }), useServer(17)];
 
     /** The server has its own copy of the programs, so only it gets the extension. */
     async function withOperator(more = '') {
-      const [folder] = globSync(join(server.root, 'tools/share/{,postgresql/}extension'));
+      const [folder] = globSync(join(server.root, '*/share/{,postgresql/}extension'));
       await writeFile(
         join(folder, 'set_user.control'),
         "default_version = '1'\ncomment = 'switches roles'\n",
