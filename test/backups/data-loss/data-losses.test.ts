@@ -153,6 +153,12 @@ test.each([
     [],
     (s) => s.nights(2, EMPTY, { imported: s.time }).nights(1, EMPTY),
   ],
+  [
+    'six nights, of which two have imported Backups of a second cluster',
+    '1 1x 2x 4 5 6',
+    [],
+    (s) => s.nights(2, {}, { imported: s.time }).nights(4),
+  ],
 ])('after %s, daily=3 keeps the days %s and warns with %j', (_title, days, codes, story) => {
   const series = story(new Series({ retention: 'daily=3' })).expire();
   expect(series.days).toBe(days);

@@ -2,14 +2,17 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished } from 'vitest';
 import { parameterAnnotations } from '#backups/api/parameters.ts';
+import { BACKUP_JOB, RESTORE_JOB } from '#backups/api/resources.ts';
 import { isOpenOrder } from '#backups/restore/open-restores.ts';
 import { formatInstant } from '#core/time/instant.ts';
+import { JOB } from '#kubernetes/api/resources.ts';
 import { databaseWorkload, guideCommands } from '#test/cluster/backups/guide.ts';
 import { runJobs } from '#test/cluster/backups/kubelet.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { SERVER_OPTIONS } from '#test/cluster/backups/site.ts';
 import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
+import { listAll } from '#test/cluster/world/api.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 
@@ -68,6 +71,7 @@ export async function startCluster(bucket: string, secrets) {
   const server = await startApiServer(SERVER_OPTIONS);
   onTestFinished(() => server.stop());
   const { kubectl, items, install, installedAccount } = guideCommands(() => server);
+  const list = (type) => listAll(server, type, 'shop');
   const sink = await startReceiver();
   await kubectl('create namespace shop');
   await kubectl('create serviceaccount default');
@@ -85,8 +89,8 @@ export async function startCluster(bucket: string, secrets) {
       plan(name, className, parameters),
     ]),
   ];
-  const list = { apiVersion: 'v1', kind: 'List', items: objects };
-  await until('Plans are served', () => kubectl('apply -f -', list).catch(() => undefined));
+  const manifest = { apiVersion: 'v1', kind: 'List', items: objects };
+  await until('Plans are served', () => kubectl('apply -f -', manifest).catch(() => undefined));
   const { config, account } = await installedAccount();
   // The chart mounts the sink's URL as a file.
   await writeFile(config, (await readFile(config, 'utf8')).replace(/urlFile: .*/, 'urlEnv: SINK_URL'));
@@ -104,7 +108,7 @@ export async function startCluster(bucket: string, secrets) {
     for (let round = 0; round < 10; round++) {
       const { code, stdout, stderr } = await minutehand(`reconcile --full --config ${config}`, account);
       expect(code, stdout + stderr).toBe(0);
-      const isIdle = (await items('jobs')).every(({ status }) => status.conditions);
+      const isIdle = (await list(JOB)).every(({ status }) => status.conditions);
       const failed = await runJobs(server, 'shop', secrets, formatInstant(now + 20));
       if (failures) failures.push(...failed);
       else expect(failed).toEqual([]);
@@ -118,8 +122,10 @@ export async function startCluster(bucket: string, secrets) {
   async function complete(line: string) {
     const running = minutehand(line);
     const failures = [];
-    while (!(await Promise.race([running, setTimeout(1000)])))
-      if ((await items('backupjobs,restorejobs')).some(isOpenOrder)) await work(failures);
+    while (!(await Promise.race([running, setTimeout(1000)]))) {
+      const orders = [...(await list(BACKUP_JOB)), ...(await list(RESTORE_JOB))];
+      if (orders.some(isOpenOrder)) await work(failures);
+    }
     const { code, stdout, stderr } = await running;
     expect(code, stdout + stderr).toBe(0);
     return { stdout, failures };
@@ -136,14 +142,14 @@ export async function startCluster(bucket: string, secrets) {
     minutehand,
     work,
     complete,
-    apply: (more) => kubectl('apply -f -', { ...list, items: more }),
+    apply: (more) => kubectl('apply -f -', { ...manifest, items: more }),
     items,
     status,
     lose: () => server.stop(),
     json: async (line: string) => JSON.parse((await minutehand(`${line} -o json`)).stdout),
     alerts: () => sink.received.flatMap(({ body }) => JSON.parse(`${body}`).events),
-    night(number: number, delay = 0) {
-      now = FIRST_SLOT + (number - 1) * DAY + delay;
+    night(number: number) {
+      now = FIRST_SLOT + (number - 1) * DAY;
       return work();
     },
   };

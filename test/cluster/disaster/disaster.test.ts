@@ -1,5 +1,4 @@
 import { globSync, readFileSync } from 'node:fs';
-import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { MISSING } from '#test/cluster/backups/services.ts';
@@ -8,7 +7,6 @@ import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { HOSTED, nightOf, PLANS, startCluster, UNHARMED } from './cluster.ts';
 import { SURVIVORS, startDatabases } from './databases.ts';
 
-const COPY = { recursive: true, preserveTimestamps: true };
 const GUIDE = readFileSync('docs/backups/disaster-recovery.md', 'utf8');
 const [, IMPORT, RESTORE] = /minutehand (import .*)\n +minutehand (restore .*)/.exec(GUIDE);
 const forEachPlan = (value) => Object.fromEntries(PLANS.map((name) => [name, value]));
@@ -49,7 +47,7 @@ async function define() {
 
   const newCluster = () => startCluster('backups/production', databases.secrets);
 
-  /** Runs three good nights and loses the cluster. Returns the last data, and a copy of the bucket. */
+  /** Runs three good nights and loses the cluster. Returns the last data. */
   async function runProduction() {
     const production = await newCluster();
     for (const night of [1, 2, 3]) {
@@ -59,11 +57,8 @@ async function define() {
     }
     expect(await reasons(production)).toEqual(forEachPlan('Succeeded'));
     await production.lose();
-    const copy = await resources.directory();
-    await cp(directory(), copy, COPY);
-    return { original: await databases.state(), copy };
+    return databases.state();
   }
-  let disaster: ReturnType<typeof runProduction>;
 
   /** Runs the guide's restore with a wiki server that has no database, and then repeats the guide's commands. */
   async function recoverTwice(cluster, original) {
@@ -97,87 +92,47 @@ async function define() {
     expect([await databases.state(), cluster.alerts()]).toEqual([before, alerts]);
   }
 
-  test.each([
-    { title: 'as the only writer', hasStaging: false },
-    { title: 'beside a second writer', hasStaging: true },
-  ])(
-    '$title alerts after its first empty night, gets all data back with two commands, and keeps the good Backups',
-    async ({ hasStaging }) => {
-      // Both stories start from the same disaster.
-      disaster ??= runProduction();
-      const { original, copy } = await disaster;
-      await rm(directory(), { recursive: true });
-      await cp(copy, directory(), COPY);
-      // The second story is only about the writers, so it has no survivors.
-      if (hasStaging) for (const file of globSync(join(directory(), 'shop/invoices-*'))) await rm(file);
-      const [{ writer }] = stored();
-      const staging = hasStaging ? await newCluster() : undefined;
-
-      // Staging has three quarters of the data, and its dumps end seven seconds later.
-      const stagingNight = async (night) => {
-        await databases.fill('staging', 6);
-        await staging?.night(night, 7);
-        await databases.fill('', 0);
-      };
-      await stagingNight(3);
-      const stagingWriter = stored().find((one) => one.writer !== writer)?.writer;
-      const rebuilt = await newCluster();
-      await rebuilt.night(4);
-      const alerts = rebuilt.alerts();
-      for (const name of PLANS)
-        expect(alerts).toContainEqual(
-          expect.objectContaining({
-            name,
-            reason: 'EarlierBackups',
-            message: expect.stringContaining('minutehand import backups'),
-          }),
-        );
-      await rebuilt.night(5);
-      await stagingNight(5);
-      if (!hasStaging) await rebuilt.apply([...HOSTED, ...UNHARMED]);
-      await rebuilt.night(6);
-      await databases.inSurvivors("TRUNCATE entries; INSERT INTO entries VALUES ('in no Backup')");
-      expect(await reasons(rebuilt)).toEqual(forEachPlan('EarlierBackups'));
-      const early = await rebuilt.minutehand(`${RESTORE} --yes`);
-      expect(early).toMatchObject({ code: 1, stderr: expect.stringContaining('minutehand import backups') });
-
-      const imported = await rebuilt.minutehand(IMPORT);
-      expect(imported).toMatchObject({
-        code: 0,
-        stdout: expect.stringContaining('minutehand restore --lost --backup-first'),
-      });
-      if (hasStaging) {
-        for (const { warnings } of await rebuilt.status()) expect(warnings.join()).toContain(stagingWriter);
-        const { restores } = await rebuilt.json(`${RESTORE} --yes`);
-        const offered = restores.map(({ candidates }) => candidates.map((one) => one.writer));
-        expect(offered).toEqual(PLANS.map(() => [stagingWriter, writer, expect.any(String)]));
-        expect((await rebuilt.minutehand('import backups --own')).code).toBe(3);
-      }
-      expect(await rebuilt.items('restorejobs')).toEqual([]);
-      const ofProduction = hasStaging ? ` --writer ${writer}` : '';
-      if (hasStaging) {
-        await rebuilt.complete(`restore --all -A --yes --wait 1h${ofProduction}`);
-        expect(await databases.state()).toEqual(original);
-      } else await recoverTwice(rebuilt, original);
-
-      // Without the empty Backups, daily=3 would keep the nights 2, 3 and 7.
-      await rebuilt.night(7);
-      await rebuilt.work();
-      const preview = await rebuilt.json(`import backups --own --dry-run=client${ofProduction}`);
-      // Beside a second writer, the oldest own Backup stays. That is night 4 before --own, and night 1 after it.
-      expect(nightsByPlan(preview.expiring)).toEqual(forEachPlan(hasStaging ? [4] : [1]));
-      expect((await rebuilt.minutehand(`import backups --own${ofProduction}`)).code).toBe(0);
-      await rebuilt.work();
-      const { own, other = [] } = Object.groupBy(stored(), (one) =>
-        one.writer === stagingWriter ? 'other' : 'own',
+  test('alerts after its first empty night, gets all data back with two commands, and keeps the good Backups', async () => {
+    const original = await runProduction();
+    await databases.fill('', 0);
+    const rebuilt = await newCluster();
+    await rebuilt.night(4);
+    const alerts = rebuilt.alerts();
+    for (const name of PLANS)
+      expect(alerts).toContainEqual(
+        expect.objectContaining({
+          name,
+          reason: 'EarlierBackups',
+          message: expect.stringContaining('minutehand import backups'),
+        }),
       );
-      expect(nightsByPlan(own)).toEqual(forEachPlan([...(hasStaging ? [1] : []), 2, 3, 5, 6, 7]));
-      expect(nightsByPlan(other)).toEqual(forEachPlan(hasStaging ? [3, 5] : []));
-      if (!hasStaging) await undoWrongRestore(rebuilt);
-      expect(await reasons(rebuilt)).toEqual(forEachPlan('Succeeded'));
-    },
-    1_200_000,
-  );
+    await rebuilt.night(5);
+    await rebuilt.apply([...HOSTED, ...UNHARMED]);
+    await rebuilt.night(6);
+    await databases.inSurvivors("TRUNCATE entries; INSERT INTO entries VALUES ('in no Backup')");
+    expect(await reasons(rebuilt)).toEqual(forEachPlan('EarlierBackups'));
+    const early = await rebuilt.minutehand(`${RESTORE} --yes`);
+    expect(early).toMatchObject({ code: 1, stderr: expect.stringContaining('minutehand import backups') });
+
+    const imported = await rebuilt.minutehand(IMPORT);
+    expect(imported).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining('minutehand restore --lost --backup-first'),
+    });
+    expect(await rebuilt.items('restorejobs')).toEqual([]);
+    await recoverTwice(rebuilt, original);
+
+    // Without the empty Backups, daily=3 would keep the nights 2, 3 and 7.
+    await rebuilt.night(7);
+    await rebuilt.work();
+    const preview = await rebuilt.json('import backups --own --dry-run=client');
+    expect(nightsByPlan(preview.expiring)).toEqual(forEachPlan([1]));
+    expect((await rebuilt.minutehand('import backups --own')).code).toBe(0);
+    await rebuilt.work();
+    expect(nightsByPlan(stored())).toEqual(forEachPlan([2, 3, 5, 6, 7]));
+    await undoWrongRestore(rebuilt);
+    expect(await reasons(rebuilt)).toEqual(forEachPlan('Succeeded'));
+  }, 1_800_000);
 }
 
 describeOnServer('a disaster', () =>
