@@ -3,18 +3,21 @@ import { chance, YEAR_PLAN, YEARS } from '#test/backups/support/years.ts';
 import { nameOf } from './support/site.ts';
 import { WatchedCluster } from './support/watched-site.ts';
 
-test.each(YEARS)(
-  'a year of ticks for $name keeps at most $most Backups, and chat hears of a wipe in its night',
+// Ten weeks have two purges and the whole decline. data-loss/wiped-year.test.ts has a whole year of each application.
+const CASES = YEARS.map((year, index) => ({ ...year, weeks: index === 0 ? 53 : 10 }));
+
+test.each(CASES)(
+  '$weeks weeks of ticks for $name keep at most $most Backups, and chat hears of a wipe in its night',
   async (year) => {
     const site = new WatchedCluster({ ...YEAR_PLAN, ...year.annotations });
-    const nights = 365 + Math.floor(30 * chance(YEARS.indexOf(year)));
+    const nights = 7 * year.weeks + Math.floor(30 * chance(CASES.indexOf(year)));
     let most = 0;
     for (let night = 0; night < nights; night++) {
       await site.night(year.dataOn(night));
       most = Math.max(most, site.bucket.size);
     }
     expect(most).toBeLessThanOrEqual(year.most);
-    expect(site.verified.length).toBeGreaterThan(52);
+    expect(site.verified.length).toBeGreaterThanOrEqual(year.weeks);
     const isAboutHalving = (text) => /is unknown: `the data shrank|recovered/.test(text);
     expect(site.messages.filter((text) => year.isQuiet || !isAboutHalving(text))).toEqual([]);
 

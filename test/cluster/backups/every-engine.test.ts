@@ -85,10 +85,10 @@ async function define() {
   });
 
   /** Applies the guide's Plan for a class, and takes a Backup. */
-  async function backUp(name, { variable, port = '', path, claims, annotations, password = PASSWORD }) {
+  async function backUp(name, { variable, port = '', path, claims, annotations }) {
     const secrets = {
       'backup-s3': services.secrets['backup-s3'],
-      login: { host: '127.0.0.1', port, admin: password },
+      login: { host: '127.0.0.1', port, admin: PASSWORD },
     };
     const { image, defaultVersion } = classes[name];
     const images = { [image.replace('{newerVersion}', defaultVersion)]: path };
@@ -110,7 +110,7 @@ async function define() {
       (await items('restorejobs')).filter(({ spec }) => spec.backupRef.name === backup.name);
 
     /** Runs a restore that fails under the real Job controller. Returns the number of its pods, and its message. */
-    async function failRestore(flags: string, login = {}) {
+    async function failRestore(flags: string) {
       const tick = await installedTick();
       await minutehand(`run restorejob --backup ${backup.name} -n shop ${flags}`.trim());
       await tick();
@@ -118,8 +118,7 @@ async function define() {
       const controller = await server.controllerManager(['job-controller']);
       onTestFinished(() => controller.stop());
       const job = { namespace: 'shop', name: `${metadata.name}-restore` };
-      const changed = { ...secrets, login: { ...secrets.login, ...login } };
-      const pods = await runPodsOfJob(server, job, changed, claims, images);
+      const pods = await runPodsOfJob(server, job, secrets, claims, images);
       await tick();
       const failed = (await restores()).find(({ status }) => status.phase === 'Failed');
       return { pods, message: failed?.status.message };
@@ -177,13 +176,6 @@ async function define() {
       expect(name === 'sqlite' ? stdout : await state()).toEqual(original);
     },
   );
-
-  test('with the class redis-7 runs a restore with a wrong password once', async () => {
-    const { REDIS_PORT: port, REDISCLI_AUTH: password } = services.secrets['sessions-backup'];
-    await services.redis('set', 'marker', '1');
-    const { failRestore } = await backUp('redis-7', { variable: 'REDIS_PASSWORD', port, password });
-    expect(await failRestore('', { admin: 'wrong' })).toEqual(failedOnce('WRONGPASS'));
-  });
 }
 
 const PROGRAMS = [

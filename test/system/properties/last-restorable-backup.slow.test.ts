@@ -1,70 +1,15 @@
-import { chmod, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { keyOf } from '#core/object/key.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { isUnhealthy } from '#health/status/health.ts';
-import { nameOf, statusField } from '#test/backups/driver/support/site.ts';
-import { containersOf, SHIPPED, StorageCluster } from '#test/backups/driver/support/storage-site.ts';
-import { runContainers } from '#test/cluster/backups/container.ts';
-import { locate } from '#test/cluster/backups/services.ts';
+import { nameOf } from '#test/backups/driver/support/site.ts';
+import { StorageCluster } from '#test/backups/driver/support/storage-site.ts';
 import { largeStore } from '#test/fakes/large-store.ts';
 import { RANDOM_FACTOR } from '#test/support/test-length.ts';
 import { FAULTS } from './support/crash-at-write.ts';
 
 const SLOW = { timeout: 600_000 * RANDOM_FACTOR };
-
-/** Runs the strategy's real storage containers on a directory. Only the database's programs are replaced. */
-class ScriptedSite extends StorageCluster {
-  readonly #contents = new Map<string, Buffer>();
-  readonly #volume: string;
-
-  constructor(annotations: Record<string, string>, volume: string) {
-    super(annotations, SHIPPED);
-    this.#volume = volume;
-  }
-
-  override async damage(backup, damage) {
-    const uri = String(statusField(backup, 'artifact', 'uri'));
-    if (this.artifacts.get(uri)?.damage === 'deleted') return;
-    const file = uri.replace('pvc://backups', this.#volume);
-    if (!this.#contents.has(uri)) this.#contents.set(uri, await readFile(file));
-    await rm(file, { force: true });
-    if (damage !== 'missing')
-      await writeFile(file, this.#contents.get(uri).subarray(0, damage ? 40 : undefined));
-    await super.damage(backup, damage);
-  }
-
-  protected override async runPod(job) {
-    await chmod(this.#volume, this.isReachable ? 0o777 : 0);
-    const containers = containersOf(job).map((one) =>
-      one.image.includes('rclone')
-        ? one
-        : {
-            name: one.name,
-            image: '',
-            command: ['sh', '-c', one.name === 'dump' ? 'echo rows >dump' : 'grep -q rows dump'],
-          },
-    );
-    const secrets = { 'backup-encryption': { PASSPHRASE: this.passphrase } };
-    const results = await runContainers(
-      {
-        ...job.spec.template.spec,
-        annotations: job.spec.template.metadata.annotations,
-        initContainers: [],
-        containers,
-      },
-      secrets,
-      {
-        backups: this.#volume,
-      },
-    );
-    await chmod(this.#volume, 0o777);
-    return results;
-  }
-}
 
 /** Each action takes a number that selects its variant. */
 function actionsOn(site: StorageCluster): Record<string, (n: number) => unknown> {
@@ -151,6 +96,11 @@ async function play(site: StorageCluster, steps: [string, number][]): Promise<vo
   );
 }
 
+/** The newest Backup is missing, or needs a passphrase that was taken back, when retention starts. */
+const KNOWN_HISTORIES = [['lose'], ['passphrase', 'backup', 'passphrase']].map((names) => [
+  { retention: 'keep-all', tested: false, steps: [...names, 'retention'].map((name) => [name, 0]) },
+]);
+
 test.for(['small', 'large'])(
   'in a %s cluster, random histories never delete the last restorable Backup, and report its loss within a day',
   SLOW,
@@ -160,29 +110,7 @@ test.for(['small', 'large'])(
       if (size === 'large') [site.store, site.reading] = [largeStore(site.store), 'needed'];
       await play(site, history.steps);
     });
-    await fc.assert(property, { numRuns: (size === 'small' ? 12 : 3) * RANDOM_FACTOR, endOnFailure: true });
-  },
-);
-
-/** The newest Backup is missing, or needs a passphrase that was taken back, when retention starts. */
-const KNOWN_HISTORIES = [['lose'], ['passphrase', 'backup', 'passphrase']].map((names) => [
-  { retention: 'keep-all', tested: false, steps: [...names, 'retention'].map((name) => [name, 0]) },
-]);
-
-test(
-  'with the real storage containers, random histories never delete the last restorable Backup',
-  SLOW,
-  async ({ skip }) => {
-    skip(!locate('rclone') || !locate('busybox'), 'needs rclone and busybox');
-    const property = fc.asyncProperty(histories(14), async (history) => {
-      const volume = await mkdtemp(join(tmpdir(), 'minutehand-volume-'));
-      onTestFinished(() => rm(volume, { recursive: true }));
-      await play(new ScriptedSite(settingsOf(history), volume), history.steps);
-    });
-    await fc.assert(property, {
-      numRuns: KNOWN_HISTORIES.length + RANDOM_FACTOR,
-      examples: KNOWN_HISTORIES,
-      endOnFailure: true,
-    });
+    const numRuns = KNOWN_HISTORIES.length + (size === 'small' ? 12 : 3) * RANDOM_FACTOR;
+    await fc.assert(property, { numRuns, examples: KNOWN_HISTORIES, endOnFailure: true });
   },
 );

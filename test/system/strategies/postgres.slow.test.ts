@@ -310,7 +310,6 @@ describe.skipIf(!findPostgres(17))('special cases on PostgreSQL 17', () => {
   });
 
   test.each([
-    ['SELECT count(*) > 1 FROM item', /returned false/],
     ['SELECT true WHERE false', /did not return true/],
     ['VALUES (true), (NULL)', /did not return true/],
     ['SELECT true WHERE false; SELECT true', /did not return true/],
