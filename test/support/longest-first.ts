@@ -7,8 +7,8 @@ const LONG = [
   /\/compatibility\/(?:backups|classes|usage)\./,
   /\/strategies\/(?:contract\/|layouts\/|storage\.|redis|postgres[.-])/,
   /\/cluster\/(?:chart-life\/|soak\/|health\/health\.|handover|two-writers)/,
-  /\/cluster\/backups\/(?:lost-backups|proven|round-trip|every-engine)\./,
-  /\/(?:pull-request|image|install|three-uses)\.(?:slow\.)?test\.ts$/,
+  /\/cluster\/backups\/(?:lost-backups|proven|round-trip|every-engine|hosted|back-ends)\./,
+  /\/(?:pull-request|image|install|three-uses|year)\.(?:slow\.)?test\.ts$/,
 ];
 
 function rank({ moduleId, project }: TestSpecification): number {
