@@ -76,7 +76,7 @@ function isWithinEdits(a: string, b: string, edits: number, fromA = 0, fromB = 0
 }
 
 function stemOf(name: string): string {
-  return name.replace(/\d+|-\w{1,2}$/g, '');
+  return name.replace(/\d+|-\d+$|-\w{1,2}$/g, '');
 }
 
 /** Names that differ in a number or a short suffix, as db-ro and db-rw do, both exist. */

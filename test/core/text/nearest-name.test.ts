@@ -37,3 +37,7 @@ test.each([
 ])('mayBeTypoOf(%s, backup-key) is %s', (name, expected) => {
   expect(mayBeTypoOf(name, 'backup-key')).toBe(expected);
 });
+
+test.each(['tenant-9', 'tenant-990', 'tenant-9900'])('%s is no typo of tenant-99', (name) => {
+  expect(mayBeTypoOf(name, 'tenant-99')).toBe(false);
+});
