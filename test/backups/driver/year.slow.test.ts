@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { chance, YEAR_PLAN, YEARS } from '#test/backups/support/years.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { nameOf } from './support/site.ts';
 import { WatchedCluster } from './support/watched-site.ts';
 
 // Ten weeks have two purges and the whole decline. data-loss/wiped-year.test.ts has a whole year of each application.
-const CASES = YEARS.map((year, index) => ({ ...year, weeks: index === 0 ? 53 : 10 }));
+const CASES = YEARS.map((year, index) => ({ ...year, weeks: IS_LONG || index === 0 ? 53 : 10 }));
 
 test.each(CASES)(
   '$weeks weeks of ticks for $name keep at most $most Backups, and chat hears of a wipe in its night',
