@@ -2061,8 +2061,6 @@ spec:
         print_for_sequences 'DROP SEQUENCE &' | sql
       }
 
-      read_ahead() { dd bs=1M iflag=fullblock status=none | dd bs=1M iflag=fullblock status=none; }
-
       send_statements() {
         local imitated=$1 needed limit
         needed=$(packet_needed)
@@ -2074,7 +2072,7 @@ spec:
         fi
         {
           echo "$setup"
-          print_statements "$imitated" | read_ahead
+          print_statements "$imitated"
         } | client
       }
 

@@ -1644,8 +1644,6 @@ mysql/stages.sh: |
     print_for_sequences 'DROP SEQUENCE &' | sql
   }
 
-  read_ahead() { dd bs=1M iflag=fullblock status=none | dd bs=1M iflag=fullblock status=none; }
-
   send_statements() {
     local imitated=$1 needed limit
     needed=$(packet_needed)
@@ -1657,7 +1655,7 @@ mysql/stages.sh: |
     fi
     {
       echo "$setup"
-      print_statements "$imitated" | read_ahead
+      print_statements "$imitated"
     } | client
   }
 

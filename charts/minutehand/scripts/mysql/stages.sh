@@ -83,10 +83,6 @@ set_aside() {
   print_for_sequences 'DROP SEQUENCE &' | sql
 }
 
-# The client reads nothing while the server runs an INSERT of about 1 MB, and a pipe holds only 64 kB. With two buffers,
-# the next statement is unpacked meanwhile.
-read_ahead() { dd bs=1M iflag=fullblock status=none | dd bs=1M iflag=fullblock status=none; }
-
 # Runs without errexit, so it checks each status itself.
 send_statements() {
   local imitated=$1 needed limit
@@ -101,7 +97,7 @@ send_statements() {
   fi
   {
     echo "$setup"
-    print_statements "$imitated" | read_ahead
+    print_statements "$imitated"
   } | client
 }
 

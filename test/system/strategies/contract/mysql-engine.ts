@@ -112,10 +112,10 @@ export function mysqlEngine(server: () => Server, { directory }: Resources): Eng
     obstacles: { 'a server that now rejects the last table': requireKeys },
     async interrupt(shop, restore) {
       const [bin, kill, { setup }] = [await directory(), new AbortController(), shop];
-      // Holds the load before its last table. The spaces fill the script's buffer of 1 MiB.
+      // Holds the load before its last table.
       const awk = `#!/bin/bash
         [[ $* == *mysql/rewrite.awk* ]] || exec ${locate('awk')} "$@"
-        ${locate('awk')} "$@" | sed '/without key/,$d'; printf '%1100000s\\n'; : >${bin}/held; sleep 300`;
+        ${locate('awk')} "$@" | sed '/without key/,$d'; printf '%9000s\\n'; : >${bin}/held; sleep 300`;
       await writeFile(join(bin, 'awk'), awk, { mode: 0o755 });
       shop.setup = { ...setup, image: { path: `${bin}:${shop.server.path}` } };
       const result = restore(kill.signal);
