@@ -220,6 +220,7 @@ async function compare(
   return [...without, ...(await measure(site, `with ${count} Backups and BackupJobs`, options, say))];
 }
 
+/** Target: with a history, the tick of the slot takes at most 1.3 times as long, and 150 MiB. */
 export function backupsSection(options: BackupsOptions): Section {
   return {
     name: 'backups',

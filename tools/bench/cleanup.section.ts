@@ -106,7 +106,10 @@ async function measureAll(
   return results;
 }
 
-/** The cost of cleanup, and of the commands for one object, with all history in one namespace by default. */
+/**
+ * The cost of cleanup, and of the commands for one object, with all history in one namespace by default.
+ * Target: 250 MiB for a sweep.
+ */
 export function cleanupSection({ size, namespaces = 1 }: HistoryOptions): Section {
   return {
     name: 'cleanup',

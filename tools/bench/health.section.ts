@@ -235,6 +235,7 @@ async function small(server: ApiServer, { rounds, baseline }: HealthOptions) {
   return compare(`${CRON_JOBS} healthy CronJobs`, options, idleTicks(kubeconfig, now, CRON_JOBS));
 }
 
+/** Further targets: a history cuts `status` to 0.25 and 250 MiB, and an idle tick takes 1.5 times the raw list. */
 export const healthSection = (options: HealthOptions): Section => ({
   name: 'health',
   run: async (say) => {

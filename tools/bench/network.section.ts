@@ -128,6 +128,7 @@ async function measureReads(server: ApiServer, options: NetworkOptions, report: 
   await compare('day', later.slot, measureTick);
 }
 
+/** Targets: 100 round trips for `start` and `record`, 40 for `status` and 20 for `idle`, and 1 MB for `day`. */
 export function networkSection(options: NetworkOptions): Section {
   const wants = (...rows: readonly Row[]): boolean => rows.some((row) => options.rows.includes(row));
   return {
