@@ -81,13 +81,13 @@ const DEADLINES = [
   ['jobTemplate', 'spec', 'template', 'spec', 'activeDeadlineSeconds'],
 ];
 
-/** A schedule that is the same in every hour has no time of day. */
-const EVERY_HOUR = /^(@hourly|\S+\s+([*?]|0-23)(\/1)?(\s+[*?](\/1)?){3})$/;
+/** "Every N minutes" names no time. A fixed minute does, and zones such as India's move it by half an hour. */
+const EVERY_FEW_MINUTES = /^([*?]|0-59|0(?=\/))(\/\d+)?\s+([*?]|0-23)(\/1)?(\s+[*?](\/1)?){3}$/;
 
 export function cronJobAdvice({ object, concurrency, timing }: Schedule): readonly Finding[] {
   const isSet = (path: readonly string[]): boolean => (valueAt(object.spec ?? {}, path) ?? null) !== null;
   const needsZone =
-    !/^(?:@every|(?:CRON_)?TZ=)/.test(timing.expression) && !EVERY_HOUR.test(timing.expression.trim());
+    !/^(?:@every|(?:CRON_)?TZ=)/.test(timing.expression) && !EVERY_FEW_MINUTES.test(timing.expression.trim());
   return [
     ...(needsZone && !isSet(['timeZone']) ? [MISSING_ZONE] : []),
     ...(concurrency === 'Forbid' && !DEADLINES.some(isSet) ? [MISSING_DEADLINE] : []),

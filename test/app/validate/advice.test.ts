@@ -43,7 +43,7 @@ describe('advice from validate', () => {
   test.each<[string, object, readonly string[]]>([
     ['no time zone', job({}), ['MissingTimeZone']],
     ['every five minutes without a zone', job({ schedule: '*/5 * * * *' }), []],
-    ['@hourly without a zone', job({ schedule: '@hourly' }), []],
+    ['a fixed minute without a zone', job({ schedule: '30 * * * *' }), ['MissingTimeZone']],
     ['every five minutes on Mondays without a zone', job({ schedule: '*/5 * * * 1' }), ['MissingTimeZone']],
     ['a suspended CronJob', job({ suspend: true }), []],
     ['a time that DST skips', job({ ...BERLIN, schedule: '30 2 * 3 *' }), ['ClockChange']],
