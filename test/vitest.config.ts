@@ -56,8 +56,8 @@ const WITH_PROGRAMS = {
   // A sequence of Helm revisions takes minutes on a busy machine.
   testTimeout: 600_000,
   hookTimeout: 600_000,
-  // Helm and the API server use less CPU time if they collect garbage less often, and run on one thread.
-  env: { GOGC: '400', GOMAXPROCS: '1' },
+  // Helm and the API server use less CPU time if they collect garbage less often.
+  env: { GOGC: '400' },
   // Many of these tests wait for a timer or a server, so extra workers keep the cores busy.
   maxWorkers: coresPlus(3),
   sequence: { groupOrder: 1 },
