@@ -1495,6 +1495,7 @@ spec:
         jobs=$(count_jobs)
         if has_hypertables; then jobs=1; fi
         if [ "$jobs" != 1 ] && ! has_extension_indexes && "$has_room" "$jobs"; then last_types+=('INDEX|(FK )?CONSTRAINT'); fi
+        if [ "$jobs" != 1 ]; then load_extension_rows "$database"; fi
         for types in "${last_types[@]}"; do load_up_to "$database" "$jobs" "$types"; done
       }
 
@@ -1514,11 +1515,28 @@ spec:
           grep -avE ' USING (btree|hash|gin|gist|spgist|brin) ' >/dev/null
       }
 
+      load_extension_rows() { # DATABASE
+        local database=$1
+        awk '
+          $2 == 1259 && $4 == "TABLE" { defined[$3] }
+          $4 == "ROWS" && !($3 in defined)' "$tmp/all" >"$tmp/extension-rows"
+        if [ ! -s "$tmp/extension-rows" ]; then return 0; fi
+        awk '$4 == "ROWS" { exit } { print }' "$tmp/remaining" >"$tmp/next"
+        cat "$tmp/extension-rows" >>"$tmp/next"
+        load_entries "$database" 1 "$tmp/next"
+      }
+
       load_up_to() { # DATABASE JOBS PATTERN
-        local database=$1 jobs=$2 types=$3 last settings
+        local database=$1 jobs=$2 types=$3 last
         last=$(only_types "$types" <"$tmp/remaining" | tail -n1)
         if [ -z "$last" ]; then return 0; fi
-        sed "/^${last%%;*};/q" "$tmp/remaining" | without_types 'ACL|DEFAULT ACL' >"$tmp/direct"
+        sed "/^${last%%;*};/q" "$tmp/remaining" >"$tmp/next"
+        load_entries "$database" "$jobs" "$tmp/next"
+      }
+
+      load_entries() { # DATABASE JOBS FILE
+        local database=$1 jobs=$2 entries=$3 settings
+        without_types 'ACL|DEFAULT ACL' <"$entries" >"$tmp/direct"
         settings=$(print_job_settings "$jobs")
         PGAPPNAME="$PGAPPNAME load" PGOPTIONS="${PGOPTIONS:-} $settings" \
           pg_restore -w --exit-on-error --jobs="$jobs" ${restore_options:-} -L "$tmp/direct" -d "$database" dump

@@ -50,8 +50,9 @@ const POSTGIS = {
     INSERT INTO notes(place, route) SELECT ST_Point(n / 7.0, n, 990001), 'LINESTRING(0 0, 1 1.1)' FROM generate_series(1, 200) n;
     CREATE INDEX ON notes USING gist (place);
     CREATE INDEX ON notes USING gist (route);`,
-  /** Only an administrator can change the catalog of topologies. */
+  /** Only an administrator can change the catalog of topologies. It is large, so a parallel load of its layers would overtake it. */
   afterwards: `
+    INSERT INTO topology.topology(name, srid, precision) SELECT n, 0, 0 FROM generate_series(1, 30000) n;
     SELECT topology.CreateTopology('parcels', 990001);
     CREATE TABLE parcel(id int);
     SELECT topology.AddTopoGeometryColumn('parcels', 'public', 'parcel', 'shape', 'POLYGON');
