@@ -3,7 +3,7 @@
 import type { StorageLayout } from '#app/import/destinations.ts';
 import { IMPORTED_ANNOTATION, PINNED_ANNOTATION } from '#backups/api/annotations.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { backupsInUse, isPinnedBackup } from '#backups/retention/retention.ts';
+import { backupsInUse, isPinnedBackup } from '#backups/retention/protected-backups.ts';
 import type { Referents } from '#core/model/referents.ts';
 
 export interface BackupInventory {

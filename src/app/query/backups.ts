@@ -5,7 +5,7 @@ import { didYouMean, MinutehandError, type Notice, notice, type UseCaseResult } 
 import { APPLICATION_KIND_LABEL, APPLICATION_NAME_LABEL, PLAN_LABEL } from '#backups/api/provenance.ts';
 import { BACKUP, PLAN, RESTORE_JOB } from '#backups/api/resources.ts';
 import { compareRestorePoints, type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
-import { orphanWarning } from '#backups/retention/retention.ts';
+import { orphanWarning } from '#backups/retention/protected-backups.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import { typeId } from '#core/model/observed.ts';
 import { type Referents, referentsOf } from '#core/model/referents.ts';

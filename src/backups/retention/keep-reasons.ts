@@ -12,7 +12,7 @@ import {
 import { isUndoBackup } from '#backups/restore/undo-backup.ts';
 import { isBeingChecked } from '#backups/storage/artifact-state.ts';
 import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
-import { isPinnedBackup, isUnderRetention, isUsableBackup, replacementsOf } from './retention.ts';
+import { isPinnedBackup, isUnderRetention, isUsableBackup, replacementsOf } from './protected-backups.ts';
 import { safeDeletions } from './thinning.ts';
 import { type KeepReason, VERDICTS, type Verdict } from './verdict-codes.ts';
 

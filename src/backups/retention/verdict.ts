@@ -14,7 +14,7 @@ import { canonicalJson } from '#core/object/canonical.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type KeepContext, reasonsToKeep } from './keep-reasons.ts';
-import { backupsInUse } from './retention.ts';
+import { backupsInUse } from './protected-backups.ts';
 import type { KeepReason, Verdict } from './verdict-codes.ts';
 
 export interface BackupVerdict {

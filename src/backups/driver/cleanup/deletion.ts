@@ -24,7 +24,7 @@ import {
   isUnderRetention,
   isUsableBackup,
   replacementsOf,
-} from '#backups/retention/retention.ts';
+} from '#backups/retention/protected-backups.ts';
 import type { Observation } from '#backups/storage/artifact-state.ts';
 import type { Live, OrderInput, OrderStep } from '#core/kind/driver.ts';
 import type { EventDraft } from '#core/kind/kind.ts';

@@ -1,7 +1,7 @@
 import { backupsIn, planNameOf, type ReadyBackup, readyBackups } from '#backups/api/plan-backups.ts';
 import { type PlanSettings, planSettings } from '#backups/api/plan-settings.ts';
 import { PLAN } from '#backups/api/resources.ts';
-import { isPinnedBackup } from '#backups/retention/retention.ts';
+import { isPinnedBackup } from '#backups/retention/protected-backups.ts';
 import { isLost } from '#backups/storage/artifact-state.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { sameValue } from '#core/object/canonical.ts';

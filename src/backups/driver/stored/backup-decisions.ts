@@ -10,7 +10,7 @@ import {
 } from '#backups/driver/cleanup/deletion.ts';
 import { planBackupRelease } from '#backups/driver/finalizers.ts';
 import { isTerminating } from '#backups/driver/job/job-state.ts';
-import { orphanWarning } from '#backups/retention/retention.ts';
+import { orphanWarning } from '#backups/retention/protected-backups.ts';
 import { judgeBackups } from '#backups/retention/verdict.ts';
 import { laterObservation, type Observation } from '#backups/storage/artifact-state.ts';
 import type { DriverInput, LabelledReference, Live, OrderInput, OrderPlan } from '#core/kind/driver.ts';
