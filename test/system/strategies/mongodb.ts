@@ -62,6 +62,12 @@ export async function startMongodb({ directory, start }, ...flags: string[]) {
       await command({ createUser: user, pwd, roles: ['root'] });
       login.push(`--username=${user}`, `--password=${pwd}`, '--authenticationDatabase=admin');
     },
+    /** A member can acknowledge a new user before it has applied that write. */
+    async awaitLoginOn(member: string) {
+      const query = [`--host=${member}`, ...login, '--db=local', '--collection=system.replset'];
+      const attempt = () => execa(`${PREFIX}/bin/mongoexport`, query).catch(() => undefined);
+      await until(`${member} accepts the login`, attempt, 120_000);
+    },
     insert: (_id: number, database = 'shop') => tool('mongoimport', database, JSON.stringify({ _id })),
     async ids(database = 'shop') {
       const { stdout } = await tool('mongoexport', database);

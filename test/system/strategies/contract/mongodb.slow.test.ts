@@ -112,6 +112,7 @@ describeWith(
       ]);
       await primary.createRoot('root', PASSWORD);
       await primary.insert(1);
+      await primary.awaitLoginOn(secondary.host);
       const application = statefulSet('1Gi', {
         image: 'bitnami/mongodb:8.0.13-debian-12-r0',
         env: [
