@@ -3026,7 +3026,7 @@ spec:
       if [ -s skipped ]; then record unchecked "$(describe_skipped)"; fi
       if [ -n "$obstacle" ]; then echo "warning: A restore would fail. $obstacle" >&2; fi
       echo "$(stat -c '%a %u %g' "$file") $(stat -Lc %a "$directory")" >../roles
-      wc -c <copy >../data-bytes
+      stat -Lc %s copy >../data-bytes
       drain copy
     sqlite/file.sh: |
       
@@ -3112,7 +3112,7 @@ spec:
 
       prepare_overwrite() {
         local size="$1" old growth
-        old=$(wc -c <"$file")
+        old=$(stat -Lc %s "$file")
         growth=$((size > old ? size - old : 0))
         if [ "$old" = 0 ]; then
           need_room "$size"
@@ -3221,7 +3221,7 @@ spec:
       check_destination() {
         local obstacle
         ln -sf "$DUMP" copy
-        size=$(wc -c <copy)
+        size=$(stat -Lc %s copy)
         [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
         check_copy 'The Backup' quick_check
         obstacle=$(find_obstacle)
@@ -3270,7 +3270,7 @@ spec:
           expected=sha256:$(cat sha256)
         fi
         run_rclone read copyto "$object" stored/dump
-        if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+        if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
         size=$(stat -c %s stored/dump)
         whole=${SIZE:-$(record_size)}
         if [ "$size" -lt "${whole:-0}" ]; then
@@ -3288,7 +3288,7 @@ spec:
           return 0
         fi
         run_rclone read copyto "$object.roles" stored/roles
-        if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+        if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
           fail "$uri.roles does not match its checksum. Use another Backup."
         fi
       }
@@ -3375,7 +3375,7 @@ spec:
 
       print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
         local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
-        if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+        if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
         if $encrypted; then secret=$KEY_SECRET; fi
         printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
         printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
@@ -3633,8 +3633,20 @@ spec:
         rclone "$@" 2>rclone.log || fail_to "$action"
       }
 
+      as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
+
       checksum() {
-        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
+        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
+      }
+
+      file_checksum() { # FILE
+        local file="$1" size
+        size=$(stat -c %s "$file") || return
+        if [ "$size" -lt 4000000 ]; then
+          sha256sum <"$file" | as_checksum
+        else
+          checksum <"$file"
+        fi
       }
     storage/delete.sh: |
       #!/bin/sh
@@ -3944,7 +3956,7 @@ spec:
       encrypted=false
       if is_encryption_requested; then encrypted=true; fi
       pack $encrypted
-      sum=$(checksum <stored/dump)
+      sum=$(file_checksum stored/dump)
       size=$(stat -c %s stored/dump)
       echo "${sum#sha256:}" >stored/sha256
       print_record "$size" "$sum" "$facts" "$taken" $encrypted >record

@@ -3971,7 +3971,7 @@ spec:
           expected=sha256:$(cat sha256)
         fi
         run_rclone read copyto "$object" stored/dump
-        if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+        if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
         size=$(stat -c %s stored/dump)
         whole=${SIZE:-$(record_size)}
         if [ "$size" -lt "${whole:-0}" ]; then
@@ -3989,7 +3989,7 @@ spec:
           return 0
         fi
         run_rclone read copyto "$object.roles" stored/roles
-        if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+        if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
           fail "$uri.roles does not match its checksum. Use another Backup."
         fi
       }
@@ -4076,7 +4076,7 @@ spec:
 
       print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
         local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
-        if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+        if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
         if $encrypted; then secret=$KEY_SECRET; fi
         printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
         printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
@@ -4334,8 +4334,20 @@ spec:
         rclone "$@" 2>rclone.log || fail_to "$action"
       }
 
+      as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
+
       checksum() {
-        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
+        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
+      }
+
+      file_checksum() { # FILE
+        local file="$1" size
+        size=$(stat -c %s "$file") || return
+        if [ "$size" -lt 4000000 ]; then
+          sha256sum <"$file" | as_checksum
+        else
+          checksum <"$file"
+        fi
       }
     storage/delete.sh: |
       #!/bin/sh
@@ -4645,7 +4657,7 @@ spec:
       encrypted=false
       if is_encryption_requested; then encrypted=true; fi
       pack $encrypted
-      sum=$(checksum <stored/dump)
+      sum=$(file_checksum stored/dump)
       size=$(stat -c %s stored/dump)
       echo "${sum#sha256:}" >stored/sha256
       print_record "$size" "$sum" "$facts" "$taken" $encrypted >record

@@ -1344,7 +1344,7 @@ spec:
           echo 0
           return 0
         fi
-        new=$(wc -c <dump)
+        new=$(stat -Lc %s dump)
         peak=$new
         if [ "$method" = swap ]; then peak=$((old_bytes + new)); fi
         if [ "$snapshots" != off ]; then needed=$(((old_bytes > peak ? old_bytes : peak) + peak)); fi
@@ -1369,7 +1369,7 @@ spec:
         old_bytes=$(data_memory info)
         missing=$(missing_disk swap)
         if [ "$missing" != 0 ] && snapshot snapshot; then
-          old_bytes=$(wc -c <snapshot)
+          old_bytes=$(stat -Lc %s snapshot)
           rm snapshot
         fi
         missing=$(missing_disk in-place)
@@ -1539,11 +1539,11 @@ spec:
           EOF:*)
             cat >"$file" || return 1
             [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
-            truncate -s $(($(wc -c <"$file") - 40)) "$file"
+            truncate -s $(($(stat -Lc %s "$file") - 40)) "$file"
             ;;
           *)
             head -c "$announced" >"$file" || return 1
-            [ "$(wc -c <"$file")" = "$announced" ]
+            [ "$(stat -Lc %s "$file")" = "$announced" ]
             ;;
         esac
       }
@@ -2410,7 +2410,7 @@ spec:
           expected=sha256:$(cat sha256)
         fi
         run_rclone read copyto "$object" stored/dump
-        if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+        if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
         size=$(stat -c %s stored/dump)
         whole=${SIZE:-$(record_size)}
         if [ "$size" -lt "${whole:-0}" ]; then
@@ -2428,7 +2428,7 @@ spec:
           return 0
         fi
         run_rclone read copyto "$object.roles" stored/roles
-        if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+        if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
           fail "$uri.roles does not match its checksum. Use another Backup."
         fi
       }
@@ -2515,7 +2515,7 @@ spec:
 
       print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
         local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
-        if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+        if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
         if $encrypted; then secret=$KEY_SECRET; fi
         printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
         printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
@@ -2773,8 +2773,20 @@ spec:
         rclone "$@" 2>rclone.log || fail_to "$action"
       }
 
+      as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
+
       checksum() {
-        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
+        env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
+      }
+
+      file_checksum() { # FILE
+        local file="$1" size
+        size=$(stat -c %s "$file") || return
+        if [ "$size" -lt 4000000 ]; then
+          sha256sum <"$file" | as_checksum
+        else
+          checksum <"$file"
+        fi
       }
     storage/delete.sh: |
       #!/bin/sh
@@ -3084,7 +3096,7 @@ spec:
       encrypted=false
       if is_encryption_requested; then encrypted=true; fi
       pack $encrypted
-      sum=$(checksum <stored/dump)
+      sum=$(file_checksum stored/dump)
       size=$(stat -c %s stored/dump)
       echo "${sum#sha256:}" >stored/sha256
       print_record "$size" "$sum" "$facts" "$taken" $encrypted >record

@@ -6076,7 +6076,7 @@ redis/room.sh: |
       echo 0
       return 0
     fi
-    new=$(wc -c <dump)
+    new=$(stat -Lc %s dump)
     peak=$new
     if [ "$method" = swap ]; then peak=$((old_bytes + new)); fi
     if [ "$snapshots" != off ]; then needed=$(((old_bytes > peak ? old_bytes : peak) + peak)); fi
@@ -6101,7 +6101,7 @@ redis/room.sh: |
     old_bytes=$(data_memory info)
     missing=$(missing_disk swap)
     if [ "$missing" != 0 ] && snapshot snapshot; then
-      old_bytes=$(wc -c <snapshot)
+      old_bytes=$(stat -Lc %s snapshot)
       rm snapshot
     fi
     missing=$(missing_disk in-place)
@@ -6271,11 +6271,11 @@ redis/snapshot.sh: |
       EOF:*)
         cat >"$file" || return 1
         [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
-        truncate -s $(($(wc -c <"$file") - 40)) "$file"
+        truncate -s $(($(stat -Lc %s "$file") - 40)) "$file"
         ;;
       *)
         head -c "$announced" >"$file" || return 1
-        [ "$(wc -c <"$file")" = "$announced" ]
+        [ "$(stat -Lc %s "$file")" = "$announced" ]
         ;;
     esac
   }
@@ -7301,7 +7301,7 @@ sqlite/dump.sh: |
   if [ -s skipped ]; then record unchecked "$(describe_skipped)"; fi
   if [ -n "$obstacle" ]; then echo "warning: A restore would fail. $obstacle" >&2; fi
   echo "$(stat -c '%a %u %g' "$file") $(stat -Lc %a "$directory")" >../roles
-  wc -c <copy >../data-bytes
+  stat -Lc %s copy >../data-bytes
   drain copy
 sqlite/file.sh: |
   
@@ -7387,7 +7387,7 @@ sqlite/replace.sh: |
 
   prepare_overwrite() {
     local size="$1" old growth
-    old=$(wc -c <"$file")
+    old=$(stat -Lc %s "$file")
     growth=$((size > old ? size - old : 0))
     if [ "$old" = 0 ]; then
       need_room "$size"
@@ -7496,7 +7496,7 @@ sqlite/restore.sh: |
   check_destination() {
     local obstacle
     ln -sf "$DUMP" copy
-    size=$(wc -c <copy)
+    size=$(stat -Lc %s copy)
     [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
     check_copy 'The Backup' quick_check
     obstacle=$(find_obstacle)
@@ -7545,7 +7545,7 @@ storage/artifact-read.sh: |
       expected=sha256:$(cat sha256)
     fi
     run_rclone read copyto "$object" stored/dump
-    if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+    if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
     size=$(stat -c %s stored/dump)
     whole=${SIZE:-$(record_size)}
     if [ "$size" -lt "${whole:-0}" ]; then
@@ -7563,7 +7563,7 @@ storage/artifact-read.sh: |
       return 0
     fi
     run_rclone read copyto "$object.roles" stored/roles
-    if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+    if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
       fail "$uri.roles does not match its checksum. Use another Backup."
     fi
   }
@@ -7650,7 +7650,7 @@ storage/artifact-write.sh: |
 
   print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
     local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
-    if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+    if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
     if $encrypted; then secret=$KEY_SECRET; fi
     printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
     printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"
@@ -7908,8 +7908,20 @@ storage/common.sh: |
     rclone "$@" 2>rclone.log || fail_to "$action"
   }
 
+  as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
+
   checksum() {
-    env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
+    env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
+  }
+
+  file_checksum() { # FILE
+    local file="$1" size
+    size=$(stat -c %s "$file") || return
+    if [ "$size" -lt 4000000 ]; then
+      sha256sum <"$file" | as_checksum
+    else
+      checksum <"$file"
+    fi
   }
 storage/delete.sh: |
   #!/bin/sh
@@ -8219,7 +8231,7 @@ storage/upload.sh: |
   encrypted=false
   if is_encryption_requested; then encrypted=true; fi
   pack $encrypted
-  sum=$(checksum <stored/dump)
+  sum=$(file_checksum stored/dump)
   size=$(stat -c %s stored/dump)
   echo "${sum#sha256:}" >stored/sha256
   print_record "$size" "$sum" "$facts" "$taken" $encrypted >record

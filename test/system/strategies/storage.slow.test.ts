@@ -156,6 +156,16 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
     expect(await backup.files()).toEqual([]);
   });
 
+  test('a dump of 5 MB gets its SHA-256 sum, and a download rejects changed bytes', async () => {
+    const backup = backupOn('volume');
+    await backup.upload({}, '; head -c 5000000 /dev/urandom');
+    const Checksum = `sha256:${sha256(await readFile(backup.file()))}`;
+    expect(backup.artifact).toMatchObject({ Checksum, SizeBytes: 5_000_000 });
+    expect((await backup.download()).exitCode).toBe(0);
+    await writeFile(backup.file(), 'changed', { flag: 'r+' });
+    expect(await backup.download()).toMatchObject(failure(/damaged/));
+  });
+
   test('two clusters that back up the same slot keep separate artifacts', async () => {
     const first = await uploaded(backupOn('s3', { bucket: 'backups/prefix/' }));
     const second = backupOn('s3', { bucket: 'backups/prefix/' }, first.job.Namespace);

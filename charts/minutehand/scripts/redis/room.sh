@@ -53,7 +53,7 @@ missing_disk() { # swap|in-place
     echo 0
     return 0
   fi
-  new=$(wc -c <dump)
+  new=$(stat -Lc %s dump)
   peak=$new
   if [ "$method" = swap ]; then peak=$((old_bytes + new)); fi
   if [ "$snapshots" != off ]; then needed=$(((old_bytes > peak ? old_bytes : peak) + peak)); fi
@@ -82,7 +82,7 @@ check_volume() {
   old_bytes=$(data_memory info)
   missing=$(missing_disk swap)
   if [ "$missing" != 0 ] && snapshot snapshot; then
-    old_bytes=$(wc -c <snapshot)
+    old_bytes=$(stat -Lc %s snapshot)
     rm snapshot
   fi
   missing=$(missing_disk in-place)

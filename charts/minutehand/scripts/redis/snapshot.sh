@@ -97,11 +97,11 @@ read_payload() { # FILE SIZE|EOF:MARK
     EOF:*)
       cat >"$file" || return 1
       [ "$(tail -c 40 "$file")" = "${announced#EOF:}" ] || return 1
-      truncate -s $(($(wc -c <"$file") - 40)) "$file"
+      truncate -s $(($(stat -Lc %s "$file") - 40)) "$file"
       ;;
     *)
       head -c "$announced" >"$file" || return 1
-      [ "$(wc -c <"$file")" = "$announced" ]
+      [ "$(stat -Lc %s "$file")" = "$announced" ]
       ;;
   esac
 }

@@ -25,5 +25,5 @@ fi
 if [ -s skipped ]; then record unchecked "$(describe_skipped)"; fi
 if [ -n "$obstacle" ]; then echo "warning: A restore would fail. $obstacle" >&2; fi
 echo "$(stat -c '%a %u %g' "$file") $(stat -Lc %a "$directory")" >../roles
-wc -c <copy >../data-bytes
+stat -Lc %s copy >../data-bytes
 drain copy

@@ -55,7 +55,7 @@ resume_wal() { on_target 'PRAGMA journal_mode = wal'; }
 # Checks the room for the log and for the file's growth, and allows a change of the page size.
 prepare_overwrite() {
   local size="$1" old growth
-  old=$(wc -c <"$file")
+  old=$(stat -Lc %s "$file")
   growth=$((size > old ? size - old : 0))
   if [ "$old" = 0 ]; then
     need_room "$size"

@@ -17,7 +17,7 @@ resolve_destination() { find_file; }
 check_destination() {
   local obstacle
   ln -sf "$DUMP" copy
-  size=$(wc -c <copy)
+  size=$(stat -Lc %s copy)
   [ "$size" -gt 0 ] || fail 'The Backup is empty. Use another one.'
   check_copy 'The Backup' quick_check
   obstacle=$(find_obstacle)

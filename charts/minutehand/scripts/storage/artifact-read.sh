@@ -18,7 +18,7 @@ fetch_dump() {
     expected=sha256:$(cat sha256)
   fi
   run_rclone read copyto "$object" stored/dump
-  if [ "$(checksum <stored/dump)" = "$expected" ]; then return 0; fi
+  if [ "$(file_checksum stored/dump)" = "$expected" ]; then return 0; fi
   size=$(stat -c %s stored/dump)
   whole=${SIZE:-$(record_size)}
   if [ "$size" -lt "${whole:-0}" ]; then
@@ -36,7 +36,7 @@ fetch_roles() {
     return 0
   fi
   run_rclone read copyto "$object.roles" stored/roles
-  if [ -n "$expected" ] && [ "$(checksum <stored/roles)" != "$expected" ]; then
+  if [ -n "$expected" ] && [ "$(file_checksum stored/roles)" != "$expected" ]; then
     fail "$uri.roles does not match its checksum. Use another Backup."
   fi
 }

@@ -85,7 +85,7 @@ encrypt_file() { # FILE
 # record_field depends on this order: no nested object follows a top-level string.
 print_record() { # SIZE CHECKSUM FACTS TAKEN_AT ENCRYPTED
   local size="$1" sum="$2" facts="$3" taken="$4" encrypted="$5" roles_sum='' secret=''
-  if [ -f stored/roles ]; then roles_sum=$(checksum <stored/roles); fi
+  if [ -f stored/roles ]; then roles_sum=$(file_checksum stored/roles); fi
   if $encrypted; then secret=$KEY_SECRET; fi
   printf '{"formatVersion":1,"backup":%s,"takenAt":"%s",' "$RECORD$facts" "$taken"
   printf '"sizeBytes":%d,"checksum":"%s","encrypted":%s,' "$size" "$sum" "$encrypted"

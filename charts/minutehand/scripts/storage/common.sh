@@ -97,8 +97,21 @@ run_rclone() { # ACTION RCLONE_ARGUMENT...
   rclone "$@" 2>rclone.log || fail_to "$action"
 }
 
+as_checksum() { sed 's/^/sha256:/; s/ .*//' | grep .; }
+
 # Prints "sha256:HEX" for standard input, or fails. rclone is several times faster than BusyBox's sha256sum.
 # The Secret's settings must not change its output.
 checksum() {
-  env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | sed 's/^/sha256:/; s/ .*//' | grep .
+  env -i PATH="$PATH" RCLONE_CONFIG=/dev/null rclone hashsum sha256 - | as_checksum
+}
+
+# For a file below 4 MB, sha256sum ends before rclone has started.
+file_checksum() { # FILE
+  local file="$1" size
+  size=$(stat -c %s "$file") || return
+  if [ "$size" -lt 4000000 ]; then
+    sha256sum <"$file" | as_checksum
+  else
+    checksum <"$file"
+  fi
 }

@@ -38,7 +38,7 @@ fi
 encrypted=false
 if is_encryption_requested; then encrypted=true; fi
 pack $encrypted
-sum=$(checksum <stored/dump)
+sum=$(file_checksum stored/dump)
 # BusyBox's wc would read the whole file.
 size=$(stat -c %s stored/dump)
 echo "${sum#sha256:}" >stored/sha256
