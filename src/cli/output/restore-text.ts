@@ -13,6 +13,8 @@ import { cancelRestoreText, followUp } from './follow-up.ts';
 
 /** The number of Backups that are listed for each reason. The JSON output has all. */
 const SHOWN_PER_REASON = 3;
+const UNFINISHED_TEST =
+  'its restore test has not finished; minutehand get backups shows which have passed one';
 
 function backupText(
   { name, takenAt, ageSeconds, sizeBytes, writer, writerName }: BackupSummary,
@@ -69,6 +71,7 @@ export function choiceLines(
   const judgedText = (one: JudgedSummary): string => `${backupText(one, hasSeveralWriters)} ${one.reason}`;
   return [
     ...field('Chosen', backup ? [backupText(backup, hasSeveralWriters)] : [], style),
+    ...field('Warning', backup?.verifyingSince ? [UNFINISHED_TEST] : [], style),
     ...effects,
     ...field('Choose from', candidates.map(judgedText), style),
     ...field('Passed over', passedOverLines(passedOver, judgedText), style),

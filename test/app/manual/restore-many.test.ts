@@ -2,7 +2,7 @@ import { globSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Series } from '#test/backups/support/series.ts';
+import { AT, PASSED, Series } from '#test/backups/support/series.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
@@ -41,6 +41,16 @@ test('after a rebuild, restore shows its choice, the Backups that it passed over
     "
   `);
   expect([code, restored()]).toEqual([0, ['db-30065940']]);
+});
+
+test.each([
+  ['no test', false, {}],
+  ['a passed test', false, { 'verify-request': AT, ...PASSED }],
+  ['a test in progress', true, { 'verify-request': AT }],
+])('for a chosen Backup with %s, restore warns of an unfinished test: %s', async (_, warns, fields) => {
+  const { restore } = await site(plan('db').nights(1, fields));
+  const { code, stdout } = await restore('plan/db --dry-run=client');
+  expect([code, stdout.includes('its restore test has not finished')]).toEqual([0, warns]);
 });
 
 test.each([

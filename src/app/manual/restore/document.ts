@@ -2,7 +2,7 @@ import type { Parameters } from '#backups/api/parameters.ts';
 import type { JudgedBackup } from '#backups/restore/restore-choice.ts';
 import type { RestoreOutcome } from '#backups/restore/restore-outcome.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { formatOrNull, type Instant } from '#core/time/instant.ts';
+import { formatInstant, formatOrNull, type Instant } from '#core/time/instant.ts';
 
 export interface BackupSummary {
   readonly name: string;
@@ -12,6 +12,8 @@ export interface BackupSummary {
   /** The cluster that wrote the Backup. */
   readonly writer: string | null;
   readonly writerName: string | null;
+  /** Set while a restore test of the Backup has no result. */
+  readonly verifyingSince?: string;
 }
 
 export interface JudgedSummary extends BackupSummary {
@@ -63,7 +65,7 @@ export interface RestoreDocument {
 }
 
 export function summaryOf(
-  { key, takenAt, sizeBytes, writer, writerName }: RestorePoint,
+  { key, takenAt, sizeBytes, writer, writerName, verifyingSince }: RestorePoint,
   now: Instant,
 ): BackupSummary {
   return {
@@ -73,6 +75,7 @@ export function summaryOf(
     sizeBytes: sizeBytes ?? null,
     writer: writer ?? null,
     writerName: writerName ?? null,
+    ...(verifyingSince && { verifyingSince: formatInstant(verifyingSince) }),
   };
 }
 
