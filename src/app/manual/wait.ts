@@ -118,8 +118,10 @@ async function inspect(
     (listing.state === 'read' ? UNTOUCHED : 'unfinished; its pods cannot be read');
   const cause = listing.state === 'read' ? jobCause(job, pods, events) : undefined;
   // The result states the cause of a failure.
-  if (object.apiVersion.startsWith(BACKUP.group) && (await hasEnded(session, job, pods)))
-    return { phase: 'its pod has ended; the next tick records the result', cause: undefined };
+  if (object.apiVersion.startsWith(BACKUP.group) && (await hasEnded(session, job, pods))) {
+    const ending = ofPods.includes('pod Succeeded') ? 'pod Succeeded' : 'pod Failed';
+    return { phase: `${ending}; the next tick records the result`, cause: undefined };
+  }
   if (cause !== undefined || pods.length > 0) return { phase, cause: cause && causeText(cause) };
   const warning = latestWarning(object, { pods: () => pods, warnings: () => events }, session.now - 1);
   // The Job driver's message is a cause only after this opening.

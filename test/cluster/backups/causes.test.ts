@@ -234,7 +234,7 @@ function defineJobsOfBackups() {
     await new Promise((resolve) => setTimeout(resolve, 8000));
     await tick();
 
-    expect((await waited).stderr).toContain('its pod has ended; the next tick records the result');
+    expect((await waited).stderr).toContain('pod Succeeded; the next tick records the result');
   });
 
   test('a restore test that cannot start records the cause on the Backup, and then in its result', async () => {
