@@ -104,6 +104,13 @@ function beforeFirstSuccess(health: Health, doubts: readonly StartProblem[], fac
   };
 }
 
+/** Only the run history can show that a Service was already absent during the last success. */
+function historyAdvice(doubts: readonly StartProblem[], facts: NextRunFacts): string {
+  const lacksService = doubts.some(({ missing }) => missing?.kind === 'Service');
+  if (!lacksService || facts.doubts !== undefined) return '';
+  return "; with the chart's value health.enabled, the next success clears this";
+}
+
 function withDoubts(health: Health, facts: NextRunFacts): Health {
   const doubts = facts.problems.filter(({ effect }) => effect === 'doubt');
   // A doubt can explain a failed run. After a loss of data, the run has succeeded.
@@ -120,7 +127,7 @@ function withDoubts(health: Health, facts: NextRunFacts): Health {
   if (likely.some((one) => ageOf(one, lastSuccess, facts) === 'new'))
     return { ...health, ...withProblem(health, { reason: 'Misconfigured', message }) };
   if (likely.length > 0 && health.reason === 'Succeeded')
-    return { ...health, reason: 'NextRunUncertain', message };
+    return { ...health, reason: 'NextRunUncertain', message: message + historyAdvice(likely, facts) };
   return withRemark(health, open);
 }
 

@@ -34,8 +34,11 @@ describe('a Plan that has succeeded', () => {
 
   test('is uncertain without its Service, if no tick has seen when that went', async () => {
     const cluster = await clusterWith(objects, { config });
-    expect((await cluster.status(NOW))['pa']).toMatch(/^NextRunUncertain: there is no Service pa/);
+    expect((await cluster.status(NOW))['pa']).toMatch(
+      /^NextRunUncertain: there is no Service pa.*health.enabled/,
+    );
     expect((await cluster.tick(NOW)).health).toEqual({ pa: 'unknown' });
+    expect((await cluster.status(NOW))['pa']).not.toContain('health.enabled');
     expect((await cluster.tick(later(1))).health).toEqual({ pa: 'unknown' });
   });
 
