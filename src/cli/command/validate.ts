@@ -87,7 +87,7 @@ async function run(flags: Flags, io: Io): Promise<ExitCode> {
   const source = manifestsOf(flags);
   if (source === undefined)
     throw invalidOptions(
-      'no manifests specified: use minutehand validate -f PATH, with a file, a directory or - for standard input',
+      'no manifests specified: use minutehand validate -f PATH (a file, a directory or - for standard input) or --repo DIR',
     );
   const { output, policies, report: reports = [] } = flags;
   const result = await validate(io, source, { ...optionsOf(flags), policies, validate: flags.validate });

@@ -189,7 +189,7 @@ describe('usage errors', () => {
     const { code, stderr } = await runMinutehand(['validate']);
     expect(code).toBe(64);
     expect(stderr).toBe(
-      'error: no manifests specified: use minutehand validate -f PATH, with a file, a directory or - for standard input\n',
+      'error: no manifests specified: use minutehand validate -f PATH (a file, a directory or - for standard input) or --repo DIR\n',
     );
   });
 
