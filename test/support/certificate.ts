@@ -16,7 +16,16 @@ function der(tag: number, ...contents: readonly Buffer[]): Buffer {
 const sequence = (...contents: readonly Buffer[]): Buffer => der(0x30, ...contents);
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
-const ECDSA_SHA256 = sequence(der(0x06, hex('2a8648ce3d040302')));
+const ECDSA = {
+  id: sequence(der(0x06, hex('2a8648ce3d040302'))),
+  digest: 'sha256',
+  newKeys: () => generateKeyPairSync('ec', { namedCurve: 'P-256' }),
+};
+export const ED25519 = {
+  id: sequence(der(0x06, hex('2b6570'))),
+  digest: null,
+  newKeys: () => generateKeyPairSync('ed25519'),
+};
 const COMMON_NAME = der(0x06, hex('550403'));
 const BASIC_CONSTRAINTS = der(0x06, hex('551d13'));
 const ALTERNATIVE_NAMES = der(0x06, hex('551d11'));
@@ -26,14 +35,14 @@ function nameOf(text: string): Buffer {
 }
 
 /** The signed part of a CA certificate that is valid for 127.0.0.1 until 2049. */
-function body(name: string, issuer: string, key: Buffer): Buffer {
+function body(name: string, issuer: string, key: Buffer, algorithmId: Buffer): Buffer {
   const time = (text: string): Buffer => der(0x17, Buffer.from(text));
   const isAuthority = sequence(BASIC_CONSTRAINTS, der(0x04, sequence(der(0x01, hex('ff')))));
   const address = sequence(ALTERNATIVE_NAMES, der(0x04, sequence(der(0x87, Buffer.from([127, 0, 0, 1])))));
   return sequence(
     der(0xa0, der(0x02, hex('02'))),
     der(0x02, hex('01')),
-    ECDSA_SHA256,
+    algorithmId,
     nameOf(issuer),
     sequence(time('200101000000Z'), time('491231235959Z')),
     nameOf(name),
@@ -47,17 +56,22 @@ function pem(contents: Buffer): string {
   return ['-----BEGIN CERTIFICATE-----', ...lines, '-----END CERTIFICATE-----', ''].join('\n');
 }
 
-export function selfSigned(name: string): TestCertificate {
-  return signedBy(name, name);
+export function selfSigned(name: string, algorithm = ECDSA): TestCertificate {
+  return signedBy(name, name, undefined, algorithm);
 }
 
-export function signedBy(name: string, issuer: string, issuerKey?: string): TestCertificate {
-  const pair = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+export function signedBy(
+  name: string,
+  issuer: string,
+  issuerKey?: string,
+  algorithm = ECDSA,
+): TestCertificate {
+  const pair = algorithm.newKeys();
   const privateKey: KeyObject = pair.privateKey;
-  const signed = body(name, issuer, pair.publicKey.export({ type: 'spki', format: 'der' }));
-  const signature = der(0x03, Buffer.from([0]), sign('sha256', signed, issuerKey ?? privateKey));
+  const signed = body(name, issuer, pair.publicKey.export({ type: 'spki', format: 'der' }), algorithm.id);
+  const signature = der(0x03, Buffer.from([0]), sign(algorithm.digest, signed, issuerKey ?? privateKey));
   return {
-    cert: pem(sequence(signed, ECDSA_SHA256, signature)),
+    cert: pem(sequence(signed, algorithm.id, signature)),
     key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
   };
 }

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
+import { ED25519, selfSigned, signedBy } from '#test/support/certificate.ts';
 import type { Assets } from './assets.ts';
 import { missingReason, readAssets } from './assets.ts';
 import type { AuditEntry, AuditTail } from './audit-log.ts';
@@ -78,6 +79,16 @@ async function requestToken(server: Endpoint, namespace: string, serviceAccount:
   return token;
 }
 
+/** The server would otherwise generate RSA keys, which cost more at its start and in each handshake. */
+async function writeCertificate(folder: string): Promise<void> {
+  const authority = selfSigned('ca', ED25519);
+  const { cert, key } = signedBy('kubernetes', 'ca', authority.key, ED25519);
+  const directory = join(folder, 'certificates');
+  await mkdir(directory);
+  await writeFile(join(directory, 'apiserver.crt'), cert + authority.cert);
+  await writeFile(join(directory, 'apiserver.key'), key, { mode: 0o600 });
+}
+
 async function startIn(folder: string, assets: Assets, options: ApiServerOptions): Promise<ApiServer> {
   const guard = guardProcesses(folder);
   const processes: StartedProcess[] = [];
@@ -95,6 +106,7 @@ async function startIn(folder: string, assets: Assets, options: ApiServerOptions
     guard.release();
   };
   try {
+    await writeCertificate(folder);
     const etcd = await startEtcd(start, folder, assets.path('etcd'));
     const endpoint = await startKubeApiserver({
       start,

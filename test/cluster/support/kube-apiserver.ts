@@ -83,7 +83,7 @@ function startOn(asked: KubeApiserverRequest, started: StartedProcess, port: num
         if (log.includes('address already in use')) return 'portTaken';
         throw new Error(`kube-apiserver ended:\n${log.slice(-4000)}`);
       }
-      // The server generates its own certificate. The file also contains the CA that signed it.
+      // The server generates a certificate if it has none. The file also contains the CA that signed it.
       const ca = await readFile(join(asked.folder, 'certificates', 'apiserver.crt'), 'utf8').catch(() => '');
       if (ca === '') return undefined;
       const endpoint = { url: `https://127.0.0.1:${port}`, ca, adminToken: asked.adminToken };
