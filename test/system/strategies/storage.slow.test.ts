@@ -107,15 +107,17 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
 
   const originals = new Map<string, Promise<Backup>>();
 
-  /** A copy of an uploaded Backup, in a namespace of its own. An upload starts rclone a dozen times. */
-  async function stored(destination = 's3', secrets?: Secrets) {
-    const key = JSON.stringify([destination, secrets]);
-    const original = await memoized(originals, key, () => uploaded(backupOn(destination), secrets));
-    const copy = backupOn(destination);
+  /** A copy of an uploaded Backup, by default in a namespace of its own. An upload starts rclone a dozen times. */
+  async function stored(destination = 's3', secrets?: Secrets, name?: string, namespace?: string) {
+    const key = JSON.stringify([destination, secrets, name]);
+    const original = await memoized(originals, key, () =>
+      uploaded(backupOn(destination, {}, undefined, name), secrets),
+    );
+    const copy = backupOn(destination, {}, namespace, name);
     const URI = original.artifact.URI.replace(original.job.Namespace, copy.job.Namespace);
     Object.assign(copy.artifact, original.artifact, { URI });
     copy.job.UID = original.job.UID;
-    await execa('cp', ['-a', dirname(original.file()), dirname(copy.file())]);
+    await execa('cp', ['-aT', dirname(original.file()), dirname(copy.file())]);
     return copy;
   }
 
@@ -429,9 +431,9 @@ describeWith(['rclone', 'busybox'], 'backup storage', async () => {
   ])(
     'whether the next backup with %s warns about older artifacts: %s',
     async (_, warns, parameters, secrets) => {
-      const first = await uploaded(backupOn('s3', {}, undefined, 'orders-100'), passphrase('first'));
+      const first = await stored('s3', passphrase('first'), 'orders-100');
       const { Namespace } = first.job;
-      await uploaded(backupOn('s3', {}, Namespace, 'orders-eu-101'), passphrase('of another Plan'));
+      await stored('s3', passphrase('of another Plan'), 'orders-eu-101', Namespace);
       const { message } = await backupOn('s3', parameters, Namespace, 'orders-102-manual').upload(secrets);
       expect(message.includes('\nwarning: ')).toBe(warns);
       expect(artifactLossInMessage(message, first.artifact.URI)).toBe(warns ? 'Undecryptable' : undefined);
