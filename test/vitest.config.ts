@@ -6,8 +6,11 @@ import { LongestFirst } from './support/longest-first.ts';
 /** Tests that need a program other than Node, or that run a large matrix. */
 const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 'test/**/*.slow.test.ts'];
 
-/** Slow tests whose ticks have the deadlines of an installation. They run alone, so that other tests take no CPU from them. */
-const ALONE = ['test/cluster/bad-day/*.test.ts'];
+/**
+ * The bad day's ticks have the deadlines of an installation, so it runs after the other slow tests. It mostly waits.
+ * The properties use that time, because each needs only one thread.
+ */
+const LAST = ['test/cluster/bad-day/*.test.ts', 'test/system/properties/*.slow.test.ts'];
 
 /**
  * Slow tests for which `.ci/run` has no time. Only `npm run test:long` runs them. Most repeat a tested behaviour with
@@ -56,8 +59,8 @@ const WITH_PROGRAMS = {
   // A sequence of Helm revisions takes minutes on a busy machine.
   testTimeout: 600_000,
   hookTimeout: 600_000,
-  // Helm and the API server use less CPU time if they collect garbage less often.
-  env: { GOGC: '400' },
+  // Go programs use less CPU time on one thread, and if they collect garbage less often.
+  env: { GOGC: '400', GOMAXPROCS: '1' },
   // Many of these tests wait for a timer or a server, so extra workers keep the cores busy.
   maxWorkers: coresPlus(3),
   sequence: { groupOrder: 1 },
@@ -74,15 +77,15 @@ export default defineConfig({
     projects: [
       { test: { ...COMMON, name: 'unit', include: UNIT, exclude: SLOW } },
       { test: { ...COMMON, name: 'fast', include: ['test/**/*.test.ts'], exclude: [...SLOW, ...UNIT] } },
-      { test: { ...WITH_PROGRAMS, name: 'slow', include: SLOW, exclude: [...ALONE, ...LONG] } },
+      { test: { ...WITH_PROGRAMS, name: 'slow', include: SLOW, exclude: [...LAST, ...LONG] } },
       { test: { ...WITH_PROGRAMS, name: 'long', include: LONG } },
       {
         test: {
           ...COMMON,
-          name: 'alone',
-          include: ALONE,
+          name: 'last',
+          include: LAST,
           testTimeout: 600_000,
-          maxWorkers: 1,
+          maxWorkers: coresPlus(1),
           sequence: { groupOrder: 2 },
         },
       },

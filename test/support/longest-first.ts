@@ -2,7 +2,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The files and directories whose tests use the most CPU time, or wait for minutes, in the order in which they start. */
 const LONG = [
-  /\/cluster\/disaster\//,
+  /\/cluster\/(?:disaster|bad-day)\//,
   /\/(?:faults|oracle)\.(?:slow\.)?test\.ts$/,
   /\/compatibility\/(?:backups|classes|usage)\./,
   /\/strategies\/(?:contract\/|layouts\/|storage\.|redis|postgres[.-])/,
@@ -13,7 +13,7 @@ const LONG = [
 
 function rank({ moduleId, project }: TestSpecification): number {
   const index = LONG.findIndex((pattern) => pattern.test(moduleId));
-  return ['slow', 'long'].includes(project.name) && index >= 0 ? index : LONG.length;
+  return ['slow', 'long', 'last'].includes(project.name) && index >= 0 ? index : LONG.length;
 }
 
 /** Without recorded times, vitest starts the largest files first. A long file that starts last leaves a core idle. */

@@ -57,8 +57,8 @@ export interface Image {
   readonly signal?: AbortSignal;
 }
 
-/** rclone starts with a fifth less CPU time if it collects garbage less often. */
-const LESS_GC = { GOGC: '800' };
+/** rclone starts sooner with the test run's limit of threads, and if it collects garbage less often. */
+const GO_SETTINGS = { GOGC: '800', GOMAXPROCS: process.env['GOMAXPROCS'] };
 
 /** Makes the mounts of a container, then runs its command. Arguments: TEMPORARY PASSWD HOSTS [READ_ONLY...] -- COMMAND... */
 const MOUNT = `
@@ -220,7 +220,7 @@ async function runContainer(
         HOME: hasPasswdEntry ? root : '/',
         HOSTNAME: image.hostname,
         TERMINATION_LOG: log,
-        ...(isStorage && LESS_GC),
+        ...(isStorage && GO_SETTINGS),
         ...(!image.isPatient && { CONNECT_WAIT_SECONDS: '0' }),
         ...variables,
       },

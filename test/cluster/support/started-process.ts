@@ -27,7 +27,9 @@ export async function startProcess(
 ): Promise<StartedProcess> {
   const logFile = join(folder, `${logName}.log`);
   const output = openSync(logFile, 'a');
-  const child = spawn(program, args, { cwd: folder, detached: true, stdio: ['ignore', output, output] });
+  // On one thread, an API server with many clients answers too late.
+  const env = { ...process.env, GOMAXPROCS: undefined };
+  const child = spawn(program, args, { cwd: folder, env, detached: true, stdio: ['ignore', output, output] });
   closeSync(output);
   guard.watch(child);
   await once(child, 'spawn');
