@@ -14,7 +14,7 @@ import { podCause } from '#kubernetes/pods/pod-cause.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { resourcePath } from '#store/cluster/http/resource-path.ts';
 import { selfSigned } from '#test/support/certificate.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { onLoopback } from '#test/support/on-loopback.ts';
 import { createTenant, installBackupFixtures } from './backups/world.ts';
@@ -51,8 +51,7 @@ const inMinutes = (minutes: number) => formatInstant(instant(Math.floor(Date.now
 
 /** Returns Helm's output, once the account may or may not create Jobs in each namespace. */
 async function install(values: string, createsJobs: Readonly<Record<string, boolean>>): Promise<string> {
-  // Helm would parse the OpenAPI documents for each upgrade. The server rejects unknown fields anyway.
-  const upgrade = ['upgrade', '--install', '--disable-openapi-validation', ...release()];
+  const upgrade = ['upgrade', '--install', NO_VALIDATION, ...release()];
   const output = await helmChart(upgrade, `crds: {install: true}\n${values}`);
   token = await server.tokenFor('ops', ACCOUNT);
   for (const [namespace, allowed] of Object.entries(createsJobs))

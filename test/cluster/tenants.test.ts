@@ -5,7 +5,7 @@ import { PLAN } from '#backups/api/resources.ts';
 import { formatInstant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import { TEMPLATE } from '#test/support/manifests.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { mustKubectl } from './support/install-policies.ts';
@@ -43,7 +43,7 @@ const run = (who: keyof typeof kubeconfigs, command: string) =>
 async function install(...flags: string[]) {
   const { kubeconfig, folder } = await sharedServer();
   await helmChart(
-    ['upgrade', '--install', '--kubeconfig', kubeconfig, '-n', 'ops', ...flags, 'minutehand'],
+    ['upgrade', '--install', NO_VALIDATION, '--kubeconfig', kubeconfig, '-n', 'ops', ...flags, 'minutehand'],
     VALUES,
   );
   const { data } = JSON.parse(await kubectl('get configmap minutehand -n ops -o json'));

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import { installation } from '#test/support/installation.ts';
 import { list } from '#test/support/manifests.ts';
 import { expectOneAnswer, NAMESPACES, scenarios } from '#test/system/properties/support/three-uses.ts';
@@ -29,7 +29,7 @@ function define(): void {
         crds: { install: true },
       });
       await helmChart(
-        ['upgrade', '--install', '--kubeconfig', server.kubeconfig, '-n', 'ops', 'minutehand'],
+        ['upgrade', '--install', NO_VALIDATION, '--kubeconfig', server.kubeconfig, '-n', 'ops', 'minutehand'],
         values,
       );
       await kubectl('wait --for=condition=Established crd --all');

@@ -4,6 +4,9 @@ import { findProgram } from './find-program.ts';
 
 export const HELM = findProgram('helm');
 
+/** Saves the seconds in which Helm parses the OpenAPI documents. chart.test.ts installs with that validation. */
+export const NO_VALIDATION = '--disable-openapi-validation';
+
 /** Runs a helm command on the chart, with values given as YAML. */
 export async function helmChart(args: readonly string[], values: string): Promise<string> {
   const chart = ['charts/minutehand', '--set=image.repository=registry.example/minutehand', '--values=-'];

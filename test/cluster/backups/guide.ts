@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
-import { helmChart } from '#test/support/helm.ts';
+import { helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import type { Claims } from './container.ts';
 import { type Images, runJobs, type Secrets } from './kubelet.ts';
 
@@ -35,8 +35,7 @@ export function guideCommands(server: () => ApiServer) {
   const kubectl = (line: string, input?: object) =>
     mustKubectl(server(), ['-n', 'shop', ...line.split(' ')], input);
   const items = async (type: string) => JSON.parse(await kubectl(`get ${type} -o json`)).items;
-  // chart.test.ts installs with the OpenAPI validation, which takes seconds.
-  const flags = '--install --create-namespace --wait --disable-openapi-validation';
+  const flags = `--install --create-namespace --wait ${NO_VALIDATION}`;
   const upgrade = `upgrade ${flags} -n minutehand minutehand`.split(' ');
   const install = (values: string) => helmChart([...upgrade, '--kubeconfig', server().kubeconfig], values);
 

@@ -10,7 +10,7 @@ import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { createNamespace, listAll, MERGE, mustRequest, pathOf } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 
 const VALUES =
   'backups: { bucket: backups }\nhealth: { enabled: true }\nconfig: { budgets: { maxRunningBackups: 1 } }\n';
@@ -21,7 +21,16 @@ async function install() {
   const server = await sharedServer();
   const kubectl = (line: string, input?: object) => mustKubectl(server, line.split(' '), input);
   await helmChart(
-    ['install', 'minutehand', '-n', 'minutehand', '--create-namespace', '--kubeconfig', server.kubeconfig],
+    [
+      'install',
+      NO_VALIDATION,
+      'minutehand',
+      '-n',
+      'minutehand',
+      '--create-namespace',
+      '--kubeconfig',
+      server.kubeconfig,
+    ],
     VALUES,
   );
   const config = join(server.folder, 'config.yaml');

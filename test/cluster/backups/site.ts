@@ -35,7 +35,8 @@ export async function installSite(
   const kubectl = (line: string, input?: JsonObject) =>
     mustKubectl(server, ['-n', 'shop', ...line.split(' ')], input);
   const list = async (type: ResourceType) => (await listAll(server, type, 'shop')) as unknown as KubeObject[];
-  await mustKubectl(server, ['apply', '--server-side', '-k', POLICIES]);
+  // Validation would build and parse the OpenAPI documents. installPolicies applies the same files with it.
+  await mustKubectl(server, ['apply', '--server-side', '--validate=false', '-k', POLICIES]);
   await areServed(server);
   await mustRequest(server, 'POST', '/api/v1/namespaces', {
     metadata: { name: 'shop', labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } },

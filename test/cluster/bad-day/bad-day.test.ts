@@ -23,7 +23,7 @@ import { runInProcess } from '#test/cluster/world/command-line.ts';
 import { createProbe } from '#test/cluster/world/obstacles.ts';
 import { hangByWebhook } from '#test/cluster/world/webhook.ts';
 import { type DelayProxy, delayProxy } from '#test/support/delay-proxy.ts';
-import { HELM, helmChart } from '#test/support/helm.ts';
+import { HELM, helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 import { startReceiver } from '#test/support/receiver.ts';
 import { awaitTickPod, containerOf, loseTickPod, reportExit } from './tick-pods.ts';
 
@@ -43,7 +43,7 @@ const list = (type, namespace = '') => listAll(server, type, namespace);
 async function install(url: string) {
   const values = { backups: { bucket: 'backups' }, notifications: { type: 'webhook', url } };
   const place = ['-n', 'minutehand', '--create-namespace', '--kubeconfig', server.kubeconfig];
-  await helmChart(['install', 'minutehand', ...place], JSON.stringify(values));
+  await helmChart(['install', NO_VALIDATION, 'minutehand', ...place], JSON.stringify(values));
   await server.controllerManager(['cronjob', 'job', 'garbagecollector'], ['--kube-api-qps=200']);
 }
 

@@ -6,7 +6,7 @@ import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { request } from '#test/cluster/support/request.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { HELM } from '#test/support/helm.ts';
+import { HELM, NO_VALIDATION } from '#test/support/helm.ts';
 import { otherVersion } from '#test/support/other-version.ts';
 import { withRepetitions } from '#test/support/test-length.ts';
 
@@ -20,8 +20,7 @@ export const BACKUPS = '/apis/backups.cozystack.io/v1alpha1/backups';
 export const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const CONFIG = '/api/v1/namespaces/minutehand/configmaps?fieldSelector=metadata.name=minutehand';
 const NAME = ['minutehand', '--namespace=minutehand'];
-/** Helm would parse the OpenAPI documents for each revision. chart.test.ts installs with that validation. */
-const INSTALL = ['--install', '--create-namespace', '--disable-openapi-validation'];
+const INSTALL = ['--install', '--create-namespace', NO_VALIDATION];
 const VALUES = ['--set=image.repository=registry.example/minutehand', '--values=-'];
 
 export const FIRST = 'backups: { bucket: first }';

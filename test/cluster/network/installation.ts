@@ -11,7 +11,7 @@ import { kubeconfigText } from '#test/cluster/support/kubeconfig.ts';
 import { startTick, type TickEnd } from '#test/cluster/support/tick-process.ts';
 import { create, createNamespace, MERGE, mustRequest, SETUP_CONCURRENCY } from '#test/cluster/world/api.ts';
 import { delayProxy, type NetworkTraffic } from '#test/support/delay-proxy.ts';
-import { helmChart } from '#test/support/helm.ts';
+import { helmChart, NO_VALIDATION } from '#test/support/helm.ts';
 
 export const HOUR = 3600;
 export const WITH_BACKUPS = 'health: { enabled: true }\nbackups: { bucket: backups }\n';
@@ -38,7 +38,7 @@ export type MeasuredRun = TickEnd & NetworkTraffic;
 
 export async function installChart(server: ApiServer, values = WITH_BACKUPS): Promise<Installation> {
   const place = ['-n', 'minutehand', '--create-namespace', '--kubeconfig', server.kubeconfig];
-  await helmChart(['upgrade', '--install', 'minutehand', ...place], values);
+  await helmChart(['upgrade', '--install', NO_VALIDATION, 'minutehand', ...place], values);
   const query = 'get configmap minutehand -n minutehand -o jsonpath={.data.config\\.yaml}';
   const config = join(server.folder, 'config.yaml');
   await writeFile(config, await mustKubectl(server, query.split(' ')));
