@@ -18,7 +18,7 @@ const LAST = ['test/cluster/bad-day/*.test.ts', 'test/system/properties/*.slow.t
  */
 const LONG = [
   'test/review/merge/observed.slow.test.ts',
-  'test/cluster/backups/{lost-backups,round-trip,three-steps}.test.ts',
+  'test/cluster/backups/{every-engine,lost-backups,round-trip,three-steps}.test.ts',
   'test/cluster/built-in-controller.test.ts',
   'test/cluster/soak/soak.test.ts',
   'test/system/strategies/{postgres,redis}-images.slow.test.ts',

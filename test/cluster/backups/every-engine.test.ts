@@ -6,7 +6,6 @@ import { parse } from 'yaml';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import {
   imagePath,
   MISSING_MYSQL,
@@ -138,17 +137,12 @@ async function define() {
     message: expect.stringMatching(new RegExp(`^container restore exited with 1: .*${cause}`)),
   });
 
-  // compatibility/classes has the classes mariadb and sqlite on an API server, and hosted.test.ts has mysql.
-  test.each(
-    withRepetitions(
-      [['postgres-17', 'postgres.sql', postgres]],
-      [
-        ['mariadb', 'mysql.sql', mysql],
-        ['mysql', 'mysql.sql', mysql],
-        ['sqlite', 'sqlite.sql', sqlite],
-      ],
-    ),
-  )(
+  test.each([
+    ['postgres-17', 'postgres.sql', postgres],
+    ['mariadb', 'mysql.sql', mysql],
+    ['mysql', 'mysql.sql', mysql],
+    ['sqlite', 'sqlite.sql', sqlite],
+  ])(
     'with the class %s backs up, tests and restores exactly, runs a refused restore once, and loads a download',
     async (name, file, start) => {
       const database = await start(resources, name);
