@@ -15,6 +15,7 @@ import { cachedZone, formatLocal, openZone } from '#core/time/zone.ts';
 import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { jobPhase, malformedJobStatus } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { withPodSlot } from './pod-slot.ts';
 import { INSTANTIATE, SCHEDULED_TIMESTAMP } from './resources.ts';
 
 /** Uses the offset of `timeZone`, or UTC without one, even if a stored `CRON_TZ=` prefix decides the slots. */
@@ -26,11 +27,12 @@ function scheduledTimestamp({ spec }: KubeObject, slot: Instant): string {
 }
 
 export function buildRun(cronJob: KubeObject, slot: Instant): KubeObject {
-  return jobOf(cronJob, minuteRunName(cronJob.metadata.name, slot), (given) => ({
+  const job = jobOf(cronJob, minuteRunName(cronJob.metadata.name, slot), (given) => ({
     ...given,
     [SCHEDULED_TIMESTAMP]: scheduledTimestamp(cronJob, slot),
     ...runAnnotations(cronJob, slot),
   }));
+  return withPodSlot(job, slot);
 }
 
 /**
