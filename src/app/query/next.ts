@@ -5,10 +5,12 @@ import { type Call, resolveNow } from '#app/load/session.ts';
 import type { CommonOptions, Optional } from '#app/options.ts';
 import { distinctNotices, type UseCaseResult } from '#app/result.ts';
 import { resultStatusOfReads } from '#app/tick/tick.ts';
-import { type ForecastWindow, forecastSchedules } from '#core/forecast/forecast.ts';
+import { type ForecastWindow, forecastSchedules, type ScheduleForecast } from '#core/forecast/forecast.ts';
 import { toForecastDocument } from '#core/forecast/forecast-document.ts';
 import { keyOf } from '#core/object/key.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
+import { formatLocal, offsetAt, type Zone } from '#core/time/zone.ts';
+import { openDisplayZone } from './display-zone.ts';
 import { scheduleOnlyTickOptions, withAllSchedules } from './find-schedule.ts';
 import { matchesRef, parseScheduleFilter } from './object-ref.ts';
 
@@ -22,6 +24,8 @@ export type NextOptions = CommonOptions &
     /** Slots per schedule. Default: 5, or all slots in the window. */
     count: number;
     windowSeconds: number;
+    /** The zone of each slot's `local` and `offset`. It moves no slot. Default: the schedule's zone. */
+    timeZone: string;
   }>;
 
 export interface NextResult extends UseCaseResult<ReturnType<typeof toForecastDocument>> {
@@ -71,14 +75,25 @@ async function nextInRepository(
   };
 }
 
+function shownIn(zone: Zone, schedule: ScheduleForecast): ScheduleForecast {
+  const slots = schedule.slots.map((one) => ({
+    ...one,
+    local: formatLocal(zone, one.slot),
+    offset: offsetAt(zone, one.slot),
+  }));
+  return { ...schedule, slots, displayZone: zone };
+}
+
 /** Forecasts upcoming slots. */
 export async function next(call: Call<NextOptions>): Promise<NextResult> {
   const { ref: store, options } = call;
+  const zone = options.timeZone === undefined ? undefined : openDisplayZone(options.timeZone);
   if (store.kind === 'directory' && store.manifests.kind === 'repository' && store.state === undefined)
     return nextInRepository(call, store.manifests);
   return withAllSchedules({ ...call, overrides: scheduleOnlyTickOptions }, (evaluation, changeSet) => {
     const { tick, now } = evaluation;
-    const forecasts = forecastSchedules({ ...tick.reconciliation, changeSet }, windowOf(options, now));
+    const own = forecastSchedules({ ...tick.reconciliation, changeSet }, windowOf(options, now));
+    const forecasts = zone === undefined ? own : own.map((schedule) => shownIn(zone, schedule));
     return {
       status: resultStatusOfReads(evaluation),
       diagnostics: changeSet.diagnostics,

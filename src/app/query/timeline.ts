@@ -1,14 +1,13 @@
 import type { Call } from '#app/load/session.ts';
 import { type CommonOptions, type Optional, toInstant } from '#app/options.ts';
-import { invalidOptions, type UseCaseResult } from '#app/result.ts';
+import type { UseCaseResult } from '#app/result.ts';
 import { resultStatusOfReads } from '#app/tick/tick.ts';
 import { keyId } from '#core/object/key.ts';
 import { instant } from '#core/time/instant.ts';
-import { openZone } from '#core/time/zone.ts';
-import { zoneNameProblem } from '#core/time/zone-name.ts';
 import { startOfDay } from '#explain/timeline/days.ts';
 import { toTimelineDocument } from '#explain/timeline/document.ts';
 import { type Timeline, timelineOf } from '#explain/timeline/timeline.ts';
+import { openDisplayZone } from './display-zone.ts';
 import { withAllSchedules } from './find-schedule.ts';
 import { readEvents, readHealth } from './read-health.ts';
 
@@ -34,12 +33,7 @@ export interface TimelineResult extends UseCaseResult<ReturnType<typeof toTimeli
 /** Lays out past and future slots on a calendar. */
 export async function timeline(call: Call<TimelineOptions>): Promise<TimelineResult> {
   const { start, windowSeconds = 7 * 86_400, timeZone = 'UTC' } = call.options;
-  const problem = zoneNameProblem(timeZone);
-  if (problem !== undefined)
-    throw invalidOptions(
-      `\`timeZone\`: ${problem.what}${problem.fix === undefined ? '' : `; ${problem.fix}`}`,
-    );
-  const zone = openZone(timeZone);
+  const zone = openDisplayZone(timeZone);
   return withAllSchedules({ ...call, readsHistory: true }, async (evaluation, changeSet) => {
     const { tick } = evaluation;
     const from = start === undefined ? startOfDay(zone, evaluation.now) : toInstant(start);

@@ -16,7 +16,11 @@ const FLAGS = {
   ...listFlags,
   count: optionalFlag(readPositiveInteger, 'N', 'Number of slots per schedule (default: 5)'),
   for: optionalFlag(readPositiveDuration, 'DURATION', 'Show only slots within this period, such as 24h'),
-  timezone: optionalFlag(readText, 'ZONE', 'Time zone of a cron expression (default: UTC)'),
+  timezone: optionalFlag(
+    readText,
+    'ZONE',
+    "Time zone of the LOCAL column (default: the schedule's), or of a cron expression (default: UTC)",
+  ),
 } as const;
 type Flags = FlagValues<typeof FLAGS>;
 
@@ -41,11 +45,11 @@ CronJob's daylight saving annotation is ignored.`,
   positional: objectArgument(0),
   run(flags, io, args) {
     if (args.some(cannotBeName)) return runExpression(flags, io, args.join(' '));
-    if (flags.timezone !== undefined) throw invalidOptions('--timezone applies only to a cron expression');
     const options = {
       schedule: referenceOf(args) || undefined,
       count: flags.count,
       windowSeconds: flags.for,
+      timeZone: flags.timezone,
     };
     return present(io, flags, next(callOf(io, flags, options)), async (result) => {
       const { forecasts, now } = result;

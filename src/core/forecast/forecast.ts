@@ -101,6 +101,8 @@ export interface ScheduleForecast {
   readonly type: ResourceType;
   readonly key: ObjectKey;
   readonly zone: Zone | undefined;
+  /** Set if the slots' local times are in another zone than the schedule's. */
+  readonly displayZone?: Zone;
   /** A suspended schedule still lists the slots that it would have. */
   readonly suspended: boolean;
   /** Another controller runs the schedule. */

@@ -39,7 +39,8 @@ function spanned({ slot, until }: ForecastSlot, text: (at: Instant) => string): 
   return `${start} to ${text(until).replace(day, '')}`;
 }
 
-function localZone({ zone }: Pick<ScheduleForecast, 'zone'>): ScheduleForecast['zone'] {
+function localZone(schedule: Pick<ScheduleForecast, 'zone' | 'displayZone'>): Zone | undefined {
+  const zone = schedule.displayZone ?? schedule.zone;
   return /^(Etc\/)?UTC$/.test(zone?.name ?? '') ? undefined : zone;
 }
 
