@@ -21,7 +21,11 @@ import { restore } from '#app/manual/restore.ts';
 import { type RestoreManyOptions, restoreMany } from '#app/manual/restore-many.ts';
 import { type RunOptions, runSchedule } from '#app/manual/run.ts';
 import { setSuspended } from '#app/manual/set-suspended.ts';
-import { type SuspendSubjects, setSuspendedMany } from '#app/manual/set-suspended-many.ts';
+import {
+  type SuspendManyOptions,
+  type SuspendSubjects,
+  setSuspendedMany,
+} from '#app/manual/set-suspended-many.ts';
 import { type VerifyOptions, verifyBackup } from '#app/manual/verify.ts';
 import type { WaitOptions } from '#app/manual/wait.ts';
 import { type TestNotificationOptions, testNotifications } from '#app/notify/send-test.ts';
@@ -87,6 +91,7 @@ export type {
   SimulateOptions,
   StatusOptions,
   StoreRef,
+  SuspendManyOptions,
   SuspendSubjects,
   TestNotificationOptions,
   TimelineOptions,
@@ -256,7 +261,7 @@ export function createMinutehand(options: MinutehandOptions = {}) {
       onStore(store, options, (call) => setSuspended(call, name, true)),
     resume: (store: StoreRef, name: string, options: Abortable<WriteOptions> = {}) =>
       onStore(store, options, (call) => setSuspended(call, name, false)),
-    suspendMany: (store: StoreRef, which: SuspendSubjects, options: Abortable<WriteOptions> = {}) =>
+    suspendMany: (store: StoreRef, which: SuspendSubjects, options: Abortable<SuspendManyOptions> = {}) =>
       onStore(store, options, (call) => setSuspendedMany(call, which, true)),
     resumeMany: (store: StoreRef, which: SuspendSubjects, options: Abortable<WriteOptions> = {}) =>
       onStore(store, options, (call) => setSuspendedMany(call, which, false)),

@@ -11,6 +11,7 @@ import { objectArgument, referencesOf } from './args/object-argument.ts';
 import { callOf, withDefaultState } from './args/options.ts';
 import type { FlagValues } from './define-command.ts';
 import type { Io } from './io.ts';
+import { followUp } from './output/follow-up.ts';
 import { presentResult } from './output/present.ts';
 
 export const SUSPENSION_FLAGS = {
@@ -46,23 +47,43 @@ function resultsText(results: readonly SuspendResult[], text: Operation['text'],
   return results.map((result) => text(result, style)).join('') + dryRunText(outcomes);
 }
 
+/** Prints one command for each namespace. Schedules that were already suspended are not in it. */
+function resumeText(results: readonly SuspendResult[], flags: SuspensionFlags): string {
+  const changed = results.filter(({ document }) => document().outcome === 'done');
+  if (changed.length === 0) return '';
+  const byNamespace = Map.groupBy(changed, ({ schedule }) => schedule.changes.key.namespace);
+  const commands = [...byNamespace].map(([namespace, group]) => {
+    const names = group.map(
+      ({ schedule: { kind, changes } }) => `${kind.resource.singular}/${changes.key.name}`,
+    );
+    return `  ${followUp(['resume', ...names], { ...flags, namespace })}\n`;
+  });
+  return `To resume only the schedules that this command suspended:\n${commands.join('')}`;
+}
+
 export function changeSuspension(
-  given: SuspensionFlags,
+  given: SuspensionFlags & { readonly all?: boolean },
   io: Io,
   args: readonly string[],
   { suspended, text }: Operation,
 ): Promise<ExitCode> {
   const flags = withDefaultState(given);
-  const call = callOf(io, flags);
+  const call = callOf(io, flags, { all: given.all });
   const names = referencesOf(args);
   const [first] = names;
-  const hasSelector = flags.selector !== undefined;
+  const hasSelector = flags.selector !== undefined || given.all;
   if (first !== undefined && names.length === 1 && !hasSelector)
     return presentResult(io, flags, setSuspended(call, first, suspended), (one, style) =>
       resultsText([one], text, style),
     );
-  if (first === undefined && !hasSelector) throw invalidOptions('specify KIND/NAME or -l');
+  if (first === undefined && !hasSelector)
+    throw invalidOptions(`specify KIND/NAME or -l${suspended ? ', or --all' : ''}`);
   const isSelection = first === undefined || !first.includes('/');
   const changing = setSuspendedMany(call, isSelection ? { all: true, kind: first } : names, suspended);
-  return presentResult(io, flags, changing, ({ results }, style) => resultsText(results, text, style));
+  return presentResult(
+    io,
+    flags,
+    changing,
+    ({ results }, style) => resultsText(results, text, style) + (given.all ? resumeText(results, given) : ''),
+  );
 }

@@ -169,7 +169,7 @@ export const SIGNATURES = {
   validate: [{ manifests }, validate],
   status: [{ store }, { ...common, schedule: string, history: z.boolean() }],
   coverage: [{ store }, common],
-  next: [{ store }, { ...common, schedule: string, count: number, windowSeconds: number }],
+  next: [{ store }, { ...common, schedule: string, count: number, windowSeconds: number, timeZone: string }],
   timeline: [
     { store },
     { ...common, schedule: string, start: date, windowSeconds: number, timeZone: string },
@@ -198,10 +198,13 @@ export const SIGNATURES = {
     { store, names: deleteSubjects },
     { ...write, source: string },
   ],
-  backfill: [named, { ...run, from: date, to: date }, { from: date }],
+  backfill: [named, { ...run, from: date, to: date, waitSeconds: number }, { from: date }],
   suspend: [named, write],
   resume: [named, write],
-  suspendMany: [{ store, names }, write],
+  suspendMany: [
+    { store, names },
+    { ...write, all: boolean },
+  ],
   resumeMany: [{ store, names }, write],
   adopt: [named, { ...write, resetAnchor: boolean }],
   adoptMany: [

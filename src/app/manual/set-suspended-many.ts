@@ -1,5 +1,5 @@
 import type { Call } from '#app/load/session.ts';
-import type { WriteOptions } from '#app/options.ts';
+import type { Optional, WriteOptions } from '#app/options.ts';
 import { findSchedule, storedSchedule } from '#app/query/find-schedule.ts';
 import { matchesRef, parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
@@ -9,13 +9,20 @@ import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import type { ScheduleKind } from '#core/kind/kind.ts';
 import { isError } from '#core/model/diagnostic.ts';
-import { listingOf } from '#core/model/observed.ts';
-import { keyText } from '#core/object/key.ts';
+import { allObjects, listingOf } from '#core/model/observed.ts';
+import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import { apiVersionOf } from '#core/object/resource.ts';
+import { isOwnCronJob } from '#kubernetes/api/tick-cron-job.ts';
 import { type SuspendDocument, type SuspendResult, suspensionChanger } from './set-suspended.ts';
 
 /** A list of `KIND/NAME`s, or all schedules that the option `selector` selects. */
 export type SuspendSubjects = readonly string[] | { readonly all: true; readonly kind?: string | undefined };
+
+export type SuspendManyOptions = WriteOptions &
+  Optional<{
+    /** Selects without needing a `selector`, and leaves out Minutehand's own CronJobs. */
+    all: boolean;
+  }>;
 
 export interface SuspendManyDocument {
   readonly formatVersion: 1;
@@ -35,26 +42,44 @@ interface Failure {
 
 type ScheduleFinder = (evaluation: Evaluation) => readonly ScheduleChanges[];
 
-function checkSelection({ ref, options }: Call<WriteOptions>): void {
-  if (!options.selector) throw invalidOptions('specify KIND/NAME, or select schedules with `selector`');
+function checkSelection({ ref, options }: Call<SuspendManyOptions>): void {
+  if (!options.selector && !options.all)
+    throw invalidOptions('specify KIND/NAME, or select schedules with `selector`');
   // kubectl would keep to the context's namespace, and Minutehand's other commands would not.
   if (ref.kind === 'cluster' && options.namespace === undefined && !options.allNamespaces)
-    throw invalidOptions('`selector` needs `namespace` or `allNamespaces`');
+    throw invalidOptions(`\`${options.all ? 'all' : 'selector'}\` needs \`namespace\` or \`allNamespaces\``);
 }
 
-function scheduleFinder(call: Call<WriteOptions>, which: SuspendSubjects): ScheduleFinder {
-  const { ports } = call;
+function scheduleFinder(call: Call<SuspendManyOptions>, which: SuspendSubjects): ScheduleFinder {
+  const { ports, options } = call;
   if (!('all' in which)) {
+    if (options.all) throw invalidOptions('`all` cannot be used with names');
     const refs = which.map((name) => parseScheduleRef(ports, name));
     return (evaluation) => [...new Set(refs.map((ref) => findSchedule(evaluation, ref)))];
   }
   checkSelection(call);
   const types = which.kind === undefined ? undefined : parseScheduleKind(ports, which.kind);
-  return ({ changeSet, diagnostics }) => {
-    const found = changeSet.schedules.filter(({ key }) => !types || matchesRef(key, { types, name: '' }));
+  return (evaluation) => {
+    const { changeSet, diagnostics } = evaluation;
+    const matching = changeSet.schedules.filter(({ key }) => !types || matchesRef(key, { types, name: '' }));
+    const found = options.all ? withoutOwnCronJobs(evaluation, matching) : matching;
     if (found.length > 0) return found;
-    throw new MinutehandError('NotFound', 'no schedule matches `selector`', diagnostics.filter(isError));
+    const message = options.selector ? 'no schedule matches `selector`' : 'there is no schedule to suspend';
+    throw new MinutehandError('NotFound', message, diagnostics.filter(isError));
   };
+}
+
+/** Without ticks, restores, health checks and the schedules of other namespaces would stop too. */
+function withoutOwnCronJobs(
+  evaluation: Evaluation,
+  schedules: readonly ScheduleChanges[],
+): readonly ScheduleChanges[] {
+  const own = allObjects(evaluation.tick.observed).filter(({ object }) => isOwnCronJob(object));
+  const ids = new Set(own.map(({ object }) => keyId(keyOf(object))));
+  const isOwn = ({ key }: ScheduleChanges): boolean => ids.has(keyId(key));
+  for (const { key } of schedules.filter(isOwn))
+    evaluation.notices.push(notice(`${keyText(key)} was left out, because it belongs to Minutehand`));
+  return schedules.filter((schedule) => !isOwn(schedule));
 }
 
 function isAboutOneSchedule(error: unknown): error is MinutehandError {
@@ -99,7 +124,7 @@ function mayHaveMissedSchedules({ tick, input }: Evaluation): boolean {
 
 /** Suspends or resumes several schedules. If a name is unknown, nothing is written. A failure stops no other write. */
 export async function setSuspendedMany(
-  call: Call<WriteOptions>,
+  call: Call<SuspendManyOptions>,
   which: SuspendSubjects,
   suspended: boolean,
 ): Promise<SuspendManyResult> {
@@ -115,7 +140,7 @@ export async function setSuspendedMany(
       diagnostics: isIncomplete ? evaluation.diagnostics.filter(isError) : [],
       notices: [
         ...failures.map(({ schedule, message }) => notice(`${keyText(schedule.key)}: ${message}`, 'error')),
-        ...(suspended ? earlierSuspensionNotices(results) : []),
+        ...(suspended && !call.options.all ? earlierSuspensionNotices(results) : []),
       ],
       document: () => ({
         formatVersion: 1,

@@ -1,52 +1,69 @@
-import { backfill } from '#app/manual/backfill.ts';
-import { budgetFlags, optionalFlag, switchFlag, writeFlags } from '#cli/args/flags.ts';
+import { type AppliedBackfill, backfill } from '#app/manual/backfill.ts';
+import { DEFAULT_WAIT } from '#cli/args/argv.ts';
+import { budgetFlags, optionalFlag, switchFlag, waitFlag, writeFlags } from '#cli/args/flags.ts';
 import { objectArgument, referenceOf } from '#cli/args/object-argument.ts';
 import { callOf, toDate, withDefaultState } from '#cli/args/options.ts';
 import { readPastTime } from '#cli/args/times.ts';
-import { defineCommand } from '#cli/define-command.ts';
+import { defineCommand, type FlagValues } from '#cli/define-command.ts';
+import { followUp } from '#cli/output/follow-up.ts';
 import { presentResult } from '#cli/output/present.ts';
+import { formatDuration } from '#core/time/duration.ts';
+import { formatInstant } from '#core/time/instant.ts';
 import { backfillText } from '#render/manual/backfill-text.ts';
 import { applyReportText, SERVER_DRY_RUN_FOOTER } from '#render/plan/apply-text.ts';
 import { planText } from '#render/plan/plan-text.ts';
+import type { TextOptions } from '#render/text/palette.ts';
+
+const FLAGS = {
+  from: {
+    kind: 'parsed',
+    parse: readPastTime,
+    placeholder: 'TIME',
+    brief: 'Start of the range, inclusive, such as 2026-11-29 or 2h',
+  },
+  to: optionalFlag(readPastTime, 'TIME', 'End of the range, inclusive (default: now)'),
+  'max-creates': {
+    ...budgetFlags['max-creates'],
+    brief: 'Maximum runs to create, oldest slots first (default: 10, or no limit with --wait)',
+  },
+  'despite-running': switchFlag(
+    'Ignore concurrencyPolicy: start all slots at once, even while runs are unfinished',
+  ),
+  wait: {
+    ...waitFlag,
+    brief: `Run the slots one after another, for up to this long in total (without a value: ${DEFAULT_WAIT})`,
+  },
+  ...writeFlags,
+} as const;
+type Flags = Omit<FlagValues<typeof FLAGS>, 'from' | 'to'>;
 
 export const command = defineCommand({
   brief: 'Create runs for missed slots',
   description: `Creates a run for each slot in the range that has none, oldest first. Runs get the usual names
 of their slots, so an existing run is never duplicated. A run that was deleted by a history limit or TTL
-counts as missing.
+counts as missing. If runs are left, continue with the command that is printed.
 
 Slots follow the current cron expression, regardless of the schedule's creation time, deadline or past
 suspensions. The schedule's status is not changed.
 
 If concurrencyPolicy is Forbid or Replace, each call starts one slot, and only if no run is unfinished.
+
+With --wait, the command runs the whole range in order, and waits for runs that block it. It stops if a run
+fails or is deleted. Slots that no tick has handled yet are left to the ticks.
+
 With -f, runs are written to the state directory (default: ./.minutehand).`,
   examples: {
     'Preview the missing runs': 'backfill cj/dump -n shop --from 2026-11-01T00:00:00Z --dry-run=client',
+    'Run a range in order': 'backfill cj/rollup -n shop --from 2026-11-01 --to 2026-11-08 --wait 2h',
     'Create the first three missing runs in a range':
       'backfill cj/dump --from 2026-11-01T00:00:00Z --to 2026-11-01T06:00:00Z --max-creates 3',
   },
   exitCodes: {
     0: 'every slot in the range has its runs',
     1: 'nothing was created: the schedule was not found, or another controller manages it',
-    3: 'an unfinished run blocks the schedule, slots remain for another backfill, or some runs could not be created',
+    3: 'an unfinished run blocks the schedule, slots remain for another backfill, some runs could not be created, or with --wait a run did not succeed in time',
   },
-  flags: {
-    from: {
-      kind: 'parsed',
-      parse: readPastTime,
-      placeholder: 'TIME',
-      brief: 'Start of the range, inclusive, such as 2026-11-29 or 2h',
-    },
-    to: optionalFlag(readPastTime, 'TIME', 'End of the range, inclusive (default: now)'),
-    'max-creates': {
-      ...budgetFlags['max-creates'],
-      brief: 'Maximum runs to create, oldest slots first (default: 10)',
-    },
-    'despite-running': switchFlag(
-      'Ignore concurrencyPolicy: start all slots at once, even while runs are unfinished',
-    ),
-    ...writeFlags,
-  },
+  flags: FLAGS,
   positional: objectArgument(1),
   run({ from, to, ...given }, io, args) {
     const flags = withDefaultState(given);
@@ -54,14 +71,40 @@ With -f, runs are written to the state directory (default: ./.minutehand).`,
       from: new Date(from * 1000),
       to: toDate(to),
       despiteRunning: flags['despite-running'],
+      waitSeconds: flags.wait,
     };
-    const dryRun = flags['dry-run'] === 'server';
-    const filling = backfill(callOf(io, flags, options), referenceOf(args));
-    return presentResult(io, flags, filling, ({ planned, range, report }, { palette, width }) => {
-      const applied = report
-        ? applyReportText(report, { palette, width, dryRun })
-        : 'This was a dry run: nothing was written.\n';
-      return `${planText(planned.reconciliation, { palette, width })}\n${backfillText(planned, range)}${applied}${dryRun ? SERVER_DRY_RUN_FOOTER : ''}`;
-    });
+    const name = referenceOf(args);
+    const filling = backfill(callOf(io, flags, options), name);
+    return presentResult(
+      io,
+      flags,
+      filling,
+      (result, { palette, width }) =>
+        resultText(flags, result, { palette, width }) + continuationText(given, name, result),
+    );
   },
 });
+
+function resultText(
+  flags: Flags,
+  { planned, range, report, awaited }: AppliedBackfill,
+  style: TextOptions,
+): string {
+  const dryRun = flags['dry-run'] === 'server';
+  const summary = backfillText(planned, range, awaited);
+  const applied = report
+    ? applyReportText(report, { ...style, dryRun })
+    : 'This was a dry run: nothing was written.\n';
+  if (awaited) return report?.partial ? summary + applied : summary;
+  return `${planText(planned.reconciliation, style)}\n${summary}${applied}${dryRun ? SERVER_DRY_RUN_FOOTER : ''}`;
+}
+
+function continuationText(flags: Flags, name: string, { key, rest }: AppliedBackfill): string {
+  if (rest === undefined) return '';
+  const words = ['backfill', name, '--from', formatInstant(rest.from), '--to', formatInstant(rest.to)];
+  if (flags['max-creates'] !== undefined) words.push('--max-creates', String(flags['max-creates']));
+  if (flags['despite-running']) words.push('--despite-running');
+  if (flags.wait !== undefined) words.push('--wait', formatDuration(flags.wait));
+  if (flags['dry-run'] !== undefined) words.push(`--dry-run=${flags['dry-run']}`);
+  return `To continue: ${followUp(words, { ...flags, namespace: key.namespace })}\n`;
+}

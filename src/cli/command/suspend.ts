@@ -1,3 +1,4 @@
+import { switchFlag } from '#cli/args/flags.ts';
 import { defineCommand } from '#cli/define-command.ts';
 import {
   changeSuspension,
@@ -19,6 +20,9 @@ A suspension has no end time: it lasts until you run minutehand resume.
 
 ${SELECTION_HELP}
 
+With --all, the output ends with the resume command for the schedules that were changed. Keep it: resume has no
+such flag, because that would also wake the schedules that were suspended before.
+
 On a cluster, you need permission to patch the schedule. The roles in policies/rbac grant it
 only for Plans.
 
@@ -28,10 +32,18 @@ there.`,
   examples: {
     'Suspend a CronJob': 'suspend cronjob/nightly -n shop',
     'Suspend the schedules of an application for maintenance': 'suspend -l app=billing -n shop',
+    'Suspend a whole namespace': 'suspend --all -n shop',
     'Validate the change on the API server without storing it': 'suspend cj/nightly -n shop --dry-run=server',
   },
   exitCodes: SUSPENSION_EXIT_CODES,
-  flags: SUSPENSION_FLAGS,
+  flags: {
+    ...SUSPENSION_FLAGS,
+    'all-namespaces': {
+      ...SUSPENSION_FLAGS['all-namespaces'],
+      brief: 'With -l or --all, select in all namespaces',
+    },
+    all: switchFlag("Select all schedules except Minutehand's own CronJobs; on a cluster, it needs -n or -A"),
+  },
   positional: SCHEDULE_ARGUMENTS,
   run(flags, io, args) {
     return changeSuspension(flags, io, args, {

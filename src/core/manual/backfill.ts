@@ -48,8 +48,21 @@ export interface Backfill {
   /** Missing runs left for another backfill. */
   readonly left: number;
   readonly leftBy: (typeof LIMITS)[number] | undefined;
+  /** The slot of each of those runs, oldest first. */
+  readonly leftSlots: readonly Instant[];
+  /** The runs that the range already has. */
+  readonly existing: readonly Run[];
   /** Why runs of some slots cannot be made. */
   readonly unmet: readonly string[];
+}
+
+/** The result of running the slots one after another. */
+export interface AwaitedBackfill {
+  readonly succeeded: readonly Instant[];
+  /** Why the backfill ended early. */
+  readonly stopped: string | undefined;
+  /** The slot whose run failed or was deleted. */
+  readonly failedSlot: Instant | undefined;
 }
 
 export type BackfillResult =
@@ -71,15 +84,17 @@ export function planBackfill(input: BackfillInput): BackfillResult {
   if (countBetween(whole, after, upTo, MAX_BACKFILL_SLOTS + 1) > MAX_BACKFILL_SLOTS)
     return { state: 'tooMany' };
   const slots = enumerateSlots(whole, after, upTo, MAX_BACKFILL_SLOTS);
-  const { creates, settled, unmet } = missingOf(input, timing, slots);
+  const { creates, existing, settled, unmet } = missingOf(input, timing, slots);
   const by = creates.length === 0 || despiteRunning ? [] : runsBlockingManualRun(entry, input.observed);
   if (by.length > 0) return { state: 'held', entry, by };
   const { kept, leftBy } = withinBudget(input, creates);
   const reconciliation = reconciliationOf(input, timing, kept);
-  const left = creates.length - kept.length;
+  const created = new Set(kept);
+  const leftSlots = creates.filter((create) => !created.has(create)).map(({ slot }) => slot);
+  const left = leftSlots.length;
   return {
     state: 'planned',
-    backfill: { reconciliation, slots: slots.length, settled, left, leftBy, unmet },
+    backfill: { reconciliation, slots: slots.length, settled, left, leftBy, leftSlots, existing, unmet },
   };
 }
 
@@ -96,15 +111,17 @@ function missingOf({ entry, observed }: BackfillInput, timing: Timing, slots: re
   const { kind, schedule, runs } = entry;
   const index = indexRuns(objectsOf(observed, kind.run), kind.runKeys);
   const creates: CreateChange[] = [];
+  const existing: Run[] = [];
   const unmet = new Set<string>();
   let settled = 0;
   for (const slot of slots) {
     const census = classifySlotRuns({ kind, schedule, runs, index }, schedule.planRuns(slot, timing), slot);
     creates.push(...census.missing.map((planned) => markAsBackfill(createOf(kind, planned, slot), entry)));
+    existing.push(...census.existing);
     if (census.missing.length + census.unmet.length === 0) settled += 1;
     for (const one of census.unmet) unmet.add(unmetTargetText(one));
   }
-  return { creates, settled, unmet: [...unmet] };
+  return { creates, existing, settled, unmet: [...unmet] };
 }
 
 /** Keeps the oldest creates that fit the budgets, and only one slot if the concurrency policy forbids overlap. */

@@ -1,6 +1,6 @@
-import type { Backfill } from '#core/manual/backfill.ts';
+import type { AwaitedBackfill, Backfill } from '#core/manual/backfill.ts';
 import { plural } from '#core/text/plural.ts';
-import type { Instant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { utcText } from '#render/text/moment-text.ts';
 
@@ -13,25 +13,36 @@ export interface BackfillRange {
 
 function leftText({ left, leftBy }: Backfill, range: BackfillRange): string[] {
   if (leftBy === undefined) return [];
-  const [stays, it] = left === 1 ? ['is', 'it'] : ['are', 'them'];
+  const stays = left === 1 ? 'is' : 'are';
   const reasons = {
     budget: `--max-creates is ${range.maxCreates}`,
     lane: `budgets.maxCreatesPerLane is ${range.maxCreatesPerLane}`,
     concurrency: 'its concurrencyPolicy lets one slot run at a time; --despite-running starts all at once',
   };
+  return [`${plural(left, 'missing run')} ${stays} left: ${reasons[leftBy]}.`];
+}
+
+function stopText({ stopped, failedSlot }: AwaitedBackfill): string[] {
+  if (stopped === undefined) return [];
+  const why = `The backfill stopped: ${escapeText(stopped)}.`;
+  if (failedSlot === undefined) return [why];
   return [
-    `${plural(left, 'missing run')} ${stays} left: ${reasons[leftBy]}. Run the command again later to create ${it}.`,
+    why,
+    `To repeat that slot, delete its run if it still exists, and start at ${formatInstant(failedSlot)}.`,
   ];
 }
 
 /** Summarizes the existing and missing runs in a range. */
-export function backfillText(backfill: Backfill, range: BackfillRange): string {
-  const { slots, settled, unmet, reconciliation } = backfill;
+export function backfillText(backfill: Backfill, range: BackfillRange, awaited?: AwaitedBackfill): string {
+  const { slots, settled, left, unmet, reconciliation } = backfill;
   const { creates } = reconciliation.changeSet.counts;
   const which = `from ${utcText(range.from)} to ${utcText(range.to)}`;
+  const work = awaited
+    ? `${awaited.succeeded.length} succeeded, ${plural(left, 'run')} left`
+    : `${plural(creates, 'run')} to create`;
   const lines = [
-    `${plural(slots, 'slot')} ${which}: ${settled} already handled, ${plural(creates, 'run')} to create.`,
-    ...leftText(backfill, range),
+    `${plural(slots, 'slot')} ${which}: ${settled} already handled, ${work}.`,
+    ...(awaited ? stopText(awaited) : leftText(backfill, range)),
     ...unmet.map((why) => `Not created: ${escapeText(why)}.`),
   ];
   return `${lines.join('\n')}\n`;

@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { typesOf } from '#core/kind/types-of.ts';
@@ -93,12 +93,23 @@ describe('backfill on files', () => {
   test('creates the oldest runs up to --max-creates, and the rest on the next call', async () => {
     const first = await backfill('cj/report', ...FROM, '--max-creates', '4');
     expect(first.code).toBe(3);
-    expect(first.stdout).toContain(
-      '\n3 missing runs are left: --max-creates is 4. Run the command again later to create them.\n',
-    );
+    expect(first.stdout).toContain('\n3 missing runs are left: --max-creates is 4.\n');
     expect(await runs('batch/job')).toEqual(SLOTS.slice(0, 4).map((minutes) => `report-${minutes}`));
     expect((await backfill('cj/report', ...FROM, '--max-creates', '4')).code).toBe(0);
     expect(await runs('batch/job')).toHaveLength(7);
+  });
+
+  test('following the printed commands runs each slot once, although the runs are pruned', async () => {
+    const started: string[] = [];
+    let { stdout } = await backfill('cj/report', ...FROM, '--max-creates', '3');
+    for (let call = 0; call < SLOTS.length; call += 1) {
+      started.push(...(await runs('batch/job')));
+      await rm(join(cwd, 'state/batch/job'), { recursive: true });
+      const words = /^To continue: minutehand (.*)/m.exec(stdout)?.[1]?.split(' ');
+      if (words === undefined) break;
+      ({ stdout } = await runMinutehand([...words, '--now', AT], { cwd }));
+    }
+    expect(started).toEqual(SLOTS.map((minutes) => `report-${minutes}`));
   });
 
   test('creates at most 10 runs by default', async () => {
@@ -111,6 +122,8 @@ describe('backfill on files', () => {
       slots: 39,
       settled: 0,
       left: 29,
+      nextFrom: '2026-06-03T12:00:00Z',
+      nextTo: '2026-06-10T12:00:00Z',
       changeSet: { counts: { creates: 10, statuses: 0, deletes: 0, events: 0 } },
     });
     expect(JSON.parse(stdout).applied.schedules[0].applied).toHaveLength(10);
@@ -175,6 +188,7 @@ describe('backfill on files', () => {
       'must not be in the future',
     ],
     [['cj/report', '--from', '1990-01-01T00:00:00Z'], 64, 'more than 5000 slots'],
+    [['cj/report', ...FROM, '--wait'], 64, 'needs a cluster'],
     [['cj/report'], 64, '--from'],
     [['cj/report', ...FROM, '--dry-run=server'], 64, 'requires a cluster'],
     [['job/report', ...FROM], 64, 'is not a schedule'],
@@ -242,5 +256,6 @@ describe('backfill on a cluster', () => {
     const { code, stdout } = await backfill('cronJob: manage\n');
     expect([code, jobs()]).toEqual([3, ['nightly-29684340']]);
     expect(stdout).toContain('nightly-29682900');
+    expect(stdout).toContain('--from 2026-06-09T03:00:00Z --to 2026-06-09T03:00:00Z');
   });
 });

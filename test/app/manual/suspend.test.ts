@@ -330,12 +330,42 @@ describe('suspend and resume on a cluster', () => {
       ['cj a nope -n shop', 1, 'no CronJob named nope'],
       ['-l app=none -n shop', 1, 'no schedule matches'],
       ['etcddefragpolicies -l app=billing -n shop', 1, 'no schedule matches'],
+      ['--all', 64, '--all needs -n NAMESPACE or -A'],
+      ['cj/a --all -n shop', 64, '--all cannot be used with names'],
+      ['--all -n empty', 1, 'no schedule to suspend'],
       ['-l app=billing', 64, 'needs -n NAMESPACE or -A'],
       ['-l app=billing -n shop --dry-run=client', 0, ''],
     ])('suspend %s exits with %i and writes nothing', async (line, code, message) => {
       const result = await inAnyNamespace('suspend', ...line.split(' '));
       expect(result).toMatchObject({ code, stderr: expect.stringContaining(message) });
       expect(patches()).toEqual([]);
+    });
+
+    test.each(['--all', 'cronjobs --all'])(
+      'suspend %s -n shop suspends only that namespace',
+      async (line) => {
+        const { code } = await inAnyNamespace('suspend', ...line.split(' '), '-n', 'shop');
+        expect([code, suspended()]).toEqual([0, ['shop/a', 'shop/b', 'shop/c']]);
+      },
+    );
+
+    test("--all leaves out Minutehand's CronJob, and its resume commands wake no parked schedule", async () => {
+      const own = cronJob('shop', 'ticks');
+      server.reset([
+        labelled('shop', 'a'),
+        labelled('shop', 'parked', { suspend: true }),
+        labelled('wiki', 'parked'),
+        { ...own, metadata: { ...own.metadata, labels: { 'app.kubernetes.io/name': 'minutehand' } } },
+      ]);
+      const { code, stdout } = await inAnyNamespace('suspend', '--all', '-A');
+      expect([code, suspended()]).toEqual([0, ['shop/a', 'shop/parked', 'wiki/parked']]);
+      for (const line of stdout.match(/(?<=^ {2}minutehand ).*/gm) ?? [])
+        await runMinutehand(line.split(' '));
+      expect(suspended()).toEqual(['shop/parked']);
+    });
+
+    test('resume --all is rejected', async () => {
+      expect((await onCluster('resume', '--all')).code).toBe(64);
     });
 
     test('a dry run names each schedule, and says once that nothing was written', async () => {

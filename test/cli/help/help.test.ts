@@ -178,6 +178,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...HELP,
   ],
   backfill: [
+    '--wait DURATION',
     '--from TIME',
     '--to TIME',
     '--max-creates N',
@@ -191,6 +192,7 @@ const VERBS: Readonly<Record<string, readonly string[]>> = {
     ...HELP,
   ],
   suspend: [
+    '--all',
     '--dry-run client|server',
     ...INPUT,
     ...CLUSTER,
