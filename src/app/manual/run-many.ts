@@ -8,6 +8,7 @@ import { newMask } from '#core/mask/mask.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyId } from '#core/object/key.ts';
 import type { Json } from '#core/object/object.ts';
+import { assertSeparateGroups } from './group-conflicts.ts';
 import { findStartable, lockForWriting, type RunOptions, type RunResult, runEntry } from './run.ts';
 import { assertCanWait, type WaitOptions } from './wait.ts';
 
@@ -30,7 +31,10 @@ async function attempt(
   }
 }
 
-/** Runs the schedules at the same time. An unknown name starts nothing. Any other error lets the others run. */
+/**
+ * Runs the schedules at the same time. An unknown name starts nothing, and neither do two members of one concurrency
+ * group. Any other error lets the others run.
+ */
 export async function runSchedules(
   call: Call<RunOptions & WaitOptions>,
   names: readonly string[],
@@ -39,6 +43,8 @@ export async function runSchedules(
   const named = names.map((name) => parseScheduleRef(call.ports, name));
   return withEvaluation({ ...call, startsRuns: true }, async (unlocked): Promise<RunManyResult> => {
     const refs = distinctBy(named, (ref) => keyId(findStoredSchedule(unlocked, ref).changes.key));
+    if (!call.options.despiteRunning)
+      assertSeparateGroups(refs.map((ref) => findStoredSchedule(unlocked, ref).source.object));
     const evaluation = await lockForWriting(unlocked);
     const outcomes = await Promise.all(refs.map((ref) => attempt(evaluation, ref, call.options)));
     const results = outcomes.filter((one): one is RunResult => !(one instanceof MinutehandError));

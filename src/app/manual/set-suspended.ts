@@ -9,6 +9,7 @@ import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
 import type { ObjectDocument } from '#core/change/schema-parts.ts';
 import { decidedEntry } from '#core/forecast/entries.ts';
+import { openGroups } from '#core/group/group.ts';
 import { gitOwnerOf } from '#core/kind/git-owner.ts';
 import { handoverFindings, isHandedOver, suspensionOf } from '#core/kind/handover.ts';
 import { type SlotRules, slotRulesOf } from '#core/kind/kind-rules.ts';
@@ -76,7 +77,11 @@ export function suspensionChanger(
     const effect =
       suspended || outcome === 'unchanged'
         ? undefined
-        : decideAsResumed({ observed: tick.observed, settings, now }, kind, schedule.source);
+        : decideAsResumed(
+            { observed: tick.observed, groupOf: openGroups(tick), settings, now },
+            kind,
+            schedule.source,
+          );
     const ignoredBy = suspended ? await warnIfIgnored(evaluation, schedule) : undefined;
     const undoneBy = await warnIfUndone(evaluation, change, outcome);
     if (outcome === 'done' || outcome === 'server') {

@@ -11,11 +11,13 @@ import {
 import { isSelected, type Selection } from '#app/load/select.ts';
 import type { Origin } from '#core/capture/capture.ts';
 import { draftSchedules } from '#core/decide/draft.ts';
+import { membersByUid } from '#core/group/members.ts';
 import type { Lookup } from '#core/kind/driver.ts';
 import type { ScheduleKind, Settings } from '#core/kind/kind.ts';
 import { type Listing, type Observed, objectsOf, typeId } from '#core/model/observed.ts';
 import { nameId } from '#core/model/partial-listing.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
+import { groupIdOf } from '#core/object/group.ts';
 import { compareText, keyId, keyOf } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerOf } from '#core/object/owner.ts';
@@ -186,16 +188,29 @@ async function listIfShort(
     : { isWhole, listing: listing.state === 'read' ? collector.listing() : listing };
 }
 
+/** Selects schedules of the kind. A member of a concurrency group may wait for any other, so it adds its group. */
+function schedulesWithGroups(
+  request: RunsRequest,
+  isWanted: (schedule: KubeObject) => boolean,
+): readonly KubeObject[] {
+  const members = [...membersByUid(request).values()];
+  const groups = new Set(members.filter(isWanted).map(groupIdOf));
+  const all = objectsOf(request.observed, request.kind.resource).map(({ object }) => object);
+  return all.filter((one) => groups.has(groupIdOf(one)) || isWanted(one));
+}
+
 /** Reads the runs that have not succeeded, and the successful ones that the run history lacks. */
 async function readUnrecordedRuns(reader: Reader, request: RunsRequest): Promise<Listing> {
   const { kind, history, now, selection, shard, afterTick } = request;
   const collector = runCollector(reader, request);
   const all = objectsOf(request.observed, kind.resource).map(({ object }) => object);
-  const own = all.filter((one) => isSelected(one, selection) && isOfShard(one, shard));
-  const changed = own.filter((one) => {
+  const isOwn = (one: KubeObject): boolean => isSelected(one, selection) && isOfShard(one, shard);
+  const isChanged = (one: KubeObject): boolean => {
     const stored = history.get(keyId(keyOf(one)), one.metadata.uid);
     return stored === undefined || !isSettled(stored, one, now);
-  });
+  };
+  const own = schedulesWithGroups(request, isOwn);
+  const changed = schedulesWithGroups(request, (one) => isOwn(one) && isChanged(one));
 
   const short = await listIfShort(collector, afterTick ? changed : own, all);
   if (short && (short.isWhole || !afterTick || short.listing.state !== 'read')) return short.listing;

@@ -15,10 +15,11 @@ import {
   objectsOf,
   typeId,
 } from '#core/model/observed.ts';
-import { isPartialListing, nameId, withPartialRead } from '#core/model/partial-listing.ts';
+import { isPartialListing, nameId, setDifference, withPartialRead } from '#core/model/partial-listing.ts';
 import { referentsOf } from '#core/model/referents.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { type FieldValue, hasFieldValue } from '#core/object/field-value.ts';
+import { groupIdOf } from '#core/object/group.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { type NeededRuns, namespacesOfKind } from '#core/read-plan/needed-runs.ts';
@@ -89,8 +90,8 @@ async function withScan(
   observed: Observed,
   entries: readonly Entry[],
   without?: FieldValue,
+  replaces: ReadonlySet<string> = new Set(entries.map(namespaceOf)),
 ): Promise<Observed> {
-  const replaces = new Set(entries.map(namespaceOf));
   if (replaces.size === 0) return observed;
   const namespaces = namespacesOrAll(replaces, deferredNamespaces(listingOf(observed, kind.run))?.size ?? 0);
   const reduce = neededRunsFilter(kind, entries, input.now);
@@ -104,14 +105,33 @@ async function withScan(
   return withPartialRead(observed, kind.run, { incomplete });
 }
 
+/**
+ * A member of a concurrency group that is invalid or not selected has no entry, so no other scan may cover its
+ * namespace. Its unfinished runs still hold the group.
+ */
+async function withUndecidedMembers(
+  read: RunRead,
+  observed: Observed,
+  schedules: readonly KubeObject[],
+  entries: readonly Entry[],
+): Promise<Observed> {
+  const { run, completed } = read.kind;
+  if (excludedFieldValue(listingOf(observed, run)) !== undefined) return observed;
+  const members = schedules.filter((one) => groupIdOf(one) !== undefined);
+  const homes = new Set(members.map(({ metadata }) => metadata.namespace ?? ''));
+  const uncovered = setDifference(homes, new Set(entries.map(namespaceOf)));
+  return withScan(read, observed, [], completed?.field, uncovered);
+}
+
 /** Finds recent runs by field selector and by name. Lists a whole namespace only if those could miss a run. */
 async function withRecentRuns(
   read: RunRead,
-  before: Observed,
+  given: Observed,
   schedules: readonly KubeObject[],
 ): Promise<Observed> {
   const { reader, input, kind, swept } = read;
-  const entries = provisionalEntries({ ...input, observed: before }, kind, schedules);
+  const entries = provisionalEntries({ ...input, observed: given }, kind, schedules);
+  const before = await withUndecidedMembers(read, given, schedules, entries);
   if (kind.completed === undefined) return withScan(read, before, entries);
   const isListed = excludedFieldValue(listingOf(before, kind.run)) !== undefined;
   const unswept = entries.filter((entry) => !swept.has(namespaceOf(entry)));
@@ -148,8 +168,13 @@ export async function readLargeListSelectively(
   const sweeps = kind?.retention ? needed.sweeps : () => false;
   const observed = await withSwept(reader, input.observed, list, sweeps);
   if (kind === undefined) return observed;
-  const isUnread = ({ metadata }: KubeObject): boolean =>
-    isDeferred(listingOf(observed, type), metadata.namespace ?? '');
+  const listing = listingOf(observed, type);
+  const isUnread = (schedule: KubeObject): boolean => {
+    const { namespace = '' } = schedule.metadata;
+    // Only the namespaces of selected schedules are deferred, and a member of a group need not be selected.
+    if (groupIdOf(schedule) === undefined) return isDeferred(listing, namespace);
+    return listing.state === 'read' && listing.scope?.namespaces.has(namespace) === false;
+  };
   const swept = new Set([...namespacesOfKind(kind, observed)].filter(needed.sweeps));
   const inSweep = objectsOf(observed, kind.resource)
     .map(({ object }) => object)

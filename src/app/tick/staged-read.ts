@@ -1,5 +1,6 @@
 import { isTooLarge, listTypes, type Reader, SMALL } from '#app/load/list.ts';
 import type { ReconcileInput } from '#core/decide/draft.ts';
+import type { MemberLists } from '#core/group/members.ts';
 import type { Archive, Lookup } from '#core/kind/driver.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { listingOf, type Observed, typeId } from '#core/model/observed.ts';
@@ -41,7 +42,7 @@ async function withReferents(reader: Reader, observed: Observed, users: KindsAnd
 }
 
 type FirstStageUsers = KindsAndDrivers & { readonly sweeps: IsSweepDue };
-type SecondStageInput = ReconcileInput & KindsAndDrivers;
+type SecondStageInput = ReconcileInput & MemberLists & KindsAndDrivers;
 
 function archivesOf({ drivers }: KindsAndDrivers): readonly Archive[] {
   return drivers.flatMap(({ archives = [] }) => archives);

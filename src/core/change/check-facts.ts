@@ -10,6 +10,8 @@ import type { ScheduleChanges } from './change-set.ts';
 /** The input of the self-check. It is derived independently of the decision being checked. */
 export interface SelfCheckInput {
   readonly observed: Observed;
+  /** The lists of schedules before any selection. */
+  readonly listed?: Observed;
   readonly kinds: readonly ScheduleKind[];
   readonly settings: Settings;
   readonly drivers?: readonly Driver[];

@@ -6,6 +6,7 @@ import { keyId, keyOf, keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import { type ChangeOwner, type ChangeSet, countChanges, deletedKeyIds } from './change-set.ts';
 import { checkContextOf, type SelfCheckContext, type SelfCheckInput } from './check-facts.ts';
+import { checkGroups } from './check-groups.ts';
 import { checkOrderChanges } from './check-order.ts';
 import { checkRetention, checkSchedule } from './check-schedule.ts';
 
@@ -128,6 +129,7 @@ function findViolations(set: ChangeSet, input: SelfCheckInput): readonly SelfChe
     ...set.retention.flatMap((one) => blame(one, checkRetention(one, facts))),
     ...set.works.flatMap((one) => blame(one, checkOrderChanges(one, facts))),
     ...checkLanes(set, facts),
+    ...checkGroups(set, input, facts).map(({ schedule, what }) => problemOf(schedule.key, what)),
     ...checkReported(set),
     ...checkDeleted(set),
     ...checkDuplicates(set),

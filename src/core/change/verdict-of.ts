@@ -1,3 +1,4 @@
+import { GROUP_BUSY, groupHoldOf } from '#core/group/hold.ts';
 import type { Decision, Firing } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import type { Run } from '#core/run/phase.ts';
@@ -32,6 +33,11 @@ function names(runs: readonly Run[]): readonly string[] {
   return runs.map((run) => run.object.metadata.name);
 }
 
+function groupFields(decision: Decision): Pick<Verdict, 'reason' | 'runs'> {
+  const hold = groupHoldOf(decision);
+  return hold?.code === 'held' ? { reason: GROUP_BUSY, runs: hold.holders } : {};
+}
+
 /** Returns the verdict for a decision, assuming that its writes succeed. */
 export function verdictOf(decision: Decision): Verdict {
   switch (decision.state) {
@@ -62,6 +68,7 @@ export function verdictOf(decision: Decision): Verdict {
       return {
         code: decision.plan.blocked[0]?.code ?? 'held',
         ...dueFields(decision.owed),
+        ...groupFields(decision),
         detail: sentences(decision.plan.blocked),
       };
     case 'empty':

@@ -1,5 +1,6 @@
 import { eventChange } from '#core/change/event.ts';
 import { verdictOf } from '#core/change/verdict-of.ts';
+import type { ConcurrencyGroup } from '#core/group/group.ts';
 import { writableFields } from '#core/kind/handover.ts';
 import type { Decision, Finding, Outcomes, Schedule, ScheduleKind, Settled } from '#core/kind/kind.ts';
 import { leftoverUnrecordedRuns, markRecordedChange } from '#core/kind/unrecorded.ts';
@@ -27,6 +28,7 @@ export interface Entry {
   /** The latest slot after the anchor that already has a run. */
   readonly proved: Instant | undefined;
   readonly decision: Decision;
+  readonly group?: ConcurrencyGroup;
   /** The configuration leaves the schedule to another controller, so it cannot be adopted. */
   readonly isLeftToOthers?: boolean;
   /** The possible slot times, if they depend on a uid that is not assigned yet. */

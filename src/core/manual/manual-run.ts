@@ -13,7 +13,12 @@ export type ManualRunDecision =
   | ({ readonly state: 'start' } & RunPlan);
 
 /** Returns the runs that block a manual run. This includes manual runs that would not block a slot. */
-export function runsBlockingManualRun({ kind, schedule, runs }: Entry, observed: Observed): readonly Run[] {
+export function runsBlockingManualRun(
+  { kind, schedule, runs, group }: Entry,
+  observed: Observed,
+): readonly Run[] {
+  // The runs of a group include the member's own.
+  if (group !== undefined) return group.holders().map(({ run }) => run);
   const handMade = readManualRuns(kind, schedule, observed);
   const known = new Set(handMade.map(({ object }) => object));
   return manualRunBlockers({

@@ -20,6 +20,8 @@ import { canSkipReadingRuns } from '#core/decide/quiet.ts';
 import { type Entry, finishHandBack, plannedOutcomes, type Settlement, settle } from '#core/decide/settle.ts';
 import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
 import { forecast } from '#core/forecast/forecast.ts';
+import { type GroupLookup, openGroups } from '#core/group/group.ts';
+import type { MemberLists } from '#core/group/members.ts';
 import type { Finding, Outcomes, ScheduleKind, Settings } from '#core/kind/kind.ts';
 import type { Change, DeleteChange, OrderChange } from '#core/model/change.ts';
 import { compareDiagnostics, type Diagnostic } from '#core/model/diagnostic.ts';
@@ -32,6 +34,7 @@ import type { RunPhase } from '#core/run/phase.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { applyBudgets, trimRetention } from './budget.ts';
 import { withoutCollisions } from './collisions.ts';
+import { withGroup } from './groups.ts';
 import {
   countFailedEarlier,
   isReported,
@@ -45,7 +48,13 @@ import { decideRetention } from './retention.ts';
 import { unreadLists } from './unread-lists.ts';
 import { type AdmittedSchedule, openWaitlist, type Waitlist } from './waitlist.ts';
 
-export type ReconcileInput = ScheduleInput & Pick<OrdersInput, 'drivers' | 'live' | 'render'>;
+export interface ReconcileInput
+  extends ScheduleInput,
+    MemberLists,
+    Pick<OrdersInput, 'drivers' | 'live' | 'render'> {
+  /** Replaces the concurrency groups that the lists would give. */
+  readonly groupOf?: GroupLookup;
+}
 
 export interface Reconciliation extends EntryList {
   readonly changeSet: ChangeSet;
@@ -76,7 +85,9 @@ interface Concluded {
 /** Computes a tick's change set, verdicts and diagnostics from the observed objects and the time. */
 export function reconcile(input: ReconcileInput): Reconciliation {
   const referents = input.referents ?? referentsOf(input.observed);
-  const budgeted = applyCrossScheduleRules(draftSchedules({ ...input, referents }), input.settings);
+  const groupOf = input.groupOf ?? openGroups(input);
+  const drafts = draftSchedules({ ...input, referents }).map((draft) => withGroup(draft, groupOf));
+  const budgeted = applyCrossScheduleRules(drafts, input.settings);
   const concluded = budgeted.drafts.map((draft) => conclude(draft, input.now));
   concluded.sort((a, b) => compareKeys(a.changes.key, b.changes.key));
   const schedules = concluded.map(({ changes }) => changes);

@@ -2,6 +2,7 @@ import { timingOf } from '#core/decide/entry-timing.ts';
 import type { Decision, EventDraft, Outcomes, SettleInput } from '#core/kind/kind.ts';
 import { slotEvent, specEvent } from '#core/kind/slot-outcome.ts';
 import { isObject } from '#core/object/canonical.ts';
+import { groupIdOf } from '#core/object/group.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textMember } from '#core/object/value-at.ts';
 import type { DeleteOutcome } from '#core/run/outcome.ts';
@@ -104,9 +105,10 @@ function slotEvents(cronJob: KubeObject, { decision, outcomes }: SettleInput): E
   const names = decision.by.map((run) => run.object.metadata.name);
   const shown = names.slice(0, SHOWN_NAMES).join(', ') + (names.length > SHOWN_NAMES ? ', …' : '');
   const slot = formatInstant(decision.owed.slot);
+  const policy = groupIdOf(cronJob) === undefined ? textMember(cronJob.spec, 'concurrencyPolicy') : 'Forbid';
   const note = decision.by.every(({ phase }) => phase === 'unknown')
     ? `Not starting job because the state of a prior execution is unknown (slot ${slot}, unknown: ${shown})`
-    : `Not starting job because prior execution is running and concurrency policy is ${textMember(cronJob.spec, 'concurrencyPolicy')} (slot ${slot}, running: ${shown})`;
+    : `Not starting job because prior execution is running and concurrency policy is ${policy} (slot ${slot}, running: ${shown})`;
   return [slotEvent('Normal', 'JobAlreadyActive', decision.owed.slot, note)];
 }
 

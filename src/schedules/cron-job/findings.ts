@@ -1,5 +1,6 @@
 import type { Finding, Schedule } from '#core/kind/kind.ts';
-import { DST_ANNOTATION } from '#core/object/annotations.ts';
+import { DST_ANNOTATION, GROUP_ANNOTATION } from '#core/object/annotations.ts';
+import { groupIdOf } from '#core/object/group.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { commandMistakes } from '#kubernetes/api/command-mistakes.ts';
@@ -75,11 +76,20 @@ const MISSING_DEADLINE: Finding = {
   fix: 'set spec.jobTemplate.spec.activeDeadlineSeconds to stop such a Job, and spec.startingDeadlineSeconds to skip a late slot',
 };
 
-const DEADLINES = [
-  ['startingDeadlineSeconds'],
+const UNLIMITED_MEMBER: Finding = {
+  code: 'ForbidWithoutDeadline',
+  severity: 'note',
+  path: ['metadata', 'annotations', GROUP_ANNOTATION],
+  what: 'the CronJob is in a concurrency group, and its Jobs have no deadline',
+  why: 'a Job that hangs blocks every member of the group',
+  fix: 'set spec.jobTemplate.spec.activeDeadlineSeconds to stop such a Job',
+};
+
+const JOB_DEADLINES = [
   ['jobTemplate', 'spec', 'activeDeadlineSeconds'],
   ['jobTemplate', 'spec', 'template', 'spec', 'activeDeadlineSeconds'],
 ];
+const DEADLINES = [['startingDeadlineSeconds'], ...JOB_DEADLINES];
 
 /** "Every N minutes" names no time. A fixed minute does, and zones such as India's move it by half an hour. */
 const EVERY_FEW_MINUTES = /^([*?]|0-59|0(?=\/))(\/\d+)?\s+([*?]|0-23)(\/1)?(\s+[*?](\/1)?){3}$/;
@@ -88,8 +98,10 @@ export function cronJobAdvice({ object, concurrency, timing }: Schedule): readon
   const isSet = (path: readonly string[]): boolean => (valueAt(object.spec ?? {}, path) ?? null) !== null;
   const needsZone =
     !/^(?:@every|(?:CRON_)?TZ=)/.test(timing.expression) && !EVERY_FEW_MINUTES.test(timing.expression.trim());
+  const isMember = groupIdOf(object) !== undefined;
   return [
     ...(needsZone && !isSet(['timeZone']) ? [MISSING_ZONE] : []),
-    ...(concurrency === 'Forbid' && !DEADLINES.some(isSet) ? [MISSING_DEADLINE] : []),
+    ...(isMember && !JOB_DEADLINES.some(isSet) ? [UNLIMITED_MEMBER] : []),
+    ...(!isMember && concurrency === 'Forbid' && !DEADLINES.some(isSet) ? [MISSING_DEADLINE] : []),
   ];
 }

@@ -1,3 +1,4 @@
+import { GROUP_BUSY } from '#core/group/hold.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { slotDeadline } from '#core/slot/decide-slot.ts';
 import { listed } from '#core/text/plural.ts';
@@ -81,7 +82,8 @@ function heldUntil(verdict: Verdict, { rules, timing }: Explanation): string {
   const what = runs.length === 0 ? 'that is resolved' : `${listed(runs.map(escapeText))} ends`;
   const until = slot === undefined ? undefined : slotDeadline(slot, rules);
   const deadline = until === undefined ? '' : `; it expires after ${momentText(until, timing.zone)}`;
-  return `it fires once ${what}${deadline}`;
+  const turn = verdict.reason === GROUP_BUSY ? ' and no older slot of the group waits' : '';
+  return `it fires once ${what}${turn}${deadline}`;
 }
 
 const RESUMING = {

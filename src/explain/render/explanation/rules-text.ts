@@ -1,4 +1,4 @@
-import { grouped } from '#core/text/plural.ts';
+import { grouped, listed } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Explanation, RulesExplanation, TimingExplanation } from '#explain/explanation/explanation.ts';
 import type { Fact } from '#render/plan/verdict-text.ts';
@@ -75,6 +75,25 @@ function concurrencyText({ concurrency, heldSlots, deadlineSeconds }: RulesExpla
   }
 }
 
+function nameText({ kind, name }: { readonly kind: string; readonly name: string }): string {
+  return escapeText(`${kind} ${name}`);
+}
+
+function groupFacts({ rules: { concurrencyGroup: group }, key, verdict }: Explanation): readonly Fact[] {
+  if (group === undefined) return [];
+  const others = group.members.filter(({ kind, name }) => kind !== key.kind || name !== key.name);
+  const relation = verdict.code === 'observed' ? 'it never waits, but holds up' : 'it takes turns with';
+  const members =
+    others.length === 0
+      ? 'no other member was found in this namespace'
+      : `${relation} ${listed(others.map(nameText))}`;
+  const holders = group.holders.map((run) => `${nameText(run)} of ${nameText(run.member)}`);
+  return [
+    { label: 'group', text: `${escapeText(group.name)}: ${members}` },
+    ...(holders.length === 0 ? [] : [{ label: '', text: `busy with ${listed(holders)}` }]),
+  ];
+}
+
 const SUSPENSION = {
   consumed: 'slots that pass while suspended do not run later',
   owed: 'the latest missed slot runs on resume, if it is within its deadline',
@@ -91,10 +110,12 @@ function historyText({ history }: RulesExplanation): string {
 }
 
 /** A Plan shows only the rules that it sets. Its history limits count BackupJobs, and not Backups. */
-export function ruleFacts({ rules, backup, suspended }: Explanation): readonly Fact[] {
+export function ruleFacts(explanation: Explanation): readonly Fact[] {
+  const { rules, backup, suspended } = explanation;
   return [
     { label: 'deadline', text: deadlineText(rules), isSet: rules.deadlineSeconds !== undefined },
     { label: 'concurrency', text: concurrencyText(rules), isSet: rules.concurrency !== 'Allow' },
+    ...groupFacts(explanation).map((fact) => ({ ...fact, isSet: true })),
     { label: 'suspension', text: SUSPENSION[rules.suspendedSlots], isSet: suspended },
     { label: backup ? 'BackupJobs' : 'history', text: historyText(rules), isSet: rules.history.length > 0 },
   ].filter(({ isSet }) => isSet || !backup);
