@@ -5,6 +5,7 @@ import { IMPORTED_ANNOTATION, PINNED_ANNOTATION } from '#backups/api/annotations
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { backupsInUse, isPinnedBackup } from '#backups/retention/protected-backups.ts';
 import type { Referents } from '#core/model/referents.ts';
+import { shell } from '#core/text/shell-quote.ts';
 
 export interface BackupInventory {
   /** The Backups of all readable namespaces, because an import can refer to another namespace's files. */
@@ -14,7 +15,8 @@ export interface BackupInventory {
 }
 
 export function keepFilesAdvice({ key }: RestorePoint): string {
-  return `to remove only that object, run: kubectl delete backups.backups.cozystack.io ${key.name} -n ${key.namespace}`;
+  const command = shell`kubectl delete backups.backups.cozystack.io ${key.name} -n ${key.namespace}`;
+  return `to remove only that object, run: ${command}`;
 }
 
 /** A bucket parameter that ends in a slash doubles it. */

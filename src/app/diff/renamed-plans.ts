@@ -9,6 +9,7 @@ import { referentsOf } from '#core/model/referents.ts';
 import { keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import type { ScheduleDiff } from '#review/diff/diff.ts';
 import { driverOfPlan } from './plan-driver.ts';
 
@@ -38,11 +39,12 @@ function replacedPlan(
 }
 
 function howToKeepBackups(old: KubeObject, fresh: KubeObject): string {
-  const command = `minutehand import backups -n ${fresh.metadata.namespace}`;
+  const command = shell`minutehand import backups -n ${fresh.metadata.namespace}`;
   if (!isOfSameApplication(old, fresh))
     return 'the new Plan has another application, so delete those Backups and their artifacts once you no longer need them';
+  const origin = shell`--from-namespace ${old.metadata.namespace}`;
   if (old.metadata.namespace !== fresh.metadata.namespace)
-    return `to restore them in the new namespace, run after the merge: ${command} --from-namespace ${old.metadata.namespace}`;
+    return `to restore them in the new namespace, run after the merge: ${command} ${origin}`;
   return `to give them to the new Plan, run after the merge: ${command} --own`;
 }
 

@@ -21,6 +21,7 @@ import { isError } from '#core/model/diagnostic.ts';
 import { observedOf, referentsOf } from '#core/model/referents.ts';
 import { canonicalJson, isObject, sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import {
   assertOverridable,
@@ -114,7 +115,7 @@ async function findNewestBackup(session: Session, planName: string): Promise<Res
   const ready = backupsOfPlan(plan, referentsOf(observed), session.now) ?? [];
   const [newest] = withoutUndo(ready);
   if (newest !== undefined) return newest;
-  const run = `minutehand run plan/${planName} -n ${plan.metadata.namespace}`;
+  const run = shell`minutehand run plan/${planName} -n ${plan.metadata.namespace}`;
   throw rejected(`Plan ${planName} has no Ready Backup of the Job driver: take one with ${run}`);
 }
 

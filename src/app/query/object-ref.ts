@@ -6,6 +6,7 @@ import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { dnsSubdomainProblem } from '#kubernetes/api/metadata.ts';
 import { quoted } from '#kubernetes/api/shown-value.ts';
 import { resourceOf } from '#schedules/operators/forecast/open-record.ts';
@@ -56,7 +57,8 @@ function notAScheduleMessage(registry: Registry, word: string): string | undefin
   const order = orderTypes(registry).find((type) => matchesType(word, type));
   if (order === undefined)
     return maker === undefined ? undefined : `"${word}" is a run, not a schedule: specify its ${maker}`;
-  const where = `minutehand explain ${order.singular}/NAME shows its state`;
+  const explain = shell`minutehand explain ${order.singular}/NAME`;
+  const where = `${explain} shows its state`;
   const named = maker === undefined ? where : `specify the ${maker} that created it, if any; ${where}`;
   return `"${word}" is not a schedule: ${named}`;
 }

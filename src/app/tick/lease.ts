@@ -3,6 +3,7 @@ import type { Session } from '#app/load/session.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
 import { type Lag, lagOf } from '#core/model/lag.ts';
 import type { Shard } from '#core/reconcile/shard.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { TickOutcome } from '#health/telemetry/tick-record.ts';
@@ -51,7 +52,8 @@ function expiryText({ until, stuck }: LeaseHolder, { namespace, name }: LeaseNam
     aheadSeconds > 0
       ? `the clock of its holder is ${formatDuration(aheadSeconds)} ahead of the local clock`
       : 'its duration is longer than any tick requests';
-  const fix = `if no tick is running, release it with kubectl delete lease ${name} -n ${namespace}`;
+  const release = shell`kubectl delete lease ${name} -n ${namespace}`;
+  const fix = `if no tick is running, release it with ${release}`;
   return `${why}: ${free}; ${fix}`;
 }
 

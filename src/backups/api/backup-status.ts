@@ -2,6 +2,7 @@ import { OWNER_UID_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { parseJson } from '#core/object/parse-json.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { ARTIFACT_ANNOTATION, DELETING_ANNOTATION, MANUAL_DELETE_ANNOTATION } from './annotations.ts';
 import { BackupArtifact } from './backup.ts';
 import { looseReference, type TypedReference } from './reference.ts';
@@ -42,5 +43,6 @@ export function backupStatus(backup: KubeObject): JsonObject {
 }
 
 export function recoveryAdvice(namespace: string, name: string): string {
-  return `if it is complete and only lost its status, run: kubectl annotate backups.backups.cozystack.io ${name} -n ${namespace} --overwrite ${ARTIFACT_ANNOTATION}='{}'`;
+  const command = shell`kubectl annotate backups.backups.cozystack.io ${name} -n ${namespace} --overwrite ${ARTIFACT_ANNOTATION}='{}'`;
+  return `if it is complete and only lost its status, run: ${command}`;
 }

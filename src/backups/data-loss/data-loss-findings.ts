@@ -6,6 +6,7 @@ import type { Judgement } from '#backups/retention/verdict.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import type { Finding } from '#core/kind/kind.ts';
 import { listed } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import type { DataLoss } from './data-losses.ts';
@@ -33,18 +34,18 @@ function lossText({ kind, last, first }: DataLoss, databases: readonly string[])
 /** Restoring the whole Backup for one lost database would also set the others back. */
 function restoreCommand({ kind, last }: DataLoss, databases: readonly string[]): string {
   const { key, contents } = last;
-  if (kind === 'rebuild') return `minutehand restore --lost -n ${key.namespace} --backup-first`;
-  const command = `minutehand restore backup/${key.name} -n ${key.namespace}`;
+  if (kind === 'rebuild') return shell`minutehand restore --lost -n ${key.namespace} --backup-first`;
+  const command = shell`minutehand restore backup/${key.name} -n ${key.namespace}`;
   if (databases.length === 0 || databases.length === contents?.databases?.length) return command;
   const isOneShellWord = /^[\w.-]+$/.test(databases.join(' '));
-  return `${command} --parameter database=${isOneShellWord ? databases[0] : 'NAME'}`;
+  return command + shell` --parameter database=${isOneShellWord ? databases[0] : 'NAME'}`;
 }
 
 function adviceFor(loss: DataLoss, databases: readonly string[]): string {
   const { kind, last, isOpen, wasRestored } = loss;
   const { plan, key, takenAt, application } = last;
-  if (wasRestored)
-    return `it has been restored, so take a new backup: minutehand run plan/${plan} -n ${key.namespace}`;
+  const backUp = shell`minutehand run plan/${plan} -n ${key.namespace}`;
+  if (wasRestored) return `it has been restored, so take a new backup: ${backUp}`;
   // An annotation that is only in the cluster would be gone after a rebuild.
   const accept = `accept that with this Plan annotation in Git: minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
   if (!isOpen) return `to let the Backup expire, ${accept}`;

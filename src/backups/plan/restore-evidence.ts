@@ -27,6 +27,7 @@ import { objectsIfRead } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { blockedRetention } from './blocked-retention.ts';
@@ -58,9 +59,10 @@ function missingBackup(
   const hasOne = [plan.metadata.name, undefined].some((name) => byPlan?.get(name)?.some(isReady));
   if (hasOne || lastSuccess === undefined) return undefined;
   if (mayLackBackups) return { reason: 'Unreadable', message: 'the input has no Ready Backup of this Plan' };
+  const command = shell`minutehand import backups -n ${plan.metadata.namespace}`;
   return {
     reason: 'NoBackup',
-    message: `no Ready Backup of its application exists; if the storage still has some, run minutehand import backups -n ${plan.metadata.namespace}`,
+    message: `no Ready Backup of its application exists; if the storage still has some, run ${command}`,
   };
 }
 

@@ -12,6 +12,7 @@ import type { OpenContext } from '#core/kind/kind.ts';
 import type { BackupProblem, RestoreInquiry } from '#core/kind/restore-evidence.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { plural } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { spanText } from '#core/text/span-text.ts';
 import type { Instant } from '#core/time/instant.ts';
 
@@ -66,7 +67,8 @@ export function missingFilesWarning({ verdicts }: Judgement): readonly string[] 
   const key = lost[0]?.backup.key;
   if (key === undefined) return [];
   const what = `the files of ${plural(lost.length, 'Backup')} that a pin or the retention rule keeps are missing or changed`;
-  const fix = `shorten minutehand.dev/retention in Git, or delete each, as in minutehand delete backup/${key.name} -n ${key.namespace}`;
+  const command = shell`minutehand delete backup/${key.name} -n ${key.namespace}`;
+  const fix = `shorten minutehand.dev/retention in Git, or delete each, as in ${command}`;
   return [`${what}; check the bucket's lifecycle rules, and then ${fix}`];
 }
 
@@ -88,10 +90,11 @@ export function earlierBackupsProblem(
 ): BackupProblem | undefined {
   const { name, namespace = '', uid } = plan.metadata;
   const earlier = unknownEarlierBackups(plan, backupsIn(referents, namespace)?.byPlan.get(name) ?? []);
+  const command = shell`minutehand import backups -n ${namespace}`;
   return (
     earlier && {
       reason: 'EarlierBackups',
-      message: `the storage has ${plural(earlier.count, 'earlier Backup')} that this cluster does not know; run minutehand import backups -n ${namespace}`,
+      message: `the storage has ${plural(earlier.count, 'earlier Backup')} that this cluster does not know; run ${command}`,
       since: earlier.foundAt,
       cause: `the application may be empty after a rebuild; if you need no earlier Backup, annotate the Plan with ${DISMISS_EARLIER_ANNOTATION}=${uid}`,
     }

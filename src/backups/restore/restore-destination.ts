@@ -7,6 +7,7 @@ import { engineOf } from '#backups/database/engine.ts';
 import { contentsOf } from '#backups/storage/contents.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { listed } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 
 interface RestoreRequest {
   readonly backup: KubeObject;
@@ -61,8 +62,10 @@ function fileConflict({
     const message = `The restore has another target, but would overwrite the original, ${fileText(recorded)}. Name the target's file with --parameter dataClaim=CLAIM --parameter path=PATH.`;
     return isOtherTarget ? { message } : undefined;
   }
-  const original = `${isSameClaim ? '' : `--parameter dataClaim=${recorded['dataClaim']} `}--parameter path=${from}`;
-  const message = `The Backup holds ${fileText(recorded)}, but the restore would overwrite ${fileText(parameters)}. Choose with ${original} or with --parameter path=${to}.`;
+  const claim = isSameClaim ? '' : shell`--parameter dataClaim=${recorded['dataClaim']} `;
+  const original = claim + shell`--parameter path=${from}`;
+  const current = shell`--parameter path=${to}`;
+  const message = `The Backup holds ${fileText(recorded)}, but the restore would overwrite ${fileText(parameters)}. Choose with ${original} or with ${current}.`;
   // A pod cannot look into the recorded claim, so on another one it may only create the file.
   return { message, path: isSameClaim ? from : to };
 }

@@ -13,6 +13,7 @@ import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { plural } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 
 /** Matching a misspelling is slow, and most Backups have the same keys. */
 const pinKeys = new Map<string, boolean>();
@@ -87,7 +88,14 @@ export function orphanWarning(backups: readonly KubeObject[]): readonly (readonl
       severity: 'warning',
       path: ['spec', 'planRef', 'name'],
       what: `Plan ${planNameOf(backup)} does not exist, so no retention applies to its ${plural(orphans.length, 'Backup')}`,
-      fix: `if the Plan was renamed, run minutehand import backups -n ${backup.metadata.namespace} --own; otherwise re-create it, annotate the Backups with ${PINNED_ANNOTATION}=true, or run minutehand delete backups --plan ${planNameOf(backup)} -n ${backup.metadata.namespace}`,
+      fix: orphanAdvice(backup),
     },
   ]);
+}
+
+function orphanAdvice(backup: KubeObject): string {
+  const { namespace } = backup.metadata;
+  const own = shell`minutehand import backups -n ${namespace} --own`;
+  const remove = shell`minutehand delete backups --plan ${planNameOf(backup)} -n ${namespace}`;
+  return `if the Plan was renamed, run ${own}; otherwise re-create it, annotate the Backups with ${PINNED_ANNOTATION}=true, or run ${remove}`;
 }

@@ -26,10 +26,10 @@ function postgresTar(path: string): LoadAdvice {
   const lines = [
     `(file=${shellQuote(path)}`,
     `tar -tf "$file" | sed -n 's|/dump$||p' | while read -r part; do`,
-    '  export PGDATABASE="$(tar -xOf "$file" "$part/name")"',
+    '  export PGDATABASE="$(tar -xOf "$file" -- "$part/name")"',
     "  if psql --command='' 2>/dev/null; then set -- --single-transaction --dbname=",
     '  else set -- --create --exit-on-error --dbname=postgres; fi',
-    `  tar -xOf "$file" "$part/dump" | ${PG_RESTORE} "$@" || exit`,
+    `  tar -xOf "$file" -- "$part/dump" | ${PG_RESTORE} "$@" || exit`,
     'done)',
   ];
   return {

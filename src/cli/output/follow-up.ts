@@ -7,7 +7,7 @@ const SOURCE_FLAGS = ['kustomize', 'repo', 'target', 'cache-dir', 'from', 'state
 const NAMED = [...SOURCE_FLAGS, ...CLUSTER_FLAGS, 'config'] as const;
 
 /** Quotes text as one shell word. */
-function shellWord(text: string): string {
+export function shellWord(text: string): string {
   return shellQuote(escapeText(text));
 }
 

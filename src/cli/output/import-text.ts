@@ -10,7 +10,7 @@ import { escapeText } from '#render/text/escape-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { type Column, table } from '#render/text/table.ts';
 import { fitCommand } from '#render/text/wrap.ts';
-import { followUp } from './follow-up.ts';
+import { followUp, shellWord } from './follow-up.ts';
 
 type Columns = readonly (Column | string)[];
 
@@ -102,12 +102,15 @@ function expiringLines({ expiring, dryRun }: ImportDocument, style: TextOptions)
   ];
 }
 
-/** Why the application may still have its data, so that `restore --lost` leaves it alone. */
+/**
+ * Why the application may still have its data, so that `restore --lost` leaves it alone. Names are quoted even in a
+ * comment, because an interactive zsh evaluates a pasted one.
+ */
 function survivalText({ application, plan }: ImportRow, rows: readonly ImportRow[]): string | undefined {
   if (application && isService(application))
-    return `The database behind Service ${escapeText(application.name)} has probably survived.`;
+    return `The database behind Service ${shellWord(application.name)} has probably survived.`;
   if (plan === undefined || rows.some((one) => one.plan === plan && one.recovered)) return undefined;
-  return `Plan ${escapeText(plan)} was not rebuilt.`;
+  return `Plan ${shellWord(plan)} was not rebuilt.`;
 }
 
 /**
@@ -121,7 +124,7 @@ function restoreCommands(rows: readonly ImportRow[], flags: CommonFlags, writer?
     const larger = muchLargerRow(row, rows);
     if (larger === undefined) return [command([`backup/${row.name}`])];
     return [
-      `# The newest Backup of ${escapeText(row.application?.name ?? '')} is much smaller and may be empty. Choose one:`,
+      `# The newest Backup of ${shellWord(row.application?.name ?? '')} is much smaller and may be empty. Choose one:`,
       ...[larger, row].map(({ name }) => `#  ${command([`backup/${name}`])}`),
     ];
   };
@@ -159,7 +162,7 @@ function namespaceAdvice(
       : restoreCommands(own, flags, writer),
   );
   return [
-    `# Several clusters have stored Backups for ${namespace}. Choose one:`,
+    `# Several clusters have stored Backups for ${shellWord(namespace ?? '')}. Choose one:`,
     ...choices.map((line) => `#   ${line}`),
   ];
 }

@@ -2,6 +2,7 @@ import { isObject } from '#core/object/canonical.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
 import { readTime, readTimeValue, type TimeField, timeOf } from '#core/object/time-field.ts';
 import { textMember } from '#core/object/value-at.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Finding } from './kind.ts';
 
@@ -44,8 +45,9 @@ function invalidStatus(status: Json | undefined): Finding | undefined {
 export const WRONG_CLOCK_SECONDS = 300;
 
 export function resetAnchorCommand({ kind, metadata: { name, namespace } }: KubeObject): string {
-  const place = namespace === undefined ? '' : ` -n ${namespace}`;
-  return `minutehand adopt ${kind.toLowerCase()}/${name}${place} --reset-anchor`;
+  const place = namespace === undefined ? '' : shell` -n ${namespace}`;
+  const adopt = shell`minutehand adopt ${kind.toLowerCase()}/${name}`;
+  return `${adopt}${place} --reset-anchor`;
 }
 
 export function futureAnchorFix(schedule: KubeObject, aheadSeconds: number): string {

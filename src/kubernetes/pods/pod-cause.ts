@@ -9,6 +9,7 @@ import { compareText } from '#core/object/key.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
 import { memberAt, textMember } from '#core/object/value-at.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { type Instant, latestOf } from '#core/time/instant.ts';
 import { diskAdvice } from './disk-advice.ts';
 import { isStrategyPod, withoutOutcome } from './strategy-pod.ts';
@@ -97,7 +98,8 @@ function containersOf({ status }: KubeObject, ...lists: readonly string[]) {
 }
 
 function logsCommand({ metadata }: KubeObject, container: string, isPrevious = false): { logs?: string } {
-  const logs = `kubectl logs -n ${metadata.namespace ?? 'default'} ${metadata.name} -c ${container}${isPrevious ? ' --previous' : ''}`;
+  const command = shell`kubectl logs -n ${metadata.namespace ?? 'default'} ${metadata.name} -c ${container}`;
+  const logs = isPrevious ? `${command} --previous` : command;
   // The user pastes this command into a shell, so omit it if a name contains unsafe characters.
   return /^[\w .-]+$/.test(logs) ? { logs } : {};
 }

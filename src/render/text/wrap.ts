@@ -4,8 +4,15 @@ import type { TextOptions } from './palette.ts';
 const BREAK =
   / (?!(?:d|h|min|s|late|ago|[KMGT]iB)\b|(?<=\b(?:in|d|h|min) )\d+ (?:d|h|min|s)\b|\d{4}-\d\d-\d\d\b|[+-]?\d\d:\d\d|UTC\))/;
 
-/** Half of this command would succeed and repair nothing, so it stays on one line. So does a schedule to copy. */
-const COMMAND = /(?:^| )(minutehand adopt \S+ (?:-n \S+ )?--reset-anchor\S*|\{ cron: "[^"]*" \}\S*) ?/;
+/** A shell word that does not end a clause or a sentence. */
+const ARGUMENT = String.raw`(?:'[^']*'|\\.|[^\s'\\;,.]|[,.](?=\S))+`;
+/** A command with these flags names an object, and runs to the end of its clause. */
+const OBJECT_COMMAND = `(?:minutehand|kubectl)(?: ${ARGUMENT}){1,6}? (?:-n|--reset-anchor)(?: ${ARGUMENT})*`;
+/**
+ * Such a command stays on one line, because a shell would run the first half alone, and take a name at the start of the
+ * second for a program. A schedule to copy stays on one line too.
+ */
+const COMMAND = new RegExp(String.raw`(?:^| )((?:${OBJECT_COMMAND}|\{ cron: "[^"]*" \})\S*) ?`);
 
 function wordsOf(text: string): readonly string[] {
   const parts = text.split(COMMAND).filter((part) => part !== '');

@@ -4,8 +4,8 @@ import { ancestors, type Checkout } from './checkout.ts';
 
 export const HELMFILE = /(?:^|\/)helmfile(?:\.ya?ml(?:\.gotmpl)?|\.d)$/;
 
-/** A path that a shell would interpret is never suggested. */
-const PLAIN_PATH = /^[\w ./-]+$/;
+/** A path that a shell would interpret or split, or that looks like an option, is never suggested. */
+const PLAIN_PATH = /^[\w.][\w./-]*$/;
 
 function helmfileAdvice(helmfile: string): string | undefined {
   if (!PLAIN_PATH.test(helmfile)) return undefined;

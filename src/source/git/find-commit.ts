@@ -1,3 +1,4 @@
+import { shell } from '#core/text/shell-quote.ts';
 import type { Fault } from '#source/text/problem.ts';
 import { type GitOptions, runGit } from './git.ts';
 
@@ -20,7 +21,7 @@ function outsideRepository(message: string): { readonly fault: Fault } {
   if (owner !== undefined) {
     return revisionError(
       `git does not read the repository at ${owner}: it belongs to another user`,
-      `git config --global --add safe.directory ${owner}`,
+      shell`git config --global --add safe.directory ${owner}`,
       'the Git configuration of another user could run arbitrary programs',
     );
   }
@@ -44,9 +45,10 @@ function isRevision(revision: string): boolean {
 function fetchHint(revision: string, isShallow: boolean): string {
   const [, remote, branch] = /^([\w.-]+)\/([^~^@]+)/.exec(revision) ?? [];
   // A fetch does not create this reference. Only a clone has it from the start.
+  const setHead = shell`git remote set-head ${remote} --auto`;
   if (branch === 'HEAD' && !isShallow)
-    return `run \`git remote set-head ${remote} --auto\` first, or name the branch, such as git:${remote}/main`;
-  const fetch = remote === undefined ? 'git fetch --all --tags' : `git fetch ${remote} ${branch}`;
+    return `run \`${setHead}\` first, or name the branch, such as git:${remote}/main`;
+  const fetch = remote === undefined ? 'git fetch --all --tags' : shell`git fetch ${remote} ${branch}`;
   return isShallow
     ? `fetch the whole history (\`fetch-depth: 0\` for actions/checkout, \`GIT_DEPTH: "0"\` for GitLab, or \`git fetch --unshallow\`), or run \`${fetch}\``
     : `run \`${fetch}\` first, or check the spelling`;

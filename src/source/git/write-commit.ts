@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { mkdir, symlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { shell } from '#core/text/shell-quote.ts';
 import type { Tree } from '#source/files/tree.ts';
 import { defaultLimits } from '#source/limits.ts';
 import type { Fault } from '#source/text/problem.ts';
@@ -24,7 +25,8 @@ function isSafe(path: string): boolean {
 function tooMuch({ revision }: RevisionOptions): Fault {
   const what = `${revision} contains more than ${MAX_FILES} files or ${MAX_BYTES} bytes`;
   const why = 'a build can need any file, so the whole revision must be extracted';
-  const fix = `check it out with \`git worktree add DIR ${revision}\`, and specify that directory`;
+  const command = shell`git worktree add DIR ${revision}`;
+  const fix = `check it out with \`${command}\`, and specify that directory`;
   return { code: 'LimitExceeded', what, why, fix };
 }
 

@@ -24,6 +24,7 @@ import { apiVersionOf } from '#core/object/resource.ts';
 import { textAt, textMember } from '#core/object/value-at.ts';
 import { runAnnotations } from '#core/run/marks.ts';
 import { listed } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import type { Instant } from '#core/time/instant.ts';
 import type { Undo } from './document.ts';
 import type { RestoreOptions, RestoreRequest } from './request.ts';
@@ -116,9 +117,8 @@ async function backupOf(session: Session, job: KubeObject): Promise<RestorePoint
   const { name, namespace } = keyOf(job);
   if (isOpenOrder(job)) {
     const cause = session.ports.isStopped() ? 'the command was interrupted' : 'the time of --wait is up';
-    throw rejected(
-      `${cause}, and BackupJob ${name} is not finished; wait for it, or run kubectl delete backupjob ${name} -n ${namespace}`,
-    );
+    const cancel = shell`kubectl delete backupjob ${name} -n ${namespace}`;
+    throw rejected(`${cause}, and BackupJob ${name} is not finished; wait for it, or run ${cancel}`);
   }
   if (orderPhase(job) === 'failed')
     throw rejected(`BackupJob ${name} failed: ${textMember(job.status, 'message') ?? 'it gives no cause'}`);

@@ -30,6 +30,7 @@ import { type Referents, referentsOf } from '#core/model/referents.ts';
 import { canonicalJson } from '#core/object/canonical.ts';
 import { compareText, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { type Skip, whyNotLost } from './lost.ts';
 
@@ -118,7 +119,8 @@ function noBackupText(
   const ofWriter = writer === undefined ? '' : ` of the writer ${writer}`;
   const withDatabase = database === undefined ? '' : ` with the database ${database}`;
   const fromBefore = before === undefined ? '' : ` from before ${formatInstant(before)}`;
-  return `it has no Backup${ofWriter}${withDatabase}${fromBefore}; to look for more in the storage, run minutehand import backups -n ${namespace}`;
+  const command = shell`minutehand import backups -n ${namespace}`;
+  return `it has no Backup${ofWriter}${withDatabase}${fromBefore}; to look for more in the storage, run ${command}`;
 }
 
 function readProblem(referents: Referents, namespace: string): string | undefined {
@@ -140,7 +142,8 @@ export function selectForPlan(
   const unread = readProblem(referents, namespace);
   if (unread !== undefined) return { ...subject, ...NO_CHOICE, problem: unread };
   if (unknownEarlierBackups(plan, knownBackupsOf(referents, namespace, name))) {
-    const problem = `its storage has earlier Backups that this cluster does not know; first run minutehand import backups -n ${namespace}`;
+    const command = shell`minutehand import backups -n ${namespace}`;
+    const problem = `its storage has earlier Backups that this cluster does not know; first run ${command}`;
     return { ...subject, ...NO_CHOICE, problem };
   }
   const choice = chooseBackup(plan, { referents, settings, now }, filter);

@@ -32,6 +32,7 @@ import { orderDelete } from '#core/kind/order-parts.ts';
 import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { readTime, timeOf } from '#core/object/time-field.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant, parseInstant } from '#core/time/instant.ts';
 import { jobPhase } from '#kubernetes/api/job-phase.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
@@ -195,9 +196,8 @@ function afterFailure(
 function awaitCommand({ metadata }: KubeObject, since: string, now: Instant): BackupDecision {
   if (now < (parseInstant(since) ?? 0) + RETRY_AFTER)
     return { state: 'deleting', detail: 'minutehand delete has begun to remove its files' };
-  return blocked(
-    `its deletion was interrupted; to finish it, run minutehand delete backup/${metadata.name} -n ${metadata.namespace}`,
-  );
+  const finish = shell`minutehand delete backup/${metadata.name} -n ${metadata.namespace}`;
+  return blocked(`its deletion was interrupted; to finish it, run ${finish}`);
 }
 
 function continueDeletion(backup: KubeObject, group: BackupGroup, input: OrderInput): BackupDecision {

@@ -13,6 +13,7 @@ import type { Referent } from '#core/model/referents.ts';
 import { sameValue } from '#core/object/canonical.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { textAt } from '#core/object/value-at.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import shippedClasses from './extension-classes.json' with { type: 'json' };
 
 interface ClassChoice {
@@ -100,5 +101,6 @@ export function withClassAdvice(
     },
     serverImage,
   });
-  return `${message}; to fix it, ${fix}; then run minutehand verify backup/${backupName} -n ${namespace}`;
+  const verify = shell`minutehand verify backup/${backupName} -n ${namespace}`;
+  return `${message}; to fix it, ${fix}; then run ${verify}`;
 }

@@ -20,6 +20,7 @@ import { LAST_APPLIED_ANNOTATION, OWNER_UID_ANNOTATION } from '#core/object/anno
 import { isObject } from '#core/object/canonical.ts';
 import { parseJson } from '#core/object/parse-json.ts';
 import { textMember } from '#core/object/value-at.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import { claimSteps, type OrderRecord, recordOf, sourceBackup } from './record.ts';
 
@@ -121,7 +122,8 @@ export function planHeldRestore(
   const doubt = isConfirmed(order.object) ? undefined : doubtOf(order, input);
   if (doubt === undefined) return undefined;
   const [reason, what] = doubt;
-  const fix = `delete it and remove it from Git, or run it with: kubectl annotate restorejob ${order.name} -n ${order.namespace} --field-manager=flux-client-side-apply --overwrite ${CONFIRM_ANNOTATION}=${order.uid}`;
+  const confirm = shell`kubectl annotate restorejob ${order.name} -n ${order.namespace} --field-manager=flux-client-side-apply --overwrite ${CONFIRM_ANNOTATION}=${order.uid}`;
+  const fix = `delete it and remove it from Git, or run it with: ${confirm}`;
   const message = `${what}; ${fix}`;
   const { startedAt: _startedAt, ...status } = statusOf(order, {
     phase: 'Pending',

@@ -1,6 +1,7 @@
 import { isRepositoryError } from '#core/model/unresolved.ts';
 import { keyId } from '#core/object/key.ts';
 import { listed, plural } from '#core/text/plural.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { objectText } from '#render/text/object-text.ts';
 import { isLoss } from '#review/coverage/changes.ts';
 import type { Accepted, Diff, GuardName, Tripped } from '#review/diff/diff.ts';
@@ -79,5 +80,5 @@ export function acknowledgementLines(
   if (/(^| of )git:/.test(base))
     return ['If this is intended, add the following to the message of a commit in this change:', ...trailers];
   const values = trailers.map((one) => one.slice(`${ACKNOWLEDGE_TRAILER}: `.length));
-  return ['If this is intended, add this flag:', `--acknowledge ${values.join(',')}`];
+  return ['If this is intended, add this flag:', shell`--acknowledge ${values.join(',')}`];
 }
