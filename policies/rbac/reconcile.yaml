@@ -32,7 +32,7 @@ rules:
   - apiGroups: [kopiur.home-operations.com]
     resources: [clusterrepositories, repositories, snapshotpolicies]
     verbs: [list]
-  # patch stores the last slot in an annotation if the CRD has no status field for it.
+  # patch stores a calendar's next slot in an annotation, and the last slot if the CRD has no status field for it.
   - apiGroups: [backups.cozystack.io]
     resources: [plans]
     verbs: [get, list, patch]

@@ -164,6 +164,16 @@ export interface Store {
   ): Promise<WriteResult>;
   /** Applies a JSON merge patch, whatever the resourceVersion. Only the cluster store implements it. */
   mergePatch?(type: ResourceType, key: ObjectKey, uid: string, patch: JsonObject): Promise<WriteResult>;
+  /**
+   * Sets a calendar's annotations through the status subresource, whatever the resourceVersion. Null removes one. Only
+   * the cluster store implements it, and only built-in types keep such annotations.
+   */
+  annotateThroughStatus?(
+    type: ResourceType,
+    key: ObjectKey,
+    uid: string,
+    annotations: Readonly<Record<string, string | null>>,
+  ): Promise<WriteResult>;
   /** Deletes an object and its dependents, with background or foreground propagation. */
   delete(
     type: ResourceType,

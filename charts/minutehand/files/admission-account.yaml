@@ -105,6 +105,8 @@ spec:
   variables:
     - name: marks
       expression: "has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
+    - name: newMarks
+      expression: "has(object.metadata.annotations) ? object.metadata.annotations : {}"
   validations:
     # After a hand-back, a tick may still record its last run, until the controller has rewritten the status.
     - expression: >-
@@ -114,10 +116,12 @@ spec:
         (has(oldObject.metadata.managedFields) && oldObject.metadata.managedFields.exists(entry,
         entry.manager == 'minutehand' && has(entry.subresource) && entry.subresource == 'status'))
       message: the CronJob is not handed over; set spec.suspend and minutehand.dev/scheduler
-    # A status write can also carry annotations.
+    # A status write can also carry annotations. Ticks keep one of them, on a CronJob with a calendar.
     - expression: >-
         request.operation != 'UPDATE' ||
-        (has(object.metadata.annotations) ? object.metadata.annotations : {}) == variables.marks
+        (variables.marks.all(key, key == 'minutehand.dev/next-slot' || key in variables.newMarks) &&
+        variables.newMarks.all(key, key == 'minutehand.dev/next-slot' ||
+        (key in variables.marks && variables.marks[key] == variables.newMarks[key])))
       message: the annotations of a CronJob must not change; use another account
     - expression: >-
         request.operation != 'DELETE' || 'minutehand.dev/slot' in variables.marks ||

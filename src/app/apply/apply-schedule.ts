@@ -9,6 +9,7 @@ import { keyId } from '#core/object/key.ts';
 import type { CreateOutcome, DeleteOutcome } from '#core/run/outcome.ts';
 import { applyCreates, confirmHandover } from './apply-create.ts';
 import { applyDelete, deleteReplacedRuns } from './apply-delete.ts';
+import { applyNextSlot } from './apply-next-slot.ts';
 import { applyStatus, HANDED_BACK_MESSAGE } from './apply-status.ts';
 import {
   applyAnnotate,
@@ -63,6 +64,7 @@ export async function* applySchedule(
     (change): change is AnnotateChange => change.reason === 'LeftoverMark',
   );
   for (const change of marks) await applyAnnotate(progress, change);
+  await applyNextSlot(progress, schedule, recorded ? status : undefined);
   const settlement = reconciliation.settleWith(schedule, { ...firing, removals });
   for (const change of settlement?.events ?? [])
     if (reconciliation.isNewEvent?.(change) !== false) await applyEvent(progress, change);

@@ -90,7 +90,10 @@ export function isolateNamespaces<S extends Store>(
       watch('patch', type, key, () => store.removeFinalizers(type, key, ...rest)),
     delete: (type, key, ...rest) => watch('delete', type, key, () => store.delete(type, key, ...rest)),
   };
-  const { mergePatch } = store;
+  const { mergePatch, annotateThroughStatus } = store;
+  if (annotateThroughStatus !== undefined)
+    writes.annotateThroughStatus = (type, key, ...rest) =>
+      watch('status', type, key, () => annotateThroughStatus(type, key, ...rest));
   if (mergePatch !== undefined)
     writes.mergePatch = (type, key, ...rest) =>
       watch('patch', type, key, () => mergePatch(type, key, ...rest));

@@ -20,6 +20,7 @@ import type { FieldPath, Json, KubeObject, SourcedObject } from '#core/object/ob
 import { groupOf, isOfType } from '#core/object/resource.ts';
 import { valueAt } from '#core/object/value-at.ts';
 import { diagnosticOf } from '#core/reconcile/reconcile.ts';
+import { excludesEverything } from '#core/slot/calendar/excluded-time.ts';
 import { neverFires } from '#core/slot/search.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -101,7 +102,7 @@ function unknownField(kind: string, path: readonly string[], known: readonly str
 }
 
 /** Checks the expression and time zone, even if the schedule is suspended or has other errors. */
-function timingProblems(opened: Opened, { rules }: ScheduleKind): readonly Finding[] {
+function timingProblems(opened: Opened, { rules }: ScheduleKind, now: Instant): readonly Finding[] {
   const timing = opened.state === 'open' ? opened.schedule.timing : opened.timing;
   if (timing === undefined) return [];
   const compiled = compileSchedule({ timing });
@@ -109,19 +110,21 @@ function timingProblems(opened: Opened, { rules }: ScheduleKind): readonly Findi
     const problem = timingFindings({ timing }, { state: 'badTiming', problem: compiled.problem });
     // An unknown zone hides errors in the expression, so check it again in UTC.
     const again =
-      compiled.problem.code === 'UnknownTimeZone' && timing.zonePath !== timing.expressionPath
+      compiled.problem.code === 'UnknownTimeZone' &&
+      timing.zonePath !== (timing.calendar?.specPath ?? timing.expressionPath)
         ? compileSchedule({ timing: { ...timing, zone: 'UTC' } })
         : undefined;
     if (again === undefined || again.ok) return problem;
     return [...problem, ...timingFindings({ timing }, { state: 'badTiming', problem: again.problem })];
   }
-  const decision: Decision = neverFires(compiled.timing)
-    ? { state: 'never', timing: compiled.timing }
-    : { state: 'waiting', timing: compiled.timing, next: undefined };
+  const decision: Decision =
+    neverFires(compiled.timing) || excludesEverything(compiled.timing, now)
+      ? { state: 'never', timing: compiled.timing }
+      : { state: 'waiting', timing: compiled.timing, next: undefined };
   const found = timingFindings({ timing }, decision);
   // A suspended schedule with an impossible date is a common way to allow manual runs only.
   const isManualOnly =
-    decision.state === 'never' &&
+    neverFires(compiled.timing) &&
     opened.state === 'open' &&
     opened.schedule.suspended &&
     rules.suspendHides.includes('InvalidSchedule');
@@ -135,7 +138,13 @@ function kindFindings(source: SourcedObject, kind: ScheduleKind, context: CheckC
   const own = found.filter(({ code }) => code !== 'InvalidMetadata');
   const absent = opened.state === 'open' ? opened.schedule.absent() : [];
   const mistakes = kind.mistakes?.(source.object) ?? [];
-  return [...own, ...absent, ...timingProblems(opened, kind), ...unknownFields(source, kind), ...mistakes];
+  return [
+    ...own,
+    ...absent,
+    ...timingProblems(opened, kind, context.now),
+    ...unknownFields(source, kind),
+    ...mistakes,
+  ];
 }
 
 /** Checks an object that schedules refer to. */

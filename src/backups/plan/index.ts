@@ -210,6 +210,7 @@ export const backupPlan: ScheduleKind = {
     maxRunName: MAX_BACKUP_JOB_NAME,
     backfillAnnotation: BACKFILL_ANNOTATION,
     statusFields: STATUS_FIELDS,
+    hasCalendars: true,
     hasHealthCondition: true,
     anchorAnnotation: { field: 'lastScheduleTime', annotation: LAST_SCHEDULE_ANNOTATION },
     statusAnnotations: RESULT_ANNOTATIONS,

@@ -1,4 +1,5 @@
 import type { ScheduleKind } from '#core/kind/kind.ts';
+import { isNextSlotChange } from '#core/kind/next-slot-record.ts';
 import { isJustHandedBack, writerOf } from '#core/kind/writer.ts';
 import type { AnnotateChange, ApplyChange, Change, CreateChange, DeleteChange } from '#core/model/change.ts';
 import { objectsIfRead, typeId } from '#core/model/observed.ts';
@@ -159,7 +160,14 @@ function checkApply(change: ApplyChange, { schedule, kind }: Case): string[] {
   return problems;
 }
 
-/** An annotate change may only remove Minutehand's markers from the schedule's own runs. */
+function checkNextSlot({ key, precondition }: AnnotateChange, { schedule }: Case): string[] {
+  if (keyId(key) !== keyId(schedule.key) || precondition.uid !== schedule.uid)
+    return ['a next-slot record on another object'];
+  const { code } = schedule.verdict;
+  return code === 'invalid' || code === 'observed' ? [`a next-slot record on an ${code} schedule`] : [];
+}
+
+/** Any other annotate change may only remove Minutehand's markers from the schedule's own runs. */
 function checkAnnotate({ key, precondition, annotations }: AnnotateChange, context: Case): string[] {
   const { schedule, kind, facts } = context;
   const object = facts.find(key, precondition.uid);
@@ -181,7 +189,7 @@ function checkAnnotate({ key, precondition, annotations }: AnnotateChange, conte
 function checkChange(change: Change, context: Case): string[] {
   switch (change.verb) {
     case 'annotate':
-      return checkAnnotate(change, context);
+      return isNextSlotChange(change) ? checkNextSlot(change, context) : checkAnnotate(change, context);
     case 'create':
       return checkCreate(change, context);
     case 'delete':

@@ -1,6 +1,8 @@
+import { ALL_EXCLUDED, isAllExcluded } from '#core/checks/timing-findings.ts';
 import { GROUP_BUSY, groupHoldOf } from '#core/group/hold.ts';
 import type { Decision, Firing } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { Run } from '#core/run/phase.ts';
 import type { UnmetTarget } from '#core/run/plan.ts';
 import type { DueSlots } from '#core/slot/decide-slot.ts';
@@ -46,7 +48,10 @@ export function verdictOf(decision: Decision): Verdict {
     case 'badTiming':
       return { code: 'invalid', detail: decision.problem.what };
     case 'never':
-      return { code: 'invalid', detail: 'the schedule never fires' };
+      return {
+        code: 'invalid',
+        detail: isAllExcluded(decision.timing) ? ALL_EXCLUDED.what : 'the schedule never fires',
+      };
     case 'suspended':
       return {
         code: 'suspended',
@@ -69,6 +74,7 @@ export function verdictOf(decision: Decision): Verdict {
         code: decision.plan.blocked[0]?.code ?? 'held',
         ...dueFields(decision.owed),
         ...groupFields(decision),
+        ...omitUndefined({ reason: decision.plan.blocked[0]?.reason }),
         detail: sentences(decision.plan.blocked),
       };
     case 'empty':

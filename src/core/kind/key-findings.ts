@@ -14,6 +14,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { nearestName } from '#core/text/nearest-name.ts';
 import { parseDuration } from '#core/time/duration.ts';
 import type { Finding } from './kind.ts';
+import { intendedSchedulingKey } from './near-miss.ts';
 
 type Field = 'annotations' | 'labels';
 const FIELDS: readonly Field[] = ['annotations', 'labels'];
@@ -44,7 +45,7 @@ function homeOf(name: string): Field | undefined {
 }
 
 function keyProblem(
-  kind: string,
+  { kind, metadata }: KubeObject,
   field: Field,
   key: string,
   allowed: readonly string[] | undefined,
@@ -53,7 +54,9 @@ function keyProblem(
   const home = key.startsWith(ANNOTATION_PREFIX) ? homeOf(name) : undefined;
   const noun = field.slice(0, -1);
   if (home === undefined) {
-    const meant = suggestName(name, allowed ?? [...KNOWN_ANNOTATIONS, ...KNOWN_LABELS]);
+    const meant =
+      intendedSchedulingKey(key, metadata[field]?.[key]) ??
+      suggestName(name, allowed ?? [...KNOWN_ANNOTATIONS, ...KNOWN_LABELS]);
     const what = `unknown ${noun} ${key.slice(0, 120)}`;
     if (meant === undefined) return { what, fix: 'remove it, or use a prefix of your own' };
     const place = homeOf(meant) === field ? '' : ` in metadata.${homeOf(meant)}`;
@@ -111,17 +114,18 @@ function valueFinding({ key, isValid, what, fix }: ValueRule, value: string | un
  * @param allowed the names that have a meaning on this kind (default: all)
  */
 export function keyFindings(
-  { kind, metadata }: KubeObject,
+  object: KubeObject,
   reported: readonly Finding[] = [],
   allowed?: readonly string[],
 ): Finding[] {
+  const { metadata } = object;
   // With `allowed` set, any finding stops a Plan's deletions. A setting for alerts must not stop them.
   const rules = VALUE_RULES.filter(({ isForAlerts }) => !isForAlerts || allowed === undefined);
   const unreported = rules.filter(({ key }) => !reported.some(({ path }) => path[2] === key));
   const findings = unreported.flatMap((rule) => valueFinding(rule, metadata.annotations?.[rule.key]));
   for (const field of FIELDS)
     for (const key in metadata[field]) {
-      const problem = hasOurPrefix(key) ? keyProblem(kind, field, key, allowed) : undefined;
+      const problem = hasOurPrefix(key) ? keyProblem(object, field, key, allowed) : undefined;
       if (problem === undefined || reported.some(({ path }) => path[1] === field && path[2] === key))
         continue;
       findings.push({ code: 'UnknownKey', severity: 'warning', path: ['metadata', field, key], ...problem });

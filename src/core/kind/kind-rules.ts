@@ -51,6 +51,8 @@ export interface KindRules {
   readonly failedCreateReason?: string;
   /** Ticks that read health publish it in the condition `Healthy`. */
   readonly hasHealthCondition?: true;
+  /** The annotations `cron` and `except` apply. The kind must record its anchor as `lastScheduleTime`. */
+  readonly hasCalendars?: true;
   /** Set if single schedules can be handed over. Lists what the native controller writes while suspended. */
   readonly handover?: {
     /** The status field that a scheduler writes when it starts or skips a slot. */

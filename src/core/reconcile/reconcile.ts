@@ -16,6 +16,7 @@ import {
   type ReconcileInput as ScheduleInput,
   type VerdictDraft,
 } from '#core/decide/draft.ts';
+import { nextSlotChange } from '#core/decide/next-slot-change.ts';
 import { canSkipReadingRuns } from '#core/decide/quiet.ts';
 import { type Entry, finishHandBack, plannedOutcomes, type Settlement, settle } from '#core/decide/settle.ts';
 import { type EntryList, triggersOf } from '#core/forecast/entries.ts';
@@ -233,8 +234,10 @@ function withSlotRange(entry: Entry, settlement: Settlement, now: Instant): Sett
 
 /** The required order is: replacement deletes, creates, status, other deletes, events. */
 function orderedChanges(entry: Entry, settlement: Settlement): readonly Change[] {
-  const { decision, removals, cleanups } = entry;
+  const { decision, removals } = entry;
   const { status, events } = settlement;
+  const record = nextSlotChange(entry, status);
+  const cleanups = record === undefined ? entry.cleanups : [...entry.cleanups, record];
   const others = removals.length + cleanups.length + events.length;
   if (decision.state !== 'fire' && status === undefined && others === 0) return NO_CHANGES;
   const firing: readonly Change[] =

@@ -12,6 +12,8 @@ export interface PlannedRun {
 /** A target that cannot start now. The slot stays due. */
 export interface BlockedTarget {
   readonly code: 'held' | 'unreadable';
+  /** Becomes the verdict's reason. */
+  readonly reason?: string;
   readonly target: string;
   readonly what: string;
 }

@@ -1,5 +1,6 @@
 import { segmentAt, spanAt, type ZoneSpan } from '#core/time/zone-span.ts';
-import type { CronFields } from './fields.ts';
+import { minutesByRule, movesOutOfGap } from './calendar/clock-changes.ts';
+import { countInSet, nextInSet, previousInSet } from './calendar/minute-set.ts';
 import { countLocalMatches, nextLocalMatch, previousLocalMatch } from './local-time.ts';
 import type { Timing } from './timing.ts';
 
@@ -45,21 +46,28 @@ export function firstBase(timing: Timing, from: number, end: number): number {
 }
 
 function firstMatch(timing: Timing, from: number, end: number): number {
-  const { fields, zone, safe } = timing;
+  const { zone, safe } = timing;
   const localEnd = Math.ceil((end + REACH) / 60);
   for (let at = from; at < end; ) {
     const span = spanAt(zone, at);
     const index = segmentAt(span, at);
     const offset = span.offsets[index] ?? 0;
-    if (safe && at === span.starts[index] && missesOne(fields, span, index)) return at;
+    if (safe && at === span.starts[index] && missesOne(timing, span, index)) return at;
     const local = safe ? Math.max(at + offset, span.reached[index] ?? 0) : at + offset;
-    const match = nextLocalMatch(fields, Math.ceil(local / 60), localEnd);
+    const match = nextMatch(timing, Math.ceil((at + offset) / 60), Math.ceil(local / 60), localEnd);
     const stop = span.starts[index + 1] ?? span.to;
     const slot = match * 60 - offset;
     if (slot < stop) return below(slot, end);
     at = stop - at <= 2 * REACH ? stop : Math.max(stop, match * 60 - REACH);
   }
   return Number.POSITIVE_INFINITY;
+}
+
+/** The first local match in [from, end). The minutes before `fresh` occur for the second time, which safe lines skip. */
+function nextMatch({ fields, calendar }: Timing, from: number, fresh: number, end: number): number {
+  if (calendar === undefined) return nextLocalMatch(fields, fresh, end);
+  const repeated = from < fresh ? nextInSet(minutesByRule(calendar, 'clean'), from, fresh) : fresh;
+  return repeated < fresh ? repeated : nextInSet(calendar, fresh, end);
 }
 
 function below(slot: number, end: number): number {
@@ -73,19 +81,29 @@ export function lastBaseSlot(timing: Timing, upTo: number, from: number): number
 }
 
 function lastMatch(timing: Timing, upTo: number, from: number): number {
-  const { fields, zone } = timing;
+  const { fields, zone, calendar } = timing;
   const localEnd = Math.floor((from - REACH) / 60);
   for (let at = upTo; at >= from; ) {
     const span = spanAt(zone, at);
     const index = segmentAt(span, at);
     const offset = span.offsets[index] ?? 0;
     const start = span.starts[index] ?? span.from;
-    const match = previousLocalMatch(fields, Math.floor((at + offset) / 60), localEnd);
+    const local = Math.floor((at + offset) / 60);
+    const match = calendar
+      ? previousInSet(calendar, local, localEnd)
+      : previousLocalMatch(fields, local, localEnd);
     if (match >= firstLocal(timing, span, index)) return atLeast(match * 60 - offset, from);
-    if (timing.safe && missesOne(fields, span, index)) return atLeast(start, from);
+    const repeated = lastRepeatedMatch(timing, match, Math.ceil((start + offset) / 60));
+    if (Number.isFinite(repeated)) return atLeast(repeated * 60 - offset, from);
+    if (timing.safe && missesOne(timing, span, index)) return atLeast(start, from);
     at = at - start <= 2 * REACH ? start - 1 : Math.min(start - 1, match * 60 + REACH);
   }
   return Number.NEGATIVE_INFINITY;
+}
+
+/** The last match of a calendar's clean lines in the repeated minutes [end, from], or -Infinity. */
+function lastRepeatedMatch({ calendar }: Timing, from: number, end: number): number {
+  return calendar ? previousInSet(minutesByRule(calendar, 'clean'), from, end) : Number.NEGATIVE_INFINITY;
 }
 
 function atLeast(slot: number, from: number): number {
@@ -114,12 +132,19 @@ function countInSegment(
   index: number,
   [from, stop]: readonly [from: number, stop: number],
 ): number {
-  const { fields } = timing;
   const offset = span.offsets[index] ?? 0;
-  const moved = timing.safe && from === span.starts[index] && missesOne(fields, span, index);
+  const moved = timing.safe && from === span.starts[index] && missesOne(timing, span, index);
   // A time moved out of a gap can coincide with the next day's slot. They count as one slot.
-  const start = Math.max(Math.ceil((from + offset + (moved ? 1 : 0)) / 60), firstLocal(timing, span, index));
-  return (moved ? 1 : 0) + countLocalMatches(fields, start, Math.ceil((stop + offset) / 60));
+  const start = Math.ceil((from + offset + (moved ? 1 : 0)) / 60);
+  const fresh = Math.max(start, firstLocal(timing, span, index));
+  return (moved ? 1 : 0) + countMatches(timing, start, fresh, Math.ceil((stop + offset) / 60));
+}
+
+/** Counts the local matches in [from, end). See `nextMatch` for `fresh`. */
+function countMatches({ fields, calendar }: Timing, from: number, fresh: number, end: number): number {
+  if (calendar === undefined) return countLocalMatches(fields, fresh, end);
+  const repeated = countInSet(minutesByRule(calendar, 'clean'), from, Math.min(fresh, end));
+  return repeated + countInSet(calendar, fresh, end);
 }
 
 /** The first local minute of a segment to search. The safe rule skips minutes that already occurred. */
@@ -129,9 +154,10 @@ function firstLocal(timing: Timing, span: ZoneSpan, index: number): number {
 }
 
 /** Whether a DST gap at the start of the segment skips a match. */
-function missesOne(fields: CronFields, span: ZoneSpan, index: number): boolean {
+function missesOne({ fields, calendar }: Timing, span: ZoneSpan, index: number): boolean {
   if (index === 0) return false;
   const from = Math.ceil((span.reached[index] ?? 0) / 60);
   const end = Math.ceil(((span.starts[index] ?? 0) + (span.offsets[index] ?? 0)) / 60);
-  return from < end && nextLocalMatch(fields, from, end) < end;
+  if (from >= end) return false;
+  return calendar ? movesOutOfGap(calendar, from, end) : nextLocalMatch(fields, from, end) < end;
 }

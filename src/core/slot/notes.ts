@@ -1,5 +1,7 @@
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { transitionsBetween, type ZoneTransition } from '#core/time/zone.ts';
+import { minutesByRule, movesOutOfGap } from './calendar/clock-changes.ts';
+import { countInSet, nextInSet } from './calendar/minute-set.ts';
 import { countLocalMatches, nextLocalMatch } from './local-time.ts';
 import type { Timing } from './timing.ts';
 
@@ -21,15 +23,46 @@ export interface DstNote {
 /** The clock changes in (after, upTo] that touch a slot, in order. */
 export function dstNotes(timing: Timing, after: Instant, upTo: Instant): readonly DstNote[] {
   if (timing.kind === 'every' || timing.never) return [];
-  return transitionsBetween(timing.zone, after, upTo).flatMap((change) => noteOf(timing, change) ?? []);
+  return transitionsBetween(timing.zone, after, upTo).flatMap((change) => notesOf(timing, change));
 }
 
-function noteOf({ fields, zone, safe }: Timing, { at, before, after }: ZoneTransition): DstNote | undefined {
+/** The matching local minutes that a clock change skips or repeats, and whether the safe rule applies to them. */
+interface Affected {
+  readonly first: number;
+  readonly count: number;
+  readonly safe: boolean;
+}
+
+function affectedMinutes(
+  { fields, safe, calendar }: Timing,
+  from: number,
+  end: number,
+  isGap: boolean,
+): readonly Affected[] {
+  if (calendar === undefined)
+    return [{ first: nextLocalMatch(fields, from, end), count: countLocalMatches(fields, from, end), safe }];
+  return (['clean', 'safe'] as const).map((rule) => {
+    const minutes = minutesByRule(calendar, rule);
+    const isSafe = rule === 'safe' && (!isGap || movesOutOfGap(calendar, from, end));
+    return { first: nextInSet(minutes, from, end), count: countInSet(minutes, from, end), safe: isSafe };
+  });
+}
+
+function notesOf(timing: Timing, change: ZoneTransition): readonly DstNote[] {
+  const { at, before, after } = change;
   const from = Math.ceil((at + Math.min(before, after)) / 60);
   const end = Math.ceil((at + Math.max(before, after)) / 60);
-  const count = countLocalMatches(fields, from, end);
-  if (count === 0) return undefined;
-  const local = nextLocalMatch(fields, from, end) * 60;
+  return affectedMinutes(timing, from, end, after > before)
+    .filter(({ count }) => count > 0)
+    .map((affected) => noteOf(timing, change, affected));
+}
+
+function noteOf(
+  { zone }: Timing,
+  { at, before, after }: ZoneTransition,
+  { first: minute, count, safe }: Affected,
+): DstNote {
+  const local = minute * 60;
   const wall = formatInstant(instant(local)).slice(0, 16);
   const where = `${wall}${count > 1 ? ` and ${count - 1} more` : ''}`;
   const note = (effect: DstNote['effect'], instants: readonly Instant[], what: string): DstNote => {

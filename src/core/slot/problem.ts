@@ -1,3 +1,4 @@
+import type { FieldPath } from '#core/object/object.ts';
 import { formatDuration } from '#core/time/duration.ts';
 import type { ZoneNameProblem } from '#core/time/zone-name.ts';
 import type { FieldName } from './field.ts';
@@ -7,6 +8,8 @@ export interface TimingProblem {
   readonly code: 'InvalidSchedule' | 'UnknownTimeZone' | 'UnsupportedSchedule';
   readonly field?: FieldName | 'zone';
   readonly text?: string;
+  /** Set if the problem is in another field than the expression or the zone. */
+  readonly path?: FieldPath;
   readonly what: string;
   readonly why: string;
   readonly fix?: string;

@@ -187,6 +187,7 @@ export const cronJob: ScheduleKind = {
     catchUpPrevention: 'a short spec.startingDeadlineSeconds',
     maxRunName: MAX_RUN_NAME,
     statusFields: STATUS_FIELDS,
+    hasCalendars: true,
     handover: {
       slotField: 'lastScheduleTime',
       nativeFields: [],

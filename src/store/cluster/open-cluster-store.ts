@@ -16,6 +16,7 @@ import { findObject, getObject } from './read/get-object.ts';
 import { type IncompleteList, incompleteListErrors, updateUnreadableNamespaces } from './read/list-errors.ts';
 import { listType } from './read/list-type.ts';
 import { readLog } from './read/read-log.ts';
+import { annotateThroughStatus } from './write/annotate-through-status.ts';
 import { applyStatus, takeStatusOwnership } from './write/apply-status.ts';
 import { annotateObject, removeFinalizers, setSpecField } from './write/change-fields.ts';
 import { createObject } from './write/create-object.ts';
@@ -229,6 +230,8 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
       removeFinalizers(session, { type, key, precondition }, finalizers),
     setSpecField: (type, key, precondition, path, value) =>
       setSpecField(session, { type, key, precondition }, path, value),
+    annotateThroughStatus: (type, key, uid, annotations) =>
+      annotateThroughStatus(session, { type, key }, uid, annotations),
     mergePatch: (type, key, uid, patch) => mergePatch(session, { type, key }, uid, patch),
     delete: (type, key, precondition, propagation) =>
       deleteObject(session, { type, key, precondition }, propagation),

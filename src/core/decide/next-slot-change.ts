@@ -1,0 +1,40 @@
+import { nextSlotRecord, recordedNextSlot } from '#core/kind/next-slot-record.ts';
+import { type AnnotateChange, type ApplyChange, preconditionOf } from '#core/model/change.ts';
+import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
+import { keyOf } from '#core/object/key.ts';
+import { readTime, timeOf } from '#core/object/time-field.ts';
+import type { Timing } from '#core/slot/timing.ts';
+import { later } from '#core/time/instant.ts';
+import { timingOf } from './entry-timing.ts';
+import type { Entry } from './settle.ts';
+
+/** Removing a calendar is an edit too, so the record stays until a slot of the spec is handled. Null removes it. */
+function wantedRecord({ schedule }: Entry, timing: Timing, status: ApplyChange | undefined): string | null {
+  const anchor = later(schedule.anchor, timeOf(readTime(status?.fields, 'lastScheduleTime')));
+  if (timing.calendar !== undefined) return nextSlotRecord(timing, anchor);
+  const isSpent = anchor > schedule.anchor || anchor >= (recordedNextSlot(schedule.object) ?? anchor);
+  return isSpent ? null : nextSlotRecord(timing, anchor);
+}
+
+/**
+ * Returns the write that keeps the next-slot record current, if one is needed. An invalid schedule keeps its record, so
+ * that the slot which it misses runs after the fix.
+ * @param status the status write that precedes it
+ */
+export function nextSlotChange(entry: Entry, status: ApplyChange | undefined): AnnotateChange | undefined {
+  const { kind, schedule, decision } = entry;
+  const keepsRecord = kind.rules.hasCalendars && schedule.timing.basesAfter !== undefined;
+  const timing = timingOf(decision);
+  if (!keepsRecord || timing === undefined || decision.state === 'never') return undefined;
+  const { object } = schedule;
+  const record = wantedRecord(entry, timing, status);
+  if (record === object.metadata.annotations?.[NEXT_SLOT_ANNOTATION]) return undefined;
+  return {
+    verb: 'annotate',
+    type: kind.resource,
+    key: keyOf(object),
+    reason: 'Recorded',
+    precondition: preconditionOf(object),
+    annotations: { [NEXT_SLOT_ANNOTATION]: record },
+  };
+}

@@ -1,0 +1,43 @@
+import { placeholderIn } from '#core/object/placeholder.ts';
+import { quote, type TimingProblem } from '#core/slot/problem.ts';
+
+/** One expression, date or range of an annotation. */
+export interface CalendarEntry {
+  readonly text: string;
+  /** The line within the annotation's value, from 1. */
+  readonly line: number;
+}
+
+export type EntryProblem = Pick<TimingProblem, 'what' | 'why' | 'fix'>;
+
+const COMMENT = /(?:^|[\s;])#.*/s;
+
+/** Splits a value at line ends and semicolons. A word that begins with `#` starts a comment. */
+export function splitEntries(value: string): readonly CalendarEntry[] {
+  const entries: CalendarEntry[] = [];
+  let line = 0;
+  for (const written of value.split('\n')) {
+    line += 1;
+    for (const part of written.replace(COMMENT, '').split(';')) {
+      const text = part.trim();
+      if (text !== '') entries.push({ text, line });
+    }
+  }
+  return entries;
+}
+
+export function annotationProblem(annotation: string, problem: EntryProblem): TimingProblem {
+  return { ...problem, code: 'InvalidSchedule', path: ['metadata', 'annotations', annotation] };
+}
+
+/** Adds the annotation and the line to the problem of an entry. */
+export function locateProblem(
+  annotation: string,
+  { text, line }: CalendarEntry,
+  problem: EntryProblem,
+): TimingProblem {
+  const placeholder = placeholderIn(text);
+  const cause = placeholder ? { ...placeholder, what: `it contains ${placeholder.what}` } : problem;
+  const what = `line ${line} of ${annotation}, ${quote(text)}: ${cause.what}`;
+  return annotationProblem(annotation, { ...cause, what });
+}

@@ -1,0 +1,31 @@
+import { apiVersionOf } from '#core/object/resource.ts';
+import { resourcePath } from '#store/cluster/http/resource-path.ts';
+import type { Session } from '#store/cluster/http/session.ts';
+import type { WriteResult } from '#store/port.ts';
+import type { WriteTarget } from './patch-object.ts';
+import { toWriteResult } from './write-result.ts';
+
+/**
+ * Not the manager of the status. A status write of 0.7.0 would otherwise remove the annotation after a rollback, and
+ * the admission policy of that release would deny the whole write.
+ */
+const FIELD_MANAGER = 'minutehand-calendar';
+
+/** Force-applies annotations. A removal is a merge patch, because an apply leaves a key that has another owner. */
+export async function annotateThroughStatus(
+  { client, dryRun }: Session,
+  { type, key: { namespace, name } }: Omit<WriteTarget, 'precondition'>,
+  uid: string,
+  annotations: Readonly<Record<string, string | null>>,
+): Promise<WriteResult> {
+  const removes = Object.values(annotations).includes(null);
+  const query = { fieldManager: FIELD_MANAGER, force: removes ? undefined : 'true', dryRun };
+  const metadata = { name, namespace, uid, annotations };
+  const answer = await client.send({
+    method: 'PATCH',
+    path: resourcePath(type, { namespace, name, subresource: 'status' }, query),
+    contentType: removes ? 'application/merge-patch+json' : 'application/apply-patch+yaml',
+    body: JSON.stringify({ apiVersion: apiVersionOf(type), kind: type.kind, metadata }),
+  });
+  return toWriteResult(answer, type);
+}
