@@ -1,8 +1,14 @@
 /** Decides which keys of a namespace's Secret reach the rclone that runs on the user's machine. */
-import { writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-
-export type Settings = Readonly<Record<string, string>>;
+import { portForwardAdvice } from './port-forward.ts';
+import {
+  addressesOfSecret,
+  type Settings,
+  serverOption,
+  withoutLogin,
+  wouldFindOwnLogin,
+} from './rclone-login.ts';
 
 /** How to reach one directory of a storage. */
 export interface StorageAccess {
@@ -10,6 +16,8 @@ export interface StorageAccess {
   readonly path: string;
   /** The keys of the storage's Secret, or undefined if the user has chosen the path. */
   readonly secret: Settings | undefined;
+  /** Only a Backup names this bucket, and no BackupClass does. */
+  readonly isUnknownBucket?: boolean | undefined;
   readonly cwd: string;
   readonly env: Readonly<Record<string, string | undefined>>;
 }
@@ -24,7 +32,7 @@ const SERVER_AND_LOGIN = new Set([
 ]);
 
 function isAllowed(backend: string, option: string): boolean {
-  if (backend === 's3') return !/^(ENV_AUTH|PROFILE|SHARED_CREDENTIALS)/.test(option);
+  if (backend === 's3') return /^(?!ENV_AUTH|PROFILE|SHARED_CREDENTIALS)[A-Z0-9_]+$/.test(option);
   return SERVER_AND_LOGIN.has(option);
 }
 
@@ -38,6 +46,7 @@ async function withFiles(settings: Settings, directory: string): Promise<Setting
       continue;
     }
     if (value.trim() === '') continue;
+    await mkdir(directory, { recursive: true });
     const path = join(directory, name);
     await writeFile(path, `${value}\n`, { mode: 0o600 });
     result[name] = path;
@@ -47,14 +56,38 @@ async function withFiles(settings: Settings, directory: string): Promise<Setting
 
 interface RcloneEnvironment {
   readonly env: Settings;
-  /** The settings of this back end that the Secret may not supply. */
-  readonly ignored: readonly string[];
+  /** What to add to an error of rclone, if it has reached the server. */
+  readonly hints: readonly string[];
+  /** What to add if it has not. */
+  readonly portForward?: string;
 }
 
-function checkSettings(backend: string, prefix: string, { env, ignored }: RcloneEnvironment): void {
+/** rclone accepts these names too, but reads only the variables of the short ones. */
+const SHORT_NAMES = new Map([
+  ['googlecloudstorage', 'gcs'],
+  ['oracleobjectstorage', 'oos'],
+]);
+
+function backendOf(path: string): string {
+  const name = /^:(\w+):/.exec(path)?.[1] ?? '';
+  return SHORT_NAMES.get(name) ?? name;
+}
+
+function prefixOf(backend: string): string {
+  return `RCLONE_${backend.toUpperCase()}_`;
+}
+
+/** The variables of one back end, without their prefix. */
+function optionsIn(env: Settings, backend: string): Settings {
+  const prefix = prefixOf(backend);
+  const entries = Object.entries(env).filter(([key]) => key.startsWith(prefix));
+  return Object.fromEntries(entries.map(([key, value]) => [key.slice(prefix.length), value]));
+}
+
+function checkSettings(backend: string, env: Settings, ignored: readonly string[]): void {
   if (backend === 's3') return;
-  if (!Object.keys(env).some((key) => key.startsWith(prefix))) {
-    const wanted = ignored.length > 0 ? ignored.join(', ') : `${prefix}*`;
+  if (Object.keys(optionsIn(env, backend)).length === 0) {
+    const wanted = ignored.length > 0 ? ignored.join(', ') : `${prefixOf(backend)}*`;
     throw new Error(
       `its Secret has no usable setting; set ${wanted} in your environment, or pass \`source\``,
     );
@@ -66,32 +99,55 @@ function checkSettings(backend: string, prefix: string, { env, ignored }: Rclone
     );
 }
 
+/** Says why rclone does not get the caller's login, and how to allow it. Undefined if it may have that login. */
+function loginRestriction(
+  { path, isUnknownBucket }: StorageAccess,
+  ofSecret: Settings,
+  own: Settings,
+): string | undefined {
+  const backend = backendOf(path);
+  const ownOptions = optionsIn(own, backend);
+  const addresses = addressesOfSecret(backend, optionsIn(ofSecret, backend), ownOptions);
+  if (addresses.length > 0) {
+    const variables = addresses.map((option) => prefixOf(backend) + option).join(' and ');
+    return `your own login is never sent to an address from a Secret; to use that login, set ${variables} in your environment`;
+  }
+  const server = serverOption(backend);
+  if (!isUnknownBucket || ownOptions[server]) return undefined;
+  return `no BackupClass names this storage, so your own login is not used; to use it, set ${prefixOf(backend)}${server} in your environment, or pass \`source\``;
+}
+
 /**
  * Puts the user's own variables over the allowed keys of the Secret. Throws if the back end lacks its settings.
  * @param directory private, for the files that settings contain
  */
 export async function rcloneEnvironment(
-  path: string,
-  secret: Settings | undefined,
-  own: Readonly<Record<string, string | undefined>>,
+  access: StorageAccess,
   directory: string,
 ): Promise<RcloneEnvironment> {
-  const backend = /^:(\w+):/.exec(path)?.[1] ?? '';
-  const prefix = `RCLONE_${backend.toUpperCase()}_`;
-  const offered = Object.entries(secret ?? {}).filter(([key]) => key.startsWith(prefix));
+  const defaults = { PATH: process.env['PATH'] ?? '', RCLONE_SFTP_SHELL_TYPE: 'none' };
+  const defined = Object.entries(access.env).filter(([, value]) => value !== undefined);
+  const own = await withFiles(Object.fromEntries(defined) as Settings, join(directory, 'own'));
+  if (access.secret === undefined) return { env: { ...defaults, ...own }, hints: [] };
+
+  const backend = backendOf(access.path);
+  const prefix = prefixOf(backend);
+  const offered = Object.entries(access.secret).filter(([key]) => key.startsWith(prefix));
   const allowed = offered.filter(([key]) => isAllowed(backend, key.slice(prefix.length)));
   const ignored = offered.filter((one) => !allowed.includes(one)).map(([key]) => key);
-  const defined = Object.entries(own).filter(([, value]) => value !== undefined);
-  const env: Record<string, string> = {
-    PATH: process.env['PATH'] ?? '',
-    RCLONE_SFTP_SHELL_TYPE: 'none',
+  const ofSecret = await withFiles(Object.fromEntries(allowed), join(directory, 'secret'));
+  checkSettings(backend, { ...defaults, ...ofSecret, ...own }, ignored);
 
-    ...(await withFiles(Object.fromEntries(allowed), directory)),
-    ...(await withFiles(Object.fromEntries(defined) as Settings, directory)),
-  };
-  if (secret === undefined) return { env, ignored };
-  // Without a key or password, rclone would log in to the Secret's host with the user's SSH agent.
-  if (env['RCLONE_SFTP_KEY_USE_AGENT'] === undefined) delete env['SSH_AUTH_SOCK'];
-  checkSettings(backend, prefix, { env, ignored });
-  return { env, ignored };
+  const restriction = loginRestriction(access, ofSecret, own);
+  if (restriction && wouldFindOwnLogin(backend, optionsIn(ofSecret, backend)))
+    throw new Error(`its Secret has no login, and ${restriction}`);
+  const passed = restriction ? withoutLogin(own, prefix, directory) : own;
+  const env = { ...defaults, ...ofSecret, ...passed };
+
+  const hints: string[] = [];
+  const unset = ignored.filter((key) => own[key] === undefined);
+  if (unset.length > 0) hints.push(`the Secret's ${unset.join(', ')} can only be set in your environment`);
+  const isWithheld = Object.keys(own).some((key) => key.startsWith('RCLONE_') && !(key in passed));
+  if (restriction && (isWithheld || unset.length > 0)) hints.push(restriction);
+  return { env, hints, portForward: portForwardAdvice(backend, prefix, env) };
 }

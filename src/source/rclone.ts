@@ -2,7 +2,9 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { rcloneEnvironment, type Settings, type StorageAccess } from './rclone-settings.ts';
+import { isUnreachable } from './port-forward.ts';
+import type { Settings } from './rclone-login.ts';
+import { rcloneEnvironment, type StorageAccess } from './rclone-settings.ts';
 import { runProgram, streamProgram } from './run-program.ts';
 
 export interface Rclone {
@@ -54,16 +56,16 @@ export async function* streamFile(
 
 /** Calls `use` with the storage's settings, and with a private directory that is removed afterwards. */
 export async function withRclone<T>(
-  { path, secret, cwd, env: own }: StorageAccess,
+  access: StorageAccess,
   use: (rclone: Rclone, temporary: string) => Promise<T>,
 ): Promise<T> {
   const temporary = await mkdtemp(join(tmpdir(), 'minutehand-records-'));
   try {
-    const { env, ignored } = await rcloneEnvironment(path, secret, own, temporary);
-    return await use({ cwd, env }, temporary).catch((error: Error) => {
-      if (ignored.length === 0 || !(error instanceof RcloneError)) throw error;
-      const hint = `the Secret's ${ignored.join(', ')} can only be set in your environment`;
-      throw new Error(`${error.message}; ${hint}`);
+    const { env, hints, portForward } = await rcloneEnvironment(access, temporary);
+    return await use({ cwd: access.cwd, env }, temporary).catch((error: Error) => {
+      if (!(error instanceof RcloneError)) throw error;
+      const advice = portForward && isUnreachable(error.message) ? [...hints, portForward] : hints;
+      throw new Error([error.message, ...advice].join('; '));
     });
   } finally {
     await rm(temporary, { recursive: true, force: true });

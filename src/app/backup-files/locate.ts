@@ -9,12 +9,14 @@ import {
 import { loadTemplates } from '#app/import/find-destinations.ts';
 import { listAll } from '#app/import/list-all.ts';
 import type { Session } from '#app/load/session.ts';
+import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { effectiveParameters, type Parameters } from '#backups/api/parameters.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
-import { artifactDirectory, artifactFile } from '#backups/storage/artifact-uri.ts';
+import { artifactDirectory, artifactFile, artifactRoot } from '#backups/storage/artifact-uri.ts';
 import { maskText, newMask } from '#core/mask/mask.ts';
 import { memoized } from '#core/object/memoized.ts';
+import type { KubeObject } from '#core/object/object.ts';
 import type { StorageDirectory } from '#source/backup-storage.ts';
 
 export interface LocatedArtifact {
@@ -49,15 +51,38 @@ export async function artifactLocator(session: Session, host: StorageOptions): P
   const templates = await loadTemplates(session);
   const opened = new Map<string, Promise<StorageDirectory>>();
 
+  function strategyNamed(name: string): KubeObject | undefined {
+    return strategies.find(({ metadata }) => metadata.name === name);
+  }
+
+  /** Whether an administrator has chosen this bucket for applications like the Backup's. */
+  function isBucketOfClass(directory: string, { key, application }: RestorePoint): boolean {
+    return classes.some((object) => {
+      const entry = resolveBackupClass({ state: 'found', object }, application);
+      if (entry.state !== 'matched' || templates === undefined) return false;
+      const strategy = strategyNamed(entry.strategyRef.name);
+      const context = {
+        parameters: entry.parameters,
+        namespace: key.namespace,
+        application: application.name,
+      };
+      const layout = strategy && storageLayout(strategy, context, templates);
+      return typeof layout === 'object' && artifactRoot(layout.directory) === artifactRoot(directory);
+    });
+  }
+
   async function open(
     directory: string,
-    namespace: string,
+    backup: RestorePoint,
     secrets: readonly string[],
   ): Promise<StorageDirectory> {
     try {
-      return await openStorageDirectory(
-        await storageAccess(session, { directory, namespace, secrets }, host),
+      const access = await storageAccess(
+        session,
+        { directory, namespace: backup.key.namespace, secrets },
+        host,
       );
+      return await openStorageDirectory({ ...access, isUnknownBucket: !isBucketOfClass(directory, backup) });
     } catch (error) {
       throw new Error(`cannot read ${directory}: ${causeOf(error)}`);
     }
@@ -67,7 +92,7 @@ export async function artifactLocator(session: Session, host: StorageOptions): P
     const { namespace, name } = backup.key;
     if (backup.strategy.group !== JOB_DRIVER_GROUP || templates === undefined)
       throw new Error(`it belongs to the driver ${backup.strategy.group}; use that driver's tools`);
-    const strategy = strategies.find(({ metadata }) => metadata.name === backup.strategy.name);
+    const strategy = strategyNamed(backup.strategy.name);
     if (strategy === undefined)
       throw new Error(`JobBackupStrategy ${backup.strategy.name} does not exist; apply it first`);
     const parameters = effectiveParameters({ backup: backup.object, strategy, classes, plan: undefined });
@@ -86,7 +111,7 @@ export async function artifactLocator(session: Session, host: StorageOptions): P
       file: artifactFile(uri),
       layout,
       parameters,
-      open: () => memoized(opened, id, () => open(directory, namespace, layout.secrets)),
+      open: () => memoized(opened, id, () => open(directory, backup, layout.secrets)),
     };
   };
 }

@@ -157,13 +157,19 @@ export interface StorageOptions {
   /** An rclone path that replaces the root of the bucket or volume. */
   readonly source?: string | undefined;
   readonly env: Environment;
+  /** The command deletes files, so a copy of the storage is of no use. */
+  readonly deletes?: boolean;
 }
+
+const MOUNT_VOLUME = 'rclone cannot reach a volume; mount it, and pass its root with `source`';
+const COPY_VOLUME =
+  'rclone cannot reach a volume; copy its files to this machine or mount it, and pass that directory with `source`; see "A copy of the volume" in docs/backups/storage.md';
 
 /** Throws an error that gives the cause. */
 export async function storageAccess(
   session: Session,
   { directory, namespace, secrets }: Pick<Destination, 'directory' | 'namespace' | 'secrets'>,
-  { source, env }: StorageOptions,
+  { source, env, deletes }: StorageOptions,
 ): Promise<StorageAccess> {
   const host = { cwd: session.ports.cwd, env };
   if (source !== undefined)
@@ -173,8 +179,7 @@ export async function storageAccess(
       secret: undefined,
     };
   const [, backend, path] = /^([a-z0-9]+):\/\/(.*)$/.exec(directory) ?? [];
-  if (backend === undefined || backend === 'pvc')
-    throw new Error('rclone cannot reach it; mount it, and pass its root with `source`');
+  if (backend === undefined || backend === 'pvc') throw new Error(deletes ? MOUNT_VOLUME : COPY_VOLUME);
   const values = await Promise.all(secrets.map((name) => readSecret(session, namespace, name)));
   return { ...host, path: `:${backend}:${path}`.replace(/\/+/g, '/'), secret: Object.assign({}, ...values) };
 }
