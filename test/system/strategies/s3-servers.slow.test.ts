@@ -1,6 +1,8 @@
 /** Runs the storage containers and the import against MinIO, with credentials that are limited to one prefix. */
+
 import { createHash, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
@@ -17,23 +19,10 @@ import { describeWith, suiteResources } from './pods.ts';
 
 const HOST = '127.0.0.1';
 const PREFIX = 'production/shop/';
-/** The permissions that docs/backups/storage.md asks for. */
-const POLICY = {
-  Version: '2012-10-17',
-  Statement: [
-    {
-      Effect: 'Allow',
-      Action: ['s3:ListBucket'],
-      Resource: ['arn:aws:s3:::*'],
-      Condition: { StringLike: { 's3:prefix': [`${PREFIX}*`] } },
-    },
-    {
-      Effect: 'Allow',
-      Action: ['s3:GetObject', 's3:PutObject', 's3:DeleteObject'],
-      Resource: [`arn:aws:s3:::*/${PREFIX}*`],
-    },
-  ],
-};
+/** The manual's policy, for any bucket. */
+const POLICY = /```json\n(.*?)```/s
+  .exec(readFileSync('docs/guides/tenants.md', 'utf8'))[1]
+  .replaceAll(':::backups', ':::*');
 /** rclone changes its method at 200 and 256 MiB. These settings lower the limits. */
 const UPLOADS = [
   { upload: 'one request', lines: 10, parts: /^\w+$/, settings: {} },
@@ -80,7 +69,7 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
     (await execa('env', ['mc', '--json', ...line.split(' ')], { env, extendEnv: false, cwd: home })).stdout;
   const etagOf = async (path: string) => JSON.parse(await mc(`stat --no-list ${path}`)).etag;
   await until('MinIO answers', () => mc('mb --ignore-existing local/plain local/kms').catch(() => undefined));
-  await writeFile(join(home, 'policy.json'), JSON.stringify(POLICY));
+  await writeFile(join(home, 'policy.json'), POLICY);
   await mc('encrypt set sse-kms test-key local/kms');
   await mc('admin policy create local shop policy.json');
   await mc('admin user add local shop shop-secret');
