@@ -80,6 +80,8 @@ export type OpenedCluster =
 export interface OpenedStore extends Store {
   /** The namespace of the kubeconfig context, if it sets one. */
   readonly contextNamespace?: string | undefined;
+  /** The name of the kubeconfig context that has chosen the cluster. */
+  readonly contextName?: string | undefined;
   readonly diagnostics: () => readonly Diagnostic[];
   /** Changes the namespaces that later lists read. Cluster only. */
   readonly limitTo?: (scope: ClusterReadScope) => void;

@@ -1,3 +1,4 @@
+import { clusterName } from '#app/load/cluster-name.ts';
 import { type Call, type Session, withSession } from '#app/load/session.ts';
 import { type BackupSummary, summaryOf } from '#app/manual/restore/document.ts';
 import { announceNotices } from '#app/manual/wait.ts';
@@ -6,6 +7,7 @@ import type { Ports } from '#app/ports.ts';
 import { invalidOptions, notice, type ResultStatus, type UseCaseResult } from '#app/result.ts';
 import type { SinkPorts } from '#app/sinks/sink.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { artifactRoot } from '#backups/storage/artifact-uri.ts';
 import { listed } from '#core/text/plural.ts';
 import { type BackupInventory, whyNotDeletable } from './delete-rules.ts';
 import {
@@ -47,7 +49,7 @@ export interface DeleteDocument {
 
 /** The person who runs the command. The library has none. */
 export interface DeletionReviewer {
-  readonly show: (rows: readonly DeletionRow[]) => void;
+  readonly show: (rows: readonly DeletionRow[], cluster: string | undefined) => void;
   readonly approve: (count: number) => Promise<boolean>;
 }
 
@@ -124,7 +126,7 @@ function lastGoodAmong(
 
 /** The files of any other storage would look as if they were already gone. */
 function assertOneStorage(backups: readonly RestorePoint[]): void {
-  const roots = new Set(backups.flatMap(({ uri }) => uri?.match(/^\w+:\/\/[^/]*/)?.[0] ?? []));
+  const roots = new Set(backups.flatMap(({ uri }) => artifactRoot(uri) ?? []));
   if (roots.size > 1)
     throw invalidOptions(
       `\`source\` stands for one storage, but the Backups are in ${listed([...roots])}: name those of one as backup/NAME`,
@@ -223,11 +225,15 @@ export async function deleteBackups(
     async (session): Promise<UseCaseResult<DeleteDocument>> => {
       // Other commands search all namespaces. Here, a repeated command would then find another application's namesake.
       const namespace = options.namespace ?? session.store.contextNamespace ?? 'default';
-      const locate = await artifactLocator(session, { source: options.source, env: ports.env });
+      const locate = await artifactLocator(session, {
+        source: options.source,
+        env: ports.env,
+        deletes: true,
+      });
       const task: Task = { session, selection, namespace, locate };
       const deletions = await preview(task, options);
       const shown = deletions.map(({ row }) => row);
-      reviewer?.show(shown);
+      reviewer?.show(shown, clusterName(session));
       announceNotices(session);
       const dryRun = options.dryRun !== undefined;
       const count = deletions.filter(isPlanned).length;

@@ -1,3 +1,4 @@
+import { clusterName } from '#app/load/cluster-name.ts';
 import { type Call, prepareStore, type Session } from '#app/load/session.ts';
 import { type Optional, toInstant } from '#app/options.ts';
 import { invalidOptions, notice, type ResultStatus, type UseCaseResult } from '#app/result.ts';
@@ -28,7 +29,7 @@ export type RestoreManyOptions = RestoreOptions &
 
 /** The person who runs the command. The library has none. */
 export interface Reviewer {
-  readonly show: (rows: readonly RestoreRow[]) => void;
+  readonly show: (rows: readonly RestoreRow[], cluster: string | undefined) => void;
   /** Asks whether to back up first. Undefined if that is already decided. */
   readonly offerBackup: (() => Promise<boolean>) | undefined;
   readonly approve: (count: number) => Promise<boolean>;
@@ -146,7 +147,7 @@ export async function restoreMany(
     const selected = await selectBackups(session, subjects, filter);
     const checked = await inTurn(selected, (one) => checkSelection(session, one, options));
     const prepared = options.backupFirst ? await inTurn(checked, (one) => planUndo(session, one)) : checked;
-    reviewer?.show(rowsOf(prepared));
+    reviewer?.show(rowsOf(prepared), clusterName(session));
     if (prepared.some(({ row }) => row.state === 'undecided')) {
       notices.push(notice(MUST_CHOOSE, 'error'));
       return result('failed', prepared);

@@ -39,11 +39,12 @@ export async function awaitObjects(
   objects: readonly KubeObject[],
   seconds: number,
   isOpen: (object: KubeObject) => boolean,
+  reword: (phase: string) => string = (phase) => phase,
 ): Promise<readonly KubeObject[]> {
   const { store, ports } = session;
   const isShown = (session.options as WaitOptions).waitSeconds !== undefined;
   if (isShown) announceNotices(session);
-  const report = progressReporter(session);
+  const report = progressReporter(session, reword);
   const reread = async (object: KubeObject): Promise<KubeObject> => {
     const read = await store.get(type, keyOf(object));
     if (read.state === 'missing')
@@ -134,7 +135,10 @@ async function inspect(
 }
 
 /** Returns a function that announces each new phase and cause of an unfinished object. */
-function progressReporter(session: Session): (object: KubeObject) => Promise<void> {
+function progressReporter(
+  session: Session,
+  reword: (phase: string) => string,
+): (object: KubeObject) => Promise<void> {
   const { announce, clock } = session.ports;
   const started = clock();
   const seen = new Set<string>();
@@ -145,7 +149,7 @@ function progressReporter(session: Session): (object: KubeObject) => Promise<voi
     if (!announce || !isNew(name, object.metadata.resourceVersion, Math.floor(waited / INSPECTION_MS)))
       return;
     const { phase, cause } = await inspect(session, object, waited);
-    if (isNew(name, phase)) announce(notice(`${name}: ${phase}`));
+    if (isNew(name, phase)) announce(notice(`${name}: ${reword(phase)}`));
     if (cause && isNew(name, normalizedCause(cause))) announce(notice(`${name}: ${cause}`, 'warning'));
   };
 }

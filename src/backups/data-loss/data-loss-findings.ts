@@ -8,7 +8,7 @@ import type { Finding } from '#core/kind/kind.ts';
 import { listed } from '#core/text/plural.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { sizeText } from '#core/text/size-text.ts';
-import { formatInstant } from '#core/time/instant.ts';
+import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { DataLoss } from './data-losses.ts';
 
 const CODES = { size: 'BackupShrank', database: 'BackupLostDatabase', rebuild: 'BackupNotRestored' } as const;
@@ -41,13 +41,18 @@ function restoreCommand({ kind, last }: DataLoss, databases: readonly string[]):
   return command + shell` --parameter database=${isOneShellWord ? databases[0] : 'NAME'}`;
 }
 
+/** The Plan annotation that accepts what has followed the Backup of this time. */
+export function acceptAnnotation(takenAt: Instant): string {
+  return `minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
+}
+
 function adviceFor(loss: DataLoss, databases: readonly string[]): string {
   const { kind, last, isOpen, wasRestored } = loss;
   const { plan, key, takenAt, application } = last;
   const backUp = shell`minutehand run plan/${plan} -n ${key.namespace}`;
   if (wasRestored) return `it has been restored, so take a new backup: ${backUp}`;
   // An annotation that is only in the cluster would be gone after a rebuild.
-  const accept = `accept that with this Plan annotation in Git: minutehand.dev/accept-size: "${formatInstant(takenAt)}"`;
+  const accept = `accept that with this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
   if (!isOpen) return `to let the Backup expire, ${accept}`;
   if (kind === 'rebuild' && isService(application))
     return `a database behind a Service has probably survived; if it has, ${accept}`;

@@ -44,6 +44,14 @@ export interface ChoiceFilter {
   readonly database?: string | undefined;
 }
 
+export function matchesFilter(backup: RestorePoint, { before, writer, database }: ChoiceFilter): boolean {
+  return (
+    (database === undefined || !lacksDatabase(database, backup.contents)) &&
+    (backup.takenAt ?? 0) < (before ?? Infinity) &&
+    (writer === undefined || (backup.writer ?? NO_WRITER) === writer)
+  );
+}
+
 function judge(plan: KubeObject, objects: readonly KubeObject[], input: VerdictInput): Judgement {
   const { referents, now } = input;
   const own = objects.filter((one) => isOfSameApplication(one, plan));
@@ -68,10 +76,14 @@ function whyNotReady({ object, application, phase }: RestorePoint, plan: KubeObj
 /** A weekly Plan's previous Backup is no older than this. A longer gap is what retention has left of many Backups. */
 const ONE_STEP_SECONDS = 8 * 86_400;
 
+function isMuchNewer({ backup }: BackupVerdict, best: ReadyBackup): boolean {
+  return backup.takenAt - best.takenAt > ONE_STEP_SECONDS;
+}
+
 /** Whether the choice goes back by one Backup to a tested one. Only a person knows whether a loss was intended. */
 function isOneSafeStep(best: ReadyBackup, [later, ...others]: readonly BackupVerdict[]): boolean {
   if (later === undefined || others.length > 0 || best.verification?.result !== 'Passed') return false;
-  if (later.backup.takenAt - best.takenAt > ONE_STEP_SECONDS) return false;
+  if (isMuchNewer(later, best)) return false;
   return later.verdict !== 'after-loss' || later.losses.every(({ wasRestored }) => wasRestored);
 }
 
@@ -86,7 +98,8 @@ function laterAlternative(best: ReadyBackup, later: readonly BackupVerdict[]): J
   // An application that has outgrown its old Backup has probably kept its data through the rebuild.
   if (newest && rebuildBefore(newest)?.isOpen && hasGrown(newest.backup, best))
     return [{ backup: newest.backup, reason: `is newer and larger, but ${newest.objection}` }];
-  const doubted = later.filter((one) => rebuildBefore(one) === undefined);
+  // An application that has run for over a week since its rebuild has probably survived, or has new data by now.
+  const doubted = later.filter((one) => rebuildBefore(one) === undefined || isMuchNewer(one, best));
   const rival = doubted.find(isReadable);
   if (rival === undefined || isOneSafeStep(best, doubted)) return [];
   return [{ backup: rival.backup, reason: `is newer, but ${rival.objection}` }];
@@ -171,15 +184,8 @@ export function unresolvedLosses(plan: KubeObject, input: VerdictInput): readonl
 }
 
 /** The input must have all Backups and RestoreJobs of the Plan's namespace. */
-export function chooseBackup(
-  plan: KubeObject,
-  input: VerdictInput,
-  { before, writer, database }: ChoiceFilter,
-): RestoreChoice {
-  const isWanted = (one: RestorePoint): boolean =>
-    (database === undefined || !lacksDatabase(database, one.contents)) &&
-    (one.takenAt ?? 0) < (before ?? Infinity) &&
-    (writer === undefined || (one.writer ?? NO_WRITER) === writer);
+export function chooseBackup(plan: KubeObject, input: VerdictInput, filter: ChoiceFilter): RestoreChoice {
+  const isWanted = (one: RestorePoint): boolean => matchesFilter(one, filter);
   const objects = knownBackupsOf(input.referents, plan.metadata.namespace ?? '', plan.metadata.name);
   const judgement = judge(plan, objects, input);
   const wanted = judgement.verdicts.filter(({ backup }) => isWanted(backup));
@@ -207,7 +213,7 @@ export function chooseBackup(
     ...writerAlternatives(best, fit, judgement),
     ...ownAlternative(best, backups),
     ...completeAlternative(best, fit),
-    ...(before === undefined ? restoredAlternative(best, fit, judgement) : []),
+    ...(filter.before === undefined ? restoredAlternative(best, fit, judgement) : []),
   ];
   const alternatives = distinctBy(found, ({ backup }) => backup.key.name);
   if (alternatives.length === 0) return { backup: best, candidates: [], passedOver };

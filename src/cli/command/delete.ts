@@ -28,7 +28,7 @@ const FLAGS = {
   source: optionalFlag(
     readText,
     'PATH',
-    'Directory or rclone path to delete from in place of the root of the bucket or volume',
+    'Directory or rclone path to delete from in place of the root of the bucket or volume; never a copy',
   ),
   'dry-run': { ...dryRunFlag, brief: 'Only show the preview' },
   ...clusterFlags,
@@ -80,8 +80,8 @@ function subjectsOf({ plan }: Flags, args: readonly string[]): DeleteSubjects {
 
 function reviewerOf(io: Io, flags: Flags): DeletionReviewer {
   return {
-    show(rows) {
-      printPreview(io, flags, (style) => deletePreviewText(rows, style));
+    show(rows, cluster) {
+      printPreview(io, flags, cluster, (style) => deletePreviewText(rows, style));
     },
     async approve(count) {
       if (flags.yes || (await io.confirm?.(`Delete ${plural(count, 'Backup')}, including the files?`)))

@@ -63,13 +63,15 @@ lost, have failed their test, or were taken after a failed restore or in a rebui
 restore. For backup/NAME, it takes that Backup.
 
 The command shows what it chose and what it overwrites, and asks before it creates the RestoreJobs.
-The next tick starts them. Stop the application's writers first.
+The next tick starts them. Keep the application's writers stopped until the restore has succeeded.
 
 If a choice is doubtful, such as after a collapse in size, the command lists the candidates and
 restores nothing. Add one of them as backup/NAME, also together with --lost or --all.
 
 --lost takes the Plans whose Backups were imported after a rebuild, and are neither restored nor
-accepted. It never takes a Service, and it cannot see whether a volume has survived.
+accepted. It never takes a Service, and it cannot see whether a volume has survived. It stops for an
+application whose undo Backup has more data than the chosen one, or for which a newer Backup was
+imported after its last restore.
 
 --backup-first waits for the backup as long as --wait says, or else for an hour. It skips an
 application whose backup fails, or that has no Plan. At a terminal, the command offers it.`,
@@ -120,8 +122,8 @@ function reviewerOf(io: Io, flags: Flags): Reviewer {
   return {
     offerBackup:
       ask && (() => ask('Back up the current data first, so that you can undo the restore?', true)),
-    show(rows) {
-      printPreview(io, flags, (style) => restorePreviewText(rows, style));
+    show(rows, cluster) {
+      printPreview(io, flags, cluster, (style) => restorePreviewText(rows, style));
     },
     async approve(count) {
       if (yes || (await io.confirm?.(`Overwrite the data of ${plural(count, 'application')}?`))) return true;

@@ -6,6 +6,7 @@ import type { FlagValues } from '#cli/define-command.ts';
 import type { Io } from '#cli/io.ts';
 import { isError } from '#core/model/diagnostic.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { escapeText } from '#render/text/escape-text.ts';
 import { toJson } from '#render/text/json.ts';
 import { namesText } from '#render/text/object-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
@@ -106,10 +107,13 @@ export function presentResult<R extends UseCaseResult>(
 export function printPreview(
   io: Io,
   flags: FlagValues<typeof tableFlags> & { readonly yes: boolean },
+  cluster: string | undefined,
   render: (style: TextOptions) => string,
 ): void {
   const isText = flags.output === 'text' || flags.output === 'wide';
   if (!isText && (flags.yes || !io.confirm)) return;
   const stream = isText ? io.stdout : io.stderr;
-  stream.write(render(textOptions(stream, io, flags)));
+  const preview = render(textOptions(stream, io, flags));
+  if (preview !== '' && cluster !== undefined) stream.write(`In the ${escapeText(cluster)}:\n\n`);
+  stream.write(preview);
 }

@@ -108,6 +108,7 @@ type Flags = CommonFlags & {
   readonly name?: string | undefined;
   readonly parameter?: ParameterList | undefined;
   readonly 'despite-running'?: boolean;
+  readonly 'backup-first'?: boolean;
 };
 
 function resultLines(
@@ -144,6 +145,20 @@ function undoLines({ undo, namespace, restoreJob, outcome }: RestoreRow, flags: 
   return [...lines, `Backup ${backup} has no database ${listed(lacking)}, so an undo leaves that in place.`];
 }
 
+/** Repeats the user's restore for one Backup. */
+function repeatWords(
+  backup: string | undefined,
+  flags: Flags,
+  typedTarget: string | undefined,
+): readonly string[] {
+  return [
+    ...restoreWords(backup, flags.parameter ?? []),
+    ...(typedTarget ? ['--target', typedTarget] : []),
+    ...(flags.name ? ['--name', flags.name] : []),
+    ...(flags['despite-running'] ? ['--despite-running'] : []),
+  ];
+}
+
 function withoutBackupLines(
   row: RestoreRow,
   flags: Flags,
@@ -151,15 +166,23 @@ function withoutBackupLines(
 ): readonly string[] {
   const { undo, backup, namespace, target } = row;
   if (undo?.state !== 'failed') return [];
-  const words = [
-    ...restoreWords(backup?.name, flags.parameter ?? []),
-    ...(typedTarget ? ['--target', typedTarget] : []),
-    ...(flags.name ? ['--name', flags.name] : []),
-    ...(flags['despite-running'] ? ['--despite-running'] : []),
-  ];
+  const words = repeatWords(backup?.name, flags, typedTarget);
   return [
     `${target?.kind} ${namespace}/${target?.name} was not restored, because it could not be backed up.`,
     `To restore it without an undo: ${followUp(words, { ...flags, namespace })}`,
+  ];
+}
+
+function unconfirmedLines({ unconfirmed, namespace, plan }: RestoreRow, flags: Flags): readonly string[] {
+  if (unconfirmed === undefined) return [];
+  const words = [
+    ...repeatWords(unconfirmed.name, flags, undefined),
+    ...(flags['backup-first'] ? ['--backup-first'] : []),
+    ...(flags.wait === undefined ? [] : [`--wait=${flags.wait}s`]),
+  ];
+  return [
+    `Plan ${namespace}/${plan} was not restored, because you must choose between its current data and a Backup.`,
+    `To overwrite the current data: ${followUp(words, { ...flags, namespace })}`,
   ];
 }
 
@@ -170,6 +193,7 @@ export function restoreResultText(rows: readonly RestoreRow[], flags: Flags, tar
     ...resultLines(row, flags),
     ...undoLines(row, flags),
     ...withoutBackupLines(row, flags, target),
+    ...unconfirmedLines(row, flags),
   ]);
   if (flags['dry-run'] !== undefined) lines.push('This was a dry run; nothing was restored.');
   return linesText(lines);

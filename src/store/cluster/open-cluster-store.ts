@@ -51,6 +51,7 @@ export interface ClusterOptions {
 export interface ClusterStore extends Store {
   /** The namespace of the kubeconfig context, if it sets one. */
   readonly contextNamespace: string | undefined;
+  readonly contextName: string | undefined;
   readonly diagnostics: () => readonly Diagnostic[];
   /** Changes the namespaces that later lists read. */
   readonly limitTo: (scope: NamespaceScope) => void;
@@ -183,6 +184,7 @@ export function openClusterStore(options: ClusterOptions): ClusterStore {
   return {
     description: connection.description,
     contextNamespace: connection.namespace,
+    contextName: connection.contextName,
     writesAtOnce: WRITES_AT_ONCE,
     diagnostics: () => [
       ...found.values(),

@@ -13,8 +13,8 @@ class Site extends StorageCluster {
 
   protected override async runPod(job) {
     if (modeOf(job) !== 'backup') return super.runPod(job);
-    const { exitCode, contents } = this.dump;
-    const report = JSON.stringify({ sizeBytes: 100, checksum: 'sha256:0', contents });
+    const { exitCode, contents, sizeBytes = 100 } = this.dump;
+    const report = JSON.stringify({ sizeBytes, checksum: 'sha256:0', contents });
     return [{ name: 'dump', exitCode, message: exitCode === 0 ? report : 'The dump has stopped.' }];
   }
 
@@ -186,4 +186,43 @@ test.concurrent('restore --lost --wait during its first restore waits for that o
   );
   expect(stdout).toMatch(/is already restoring it.* succeeded/s);
   expect([code, site.undoJobs(), site.restoredBackups()]).toEqual([0, [], ['nightly-1-manual']]);
+});
+
+test.concurrent.each([
+  ['--lost', 101, 'refused'],
+  ['--lost', 100, 'created'],
+  ['--lost backup/nightly-1-manual', 101, 'created'],
+  ['plan/nightly', 101, 'created'],
+])('restore %s of 100 bytes, after an undo Backup of %i bytes, is %s', async (subject, sizeBytes, state) => {
+  const site = await withBackup();
+  site.annotate(site.first('Backup'), { recovered: '2026-01-01T00:00:00Z' });
+  site.dump = { ...site.dump, sizeBytes };
+  const { stdout } = await site.command(`${subject} --backup-first --yes -o json`);
+  expect(JSON.parse(stdout).restores).toMatchObject([{ state, undo: { state: 'taken' } }]);
+  expect(site.restoredBackups()).toHaveLength(state === 'created' ? 1 : 0);
+});
+
+test.concurrent("while both pods wait for their tick, only the restore's is reported as pod Succeeded", async () => {
+  const site = await withBackup();
+  let shown = '';
+  const stderr = {
+    isTerminal: false,
+    write(text) {
+      shown += text;
+    },
+  };
+  let ended = 0;
+  await site.command(`${FIRST} --wait 5m`, { stderr }, async () => {
+    await site.tick();
+    await site.runPods();
+    ended += 1;
+    while (shown.split('the next tick records').length <= ended) {
+      // The command reads the pods again after five seconds.
+      site.now += 5;
+      await setTimeout(500);
+    }
+    await site.work();
+  });
+  expect(shown.match(/.*pod Succeeded/g)).toEqual([expect.stringContaining('RestoreJob')]);
+  expect(shown).toMatch(/-undo: .*nothing is restored yet/);
 });

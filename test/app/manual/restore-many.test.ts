@@ -213,6 +213,83 @@ test.each([
   },
 );
 
+const rehearsed = () => lost().restore(1);
+const FINAL = 'db-final';
+
+test.each([
+  ['a final Backup after a rehearsal', rehearsed().manual({}, FINAL).importNewest(), FINAL],
+  [
+    'a final Backup after a rehearsal and two own nights',
+    rehearsed().nights(2).manual({}, FINAL).importNewest(),
+    FINAL,
+  ],
+  [
+    'a Backup that was taken before the restore, but imported after it',
+    lost().manual({}, FINAL).restore(1).importNewest(),
+    FINAL,
+  ],
+  [
+    'a failed restore of the final Backup',
+    rehearsed().manual({}, FINAL).importNewest().restore(2, 'Failed'),
+    FINAL,
+  ],
+  [
+    'a final Backup and a size that may vary for good',
+    rehearsed().manual({}, FINAL).importNewest().accept('2099-01-01T00:00:00Z'),
+    FINAL,
+  ],
+  ['a larger undo Backup of an earlier command', lost().undo({ size: 400_001 }), 'db-30065940'],
+])(
+  'with %s, restore --lost stops for that Plan alone, until the Backup is named or the data accepted',
+  async (_title, db, backup) => {
+    const { restore, restored } = await site(db, lost('wiki'));
+    const { code, stdout, stderr } = await restore('--lost -A --yes');
+    expect([code, restored()]).toEqual([3, ['wiki-30065940']]);
+    expect(stdout).toContain(`To overwrite the current data: minutehand restore backup/${backup} `);
+    expect((await restore(`--lost -A backup/${backup} --yes`)).code).toBe(0);
+    expect(restored()).toEqual([backup, 'wiki-30065940']);
+
+    const accepted = await site(db.accept(/accept-size: "(.*)"/.exec(stderr)[1]));
+    expect([(await accepted.restore('--lost -A --yes')).code, accepted.restored()]).toEqual([0, []]);
+  },
+);
+
+test.each([
+  ['a restore of the final Backup', rehearsed().manual({}, FINAL).importNewest().restore(2), ''],
+  ['a restore that chose an older Backup', lost().restore(0), ''],
+  ['a week of own Backups after the restore', rehearsed().nights(7), ''],
+  ["the old cluster's later undo Backup", rehearsed().undo().importNewest(), ''],
+  [
+    "another writer's later Backup",
+    rehearsed().manual({ writer: '0123abcd' }).importNewest(),
+    ' --writer none',
+  ],
+])('after %s, restore --lost has nothing to do', async (_title, db, flags) => {
+  const { restore, restored } = await site(db);
+  expect([(await restore(`--lost -A --yes${flags}`)).code, restored()]).toEqual([0, []]);
+});
+
+test("a rehearsal's command that names its Backup stops after the import of a final one", async () => {
+  const { restore, restored } = await site(rehearsed().manual({}, FINAL).importNewest());
+  const { code, stdout } = await restore('--lost -A backup/db-30065940 --yes -o json');
+  expect(JSON.parse(stdout).restores).toMatchObject([{ state: 'refused', unconfirmed: { name: FINAL } }]);
+  expect([code, restored()]).toEqual([1, []]);
+});
+
+test.each([
+  ['an undo Backup of the same size', lost().undo()],
+  ['a larger undo Backup of the old cluster', plan('db').nights(2).undo({ size: 500_000 }).rebuild()],
+])('with %s, restore --lost restores the application', async (_title, db) => {
+  const { restore, restored } = await site(db);
+  expect([(await restore('--lost -A --yes')).code, restored()]).toEqual([0, ['db-30065940']]);
+});
+
+test('if no Plan has a Backup, restore --lost fails and advises the import', async () => {
+  const { restore } = await site(plan('db'), plan('wiki'));
+  const stderr = expect.stringContaining('minutehand import backups -n shop');
+  expect(await restore('--lost -A --yes')).toEqual({ code: 1, stdout: '', stderr });
+});
+
 test("the library's restoreMany takes { lost: true } and backupFirst", async () => {
   const { cwd } = await site(lost(), plan('wiki').nights(1));
   const store = directoryStore(files('all.json'), 'state');

@@ -76,6 +76,12 @@ test.each([
     (s) => s.nights(1).nights(1, { contents: { stale: ['It is a week behind.'] } }),
   ],
   ['a rebuild', 'takes 2, not 4 3', (s) => s.nights(2).rebuild().nights(2, MIGRATED)],
+  [
+    'a rebuild with a Backup eight days later',
+    'takes 2, not 10',
+    (s) => s.nights(2).rebuild().wait(7).nights(1),
+  ],
+  ['a rebuild with a Backup nine days later', 'offers 2 11', (s) => s.nights(2).rebuild().wait(8).nights(1)],
   ['a rebuild and --own', 'takes 2, not 3', (s) => s.nights(2).rebuild().own().nights(1, EMPTY)],
   [
     'a rebuild whose data has survived',

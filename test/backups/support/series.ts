@@ -130,6 +130,14 @@ export class Series {
     return this;
   }
 
+  /** The old cluster has taken the newest Backup, and a further import finds it. */
+  importNewest() {
+    this.now += 60;
+    const { annotations } = this.backups.at(-1).metadata;
+    Object.assign(annotations, prefixed({ imported: this.time, recovered: this.time }));
+    return this;
+  }
+
   own(writer = undefined) {
     for (const { annotations } of this.backups.map(({ metadata }) => metadata))
       if (!writer || annotations['minutehand.dev/writer'] === writer)

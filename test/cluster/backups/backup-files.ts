@@ -1,4 +1,5 @@
 /** The tests of `download` and `delete` on a directory. They share the cluster of import.test.ts. */
+
 import { createHash, randomBytes } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,6 +10,7 @@ import { BACKUP, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
 import { create } from '#test/cluster/world/api.ts';
 import { sharedBundle } from '#test/support/build-bundle.ts';
+import { deadAddress, startReceiver } from '#test/support/receiver.ts';
 import { runMinutehand } from '#test/support/run-cli.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
 // biome-ignore lint/style/noRestrictedImports: the package entry has no subpath import
@@ -157,9 +159,57 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
     expect(await phases()).toEqual(rows.map((_, index) => `orders-${index} Ready`));
   });
 
+  /** Runs a command without --source. The storage's Secret has only this endpoint. */
+  async function runWithEndpoint(line: string, endpoint: string, env = {}) {
+    await site.kubectl(`create secret generic backup-s3 --from-literal=RCLONE_S3_ENDPOINT=${endpoint}`);
+    const words = `${line} -n shop --kubeconfig ${site.server.kubeconfig}`.split(' ');
+    const result = await runMinutehand(words, { cwd, env: { PATH, ...env } });
+    await site.kubectl('delete secret backup-s3');
+    return result;
+  }
+
+  const OWN_LOGIN = { RCLONE_S3_ACCESS_KEY_ID: 'administrator', RCLONE_S3_SECRET_ACCESS_KEY: 'secret' };
+
+  test.each(['import backups', 'download backup/orders-1', 'delete backup/orders-1 --yes'])(
+    "%s sends the caller's login to the Secret's endpoint only after the caller has set it",
+    async (line) => {
+      await store('orders-1');
+      const { url, received } = await startReceiver({ status: 403 });
+      const logins = () => new Set(received.map(({ headers }) => headers.authorization?.match(/=(\w+)/)[1]));
+      const { stdout, stderr } = await runWithEndpoint(line, url, OWN_LOGIN);
+      expect(stdout + stderr).toContain('set RCLONE_S3_ENDPOINT in your environment');
+      expect(logins()).toEqual(new Set([undefined]));
+      await runWithEndpoint(line, url, { ...OWN_LOGIN, RCLONE_S3_ENDPOINT: url });
+      expect(logins()).toContain('administrator');
+    },
+  );
+
+  test.each([
+    ['backups', 'administrator'],
+    ['other', ''],
+  ])("for a Backup in the bucket %s, download gives rclone the caller's key %j", async (bucket, key) => {
+    await store('orders-1', { uri: `s3://${bucket}/shop/${fileOf('orders-1')}` });
+    // The real rclone would ask AWS.
+    await writeFile(join(cwd, 'rclone'), '#!/bin/sh\necho "got [$RCLONE_S3_ACCESS_KEY_ID]" >&2; exit 1', {
+      mode: 0o755,
+    });
+    const { stderr } = await runWithEndpoint('download backup/orders-1', '', { ...OWN_LOGIN, PATH: cwd });
+    expect(stderr).toContain(`got [${key}]`);
+  });
+
+  test.each([
+    ['download', 's3', /kubectl port-forward .* set RCLONE_S3_ENDPOINT=http:..127.0.0.1:9000/],
+    ['download', 'pvc', /copy its files/],
+  ])('%s from %s storage that this machine cannot reach advises %s', async (verb, type, advice) => {
+    await store('orders-1', { uri: `${type}://backups/shop/${fileOf('orders-1')}` });
+    const { stderr } = await runWithEndpoint(`${verb} backup/orders-1`, await deadAddress());
+    expect(stderr).toMatch(advice);
+  });
+
   const confirmAfter = (line: string) => ({ confirm: () => site.kubectl(line).then(() => true) });
   test.each([
     ['backup/orders-2', {}, 1, 'confirm with --yes'],
+    ['backup/orders-2', {}, 1, 'In the cluster https://127.0.0.1:'],
     ['backup/orders-2', { confirm: async () => false }, 1, 'nothing was deleted'],
     ['backup orders-1 orders-2 --yes --dry-run=server', {}, 0, 'backup/orders-2 is the last good Backup'],
     ['backups --plan orders --yes', {}, 1, 'Plan shop/orders exists'],

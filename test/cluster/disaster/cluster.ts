@@ -66,8 +66,8 @@ export const UNHARMED = [
   plan('visits', 'postgres-17', { databases: 'visits' }),
 ];
 
-/** Starts an API server with the chart and three nightly Plans. Ticks reach each night with `--now`. */
-export async function startCluster(bucket: string, secrets) {
+/** Starts an API server with the chart and the nightly Plans. Ticks reach each night with `--now`. */
+export async function startCluster(bucket: string, secrets, plans = PLANS) {
   const server = await startApiServer(SERVER_OPTIONS);
   onTestFinished(() => server.stop());
   const { kubectl, items, install, installedAccount } = guideCommands(() => server);
@@ -84,10 +84,12 @@ export async function startCluster(bucket: string, secrets) {
       metadata: { name },
       stringData,
     })),
-    ...APPLICATIONS.flatMap(([name, className, variable, parameters]) => [
-      databaseWorkload(name, variable, `${name}-login`),
-      plan(name, className, parameters),
-    ]),
+    ...APPLICATIONS.filter(([name]) => plans.includes(name)).flatMap(
+      ([name, className, variable, parameters]) => [
+        databaseWorkload(name, variable, `${name}-login`),
+        plan(name, className, parameters),
+      ],
+    ),
   ];
   const manifest = { apiVersion: 'v1', kind: 'List', items: objects };
   await until('Plans are served', () => kubectl('apply -f -', manifest).catch(() => undefined));
@@ -119,7 +121,7 @@ export async function startCluster(bucket: string, secrets) {
   }
 
   /** Runs a command that waits, and the ticks that it waits for. */
-  async function complete(line: string) {
+  async function complete(line: string, exitCode = 0) {
     const running = minutehand(line);
     const failures = [];
     while (!(await Promise.race([running, setTimeout(1000)]))) {
@@ -127,8 +129,8 @@ export async function startCluster(bucket: string, secrets) {
       if (orders.some(isOpenOrder)) await work(failures);
     }
     const { code, stdout, stderr } = await running;
-    expect(code, stdout + stderr).toBe(0);
-    return { stdout, failures };
+    expect(code, stdout + stderr).toBe(exitCode);
+    return { stdout, stderr, failures };
   }
 
   /** Records the last tick as the CronJob controller would, and returns the health of the Plans. */
@@ -148,6 +150,9 @@ export async function startCluster(bucket: string, secrets) {
     lose: () => server.stop(),
     json: async (line: string) => JSON.parse((await minutehand(`${line} -o json`)).stdout),
     alerts: () => sink.received.flatMap(({ body }) => JSON.parse(`${body}`).events),
+    wait(hours: number) {
+      now += hours * 3600;
+    },
     night(number: number) {
       now = FIRST_SLOT + (number - 1) * DAY;
       return work();

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { MISSING } from '#test/cluster/backups/services.ts';
 import { describeOnServer } from '#test/cluster/support/with-server.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { HOSTED, nightOf, PLANS, startCluster, UNHARMED } from './cluster.ts';
 import { SURVIVORS, startDatabases } from './databases.ts';
@@ -132,6 +133,49 @@ async function define() {
     expect(nightsByPlan(stored())).toEqual(forEachPlan([2, 3, 5, 6, 7]));
     await undoWrongRestore(rebuilt);
     expect(await reasons(rebuilt)).toEqual(forEachPlan('Succeeded'));
+  }, 1_800_000);
+
+  // Both clusters reach the same servers, so the test sets the data that each cluster would see.
+  test('a rehearsal and the later move end with every row, and a survivor that has grown keeps its rows', async () => {
+    const plans = withRepetitions(['sessions'], ['orders', 'wiki']);
+    const data = async () => Object.entries(await databases.state()).filter(([name]) => plans.includes(name));
+    const old = await startCluster('backups/moving', databases.secrets, plans);
+    await old.apply(UNHARMED);
+    await databases.fill('morning', 5);
+    const morning = await data();
+    await old.night(1);
+
+    const target = await startCluster('backups/moving', databases.secrets, plans);
+    await target.apply(UNHARMED);
+    await target.complete('suspend --all -n shop');
+    await databases.fill('', 0);
+    await databases.inSurvivors('INSERT INTO entries SELECT md5(n::text) FROM generate_series(1, 500) n');
+    const grown = await databases.inSurvivors('TABLE entries');
+    target.wait(2);
+    await target.complete(`${RESTORE} --yes`, 1);
+    await target.complete(IMPORT);
+    const rehearsal = await target.complete(`${RESTORE} --yes`, 3);
+    expect(rehearsal.stdout).toMatch(/^In the cluster https:\S+ \(context \S+\):/);
+    expect(rehearsal.stderr).toContain('Plan shop/visits: the application has probably survived');
+    expect(await data()).toEqual(morning);
+
+    await databases.fill('evening', 7);
+    const evening = await data();
+    old.wait(10);
+    for (const name of plans) await old.complete(`run plan/${name} -n shop --wait 1h`);
+    await old.lose();
+
+    await databases.fill('morning', 5);
+    target.wait(10);
+    await target.complete(IMPORT);
+    const move = await target.complete(`${RESTORE} --yes`, 1);
+    expect(await data()).toEqual(morning);
+    for (const [command] of move.stdout.matchAll(/restore backup\/\S+-manual .*(?= --kubeconfig)/g))
+      await target.complete(`${command} --yes`);
+    expect(await data()).toEqual(evening);
+    expect(await databases.inSurvivors('TABLE entries')).toEqual(grown);
+    const { restores } = await target.json(`${RESTORE} --yes`);
+    expect(restores.filter(({ state }) => state !== 'skipped')).toMatchObject([{ plan: 'visits' }]);
   }, 1_800_000);
 }
 

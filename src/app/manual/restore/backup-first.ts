@@ -86,6 +86,11 @@ function undoJob(
   };
 }
 
+/** Runbooks for 0.7.0 start the writers at the words `pod Succeeded`, so no backup before a restore may print them. */
+function beforeRestore(phase: string): string {
+  return phase.replace('pod Succeeded', 'backed up, but nothing is restored yet');
+}
+
 /** Shows the progress even if the user does not wait for the restore. */
 function awaitBackupJobs(
   session: Session,
@@ -93,7 +98,14 @@ function awaitBackupJobs(
   { waitSeconds }: RestoreOptions,
 ): Promise<readonly KubeObject[]> {
   const options = { ...session.options, waitSeconds: waitSeconds || DEFAULT_WAIT_SECONDS };
-  return awaitObjects({ ...session, options }, BACKUP_JOB, jobs, options.waitSeconds, isOpenOrder);
+  return awaitObjects(
+    { ...session, options },
+    BACKUP_JOB,
+    jobs,
+    options.waitSeconds,
+    isOpenOrder,
+    beforeRestore,
+  );
 }
 
 /** A slot may have come during the undo Backup, and its backup would block the restore. */
@@ -153,13 +165,13 @@ export async function backUpTarget(
   request: RestoreRequest,
   plan: KubeObject,
   options: RestoreOptions,
-): Promise<Undo> {
+): Promise<{ undo: Undo; backup?: RestorePoint }> {
   const { store, now } = session;
   const parameters = parametersOf(request, plan, options.parameters);
   const created = undoJob(plan, request, parameters, now);
   const written = options.dryRun === 'client' ? undefined : await store.create(BACKUP_JOB, created);
   if (written?.ok === false) throw rejected(`the BackupJob was not created: ${written.failure.message}`);
-  if (options.dryRun !== undefined) return { state: 'planned' };
+  if (options.dryRun !== undefined) return { undo: { state: 'planned' } };
 
   const [job = created] = await awaitBackupJobs(session, [created], options);
   const isEmpty = readyReasonOf(job) === NO_DATABASE;
@@ -167,5 +179,6 @@ export async function backUpTarget(
   if (isEmpty) await store.delete(BACKUP_JOB, keyOf(job), preconditionOf(job));
   const backup = isEmpty ? undefined : await backupOf(session, job);
   if (!options.despiteRunning) await awaitOtherBackups(session, request, options);
-  return backup ? describeUndo(session, request.backup, backup, parameters) : { state: 'not-needed' };
+  if (backup === undefined) return { undo: { state: 'not-needed' } };
+  return { undo: describeUndo(session, request.backup, backup, parameters), backup };
 }

@@ -52,6 +52,8 @@ export interface RestoreRow {
   readonly overwrites?: string;
   /** With `all` or `lost`: whether the Backups show a loss that is neither restored nor accepted. */
   readonly showsLoss?: boolean;
+  /** With `lost`: the Backup that is restored only by name, because the application may have better data. */
+  readonly unconfirmed?: BackupSummary;
   readonly undo?: Undo;
   readonly restoreJob?: string;
   readonly outcome?: RestoreOutcome;

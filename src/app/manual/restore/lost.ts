@@ -1,16 +1,24 @@
-/** Decides which Plans `restore --lost` leaves alone. */
+/** Decides which Plans `restore --lost` leaves alone, and at which it stops. */
 
 import { backupsOfPlan, knownBackupsOf } from '#backups/api/plan-backups.ts';
 import { applicationIn, isService } from '#backups/api/reference.ts';
 import { openRestoresInto } from '#backups/restore/open-restores.ts';
 import { pastRestores } from '#backups/restore/past-restores.ts';
-import { unresolvedLosses } from '#backups/restore/restore-choice.ts';
-import { restorePointOf } from '#backups/restore/restore-point.ts';
+import { type ChoiceFilter, unresolvedLosses } from '#backups/restore/restore-choice.ts';
+import { type RestorePoint, restorePointOf } from '#backups/restore/restore-point.ts';
 import { unknownEarlierBackups } from '#backups/storage/earlier-backups.ts';
 import { isRecovered } from '#backups/storage/origin.ts';
 import type { DriverInput } from '#core/kind/driver.ts';
 import { objectsIfRead } from '#core/model/observed.ts';
 import type { KubeObject } from '#core/object/object.ts';
+import { shell } from '#core/text/shell-quote.ts';
+import {
+  type Doubt,
+  importedSinceRestore,
+  latestUndoBackup,
+  newerImportDoubt,
+  survivalDoubt,
+} from './lost-doubts.ts';
 
 export interface Skip {
   readonly reason: string;
@@ -25,13 +33,19 @@ function hasRestoredOwnBackup(plan: KubeObject, { referents, now }: Omit<DriverI
   return pastRestores(backups, referents).some(({ backup, hasFailed }) => !hasFailed && own.has(backup));
 }
 
-/** The input must have all Backups and RestoreJobs of the Plan's namespace. */
-export function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Skip | undefined {
+function runningRestore(plan: KubeObject, { referents }: Omit<DriverInput, 'observed'>): Skip | undefined {
+  const open = openRestoresInto(referents, plan.metadata.namespace ?? '', applicationIn(plan));
+  const [running] = objectsIfRead(open);
+  return running && { reason: `RestoreJob ${running.metadata.name} is already restoring it`, running };
+}
+
+function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Skip | undefined {
   const { namespace = '', name } = plan.metadata;
   const application = applicationIn(plan);
+  const byName = shell`restore plan/${name}`;
   if (isService(application))
     return {
-      reason: `the database behind Service ${application.name} has probably survived; if it has not, restore plan/${name}`,
+      reason: `the database behind Service ${application.name} has probably survived; if it has not, ${byName}`,
     };
   const backups = knownBackupsOf(input.referents, namespace, name);
   // A forgotten import is an error, which the choice of the Backup reports.
@@ -39,14 +53,40 @@ export function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'
   if (backups.length === 0) return { reason: 'it has no Backup; minutehand import backups looks for some' };
   if (!backups.map(restorePointOf).some(isRecovered))
     return {
-      reason: `none of its Backups was imported after a rebuild; if it has lost data, restore plan/${name}`,
+      reason: `none of its Backups was imported after a rebuild; if it has lost data, ${byName}`,
     };
   const isLost = unresolvedLosses(plan, input).some(
     ({ kind, last }) => kind === 'rebuild' && isRecovered(last),
   );
   if (!isLost) return { reason: 'it was already restored, or its loss was accepted' };
   if (hasRestoredOwnBackup(plan, input))
-    return { reason: `it was restored from a Backup of this cluster; to go back, restore plan/${name}` };
-  const [running] = objectsIfRead(openRestoresInto(input.referents, namespace, application));
-  return running && { reason: `RestoreJob ${running.metadata.name} is already restoring it`, running };
+    return { reason: `it was restored from a Backup of this cluster; to go back, ${byName}` };
+  return runningRestore(plan, input);
+}
+
+/** Without either field, the restore goes on. */
+interface LostDecision {
+  readonly skip?: Skip | undefined;
+  readonly doubt?: Doubt | undefined;
+}
+
+/** The input must have all Backups and RestoreJobs of the Plan's namespace. */
+export function decideLost(
+  plan: KubeObject,
+  { backup, isNamed }: { readonly backup: RestorePoint | undefined; readonly isNamed?: boolean },
+  input: Omit<DriverInput, 'observed'>,
+  filter: ChoiceFilter,
+): LostDecision {
+  const skip = whyNotLost(plan, input);
+  if (skip === undefined) {
+    if (isNamed || backup === undefined) return {};
+    return { doubt: survivalDoubt(backup, latestUndoBackup(plan, input)) };
+  }
+  const imported = importedSinceRestore(plan, input, filter);
+  const [newest] = imported;
+  if (newest === undefined) return { skip };
+  const running = runningRestore(plan, input);
+  if (running) return { skip: running };
+  const isAnswered = isNamed && imported.some(({ key }) => key.name === backup?.key.name);
+  return isAnswered ? {} : { doubt: newerImportDoubt(newest) };
 }

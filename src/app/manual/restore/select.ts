@@ -32,7 +32,8 @@ import { compareText, keyOf, keyText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant } from '#core/time/instant.ts';
-import { type Skip, whyNotLost } from './lost.ts';
+import { decideLost, type Skip } from './lost.ts';
+import type { Doubt } from './lost-doubts.ts';
 
 /**
  * References of the form `plan/NAME` or `backup/NAME`, or all Plans, or those that still need a restore after a rebuild.
@@ -54,6 +55,11 @@ export interface Selected extends RestoreChoice {
   /** Why no Backup can be chosen. */
   readonly problem?: string;
   readonly skip?: Skip;
+  readonly doubt?: Doubt;
+  /** The user has named the Backup. */
+  readonly isNamed?: boolean;
+  /** `lost` has chosen the Backup, so a sign that the application has survived stops its restore. */
+  readonly isPresumedLost?: boolean;
   readonly showsLoss?: boolean;
 }
 
@@ -157,6 +163,7 @@ function withLoss(
   plans: readonly KubeObject[],
   scope: Subjects['plans'],
   input: Omit<DriverInput, 'observed'>,
+  filter: ChoiceFilter,
 ): Selected {
   if (typeof scope !== 'string') return selected;
   const { namespace, plan: name, backup } = selected;
@@ -168,10 +175,12 @@ function withLoss(
     : `Backup ${backup?.key.name} has no Plan; restore it without \`lost\``;
   if (problem !== undefined && scope === 'lost') return { ...selected, problem };
   if (problem !== undefined || plan === undefined) return selected;
-  const skip = scope === 'lost' ? whyNotLost(plan, input) : undefined;
+  const { skip, doubt } = scope === 'lost' ? decideLost(plan, selected, input, filter) : {};
+  if (doubt) return { namespace, plan: name, ...NO_CHOICE, doubt };
   if (skip) return { namespace, plan: name, ...NO_CHOICE, skip };
   if (selected.problem !== undefined) return selected;
-  return { ...selected, showsLoss: unresolvedLosses(plan, input).length > 0 };
+  const isPresumedLost = scope === 'lost' && !selected.isNamed;
+  return { ...selected, isPresumedLost, showsLoss: unresolvedLosses(plan, input).length > 0 };
 }
 
 function applicationId(object: KubeObject): string {
@@ -217,7 +226,7 @@ export async function selectBackups(
   for (const name of subjects.backups) {
     const backup = await findReadyBackup(session, name);
     warnOutsideContext(session, backup.key);
-    named.push({ ...NO_CHOICE, namespace: backup.key.namespace, plan: backup.plan, backup });
+    named.push({ ...NO_CHOICE, namespace: backup.key.namespace, plan: backup.plan, backup, isNamed: true });
     settled.add(applicationId(backup.object));
   }
   const namedBackups = named.flatMap(({ backup }) => backup ?? []);
@@ -227,7 +236,11 @@ export async function selectBackups(
   const types = allPlans.length === 0 ? [] : [BACKUP, RESTORE_JOB];
   const referents = referentsOf(await listTypes(session, types, () => inNamespacesOf(allPlans.map(keyOf))));
   const chosen = plans.map((plan) => selectForPlan(plan, session, referents, filter));
+  const hasBackup = ({ metadata }: KubeObject): boolean =>
+    knownBackupsOf(referents, metadata.namespace ?? '', metadata.name).length > 0;
+  // After a failed import, `lost` would skip every Plan and succeed. Each reports its missing Backups instead.
+  if (named.length === 0 && !plans.some(hasBackup)) return chosen;
   const input = { referents, settings: session.settings, now: session.now };
-  const judged = [...named, ...chosen].map((one) => withLoss(one, allPlans, subjects.plans, input));
+  const judged = [...named, ...chosen].map((one) => withLoss(one, allPlans, subjects.plans, input, filter));
   return withOnePerApplication(judged);
 }

@@ -12,6 +12,7 @@ import { omitUndefined } from '#core/object/omit-undefined.ts';
 import { textMember } from '#core/object/value-at.ts';
 import { backUpTarget, findTargetPlan } from './backup-first.ts';
 import { judgedSummaryOf, type RestoreRow, summaryOf } from './document.ts';
+import { type Doubt, survivalDoubt } from './lost-doubts.ts';
 import { prepareRestore, type RestoreOptions, type RestoreRequest } from './request.ts';
 import type { Selected } from './select.ts';
 import { assertMayStart, assertStillReady, awaitRestore, createRestoreJob } from './submit.ts';
@@ -22,6 +23,8 @@ export interface Restore {
   readonly request?: RestoreRequest;
   /** The Plan with which the target is backed up first. */
   readonly undoPlan?: KubeObject;
+  /** The restore stops if the undo Backup shows that the application has survived. */
+  readonly isPresumedLost?: boolean | undefined;
   /** The RestoreJob of an earlier command. */
   readonly running?: KubeObject | undefined;
 }
@@ -33,6 +36,10 @@ function ended({ notices }: Session, row: RestoreRow, message: string): Restore 
     row.plan === null ? `Backup ${row.namespace}/${row.backup?.name}` : `Plan ${row.namespace}/${row.plan}`;
   notices.push(notice(`${subject}: ${message}`, 'error'));
   return { row: { ...row, state: 'refused', message } };
+}
+
+function stopped(session: Session, row: RestoreRow, { backup, message }: Doubt): Restore {
+  return ended(session, { ...row, unconfirmed: summaryOf(backup, session.now) }, message);
 }
 
 /** @param row the row to report if the step fails */
@@ -50,7 +57,7 @@ export async function checkSelection(
   selected: Selected,
   options: RestoreOptions,
 ): Promise<Restore> {
-  const { namespace, plan = null, backup, problem, skip, showsLoss } = selected;
+  const { namespace, plan = null, backup, problem, skip, doubt, showsLoss, isPresumedLost } = selected;
   const { now } = session;
   const row: RestoreRow = {
     state: backup ? 'planned' : 'undecided',
@@ -62,12 +69,17 @@ export async function checkSelection(
     ...omitUndefined({ showsLoss }),
   };
   if (skip) return { row: { ...row, state: 'skipped', message: skip.reason }, running: skip.running };
+  if (doubt) return stopped(session, row, doubt);
   if (problem !== undefined) return ended(session, row, problem);
   if (backup === undefined) return { row };
   return attempt(session, row, async () => {
     const request = await prepareRestore(session, backup, options);
     await assertMayStart(session, request, options);
-    return { request, row: { ...row, target: request.target, overwrites: request.overwrites } };
+    return {
+      request,
+      isPresumedLost,
+      row: { ...row, target: request.target, overwrites: request.overwrites },
+    };
   });
 }
 
@@ -76,7 +88,7 @@ export async function planUndo(session: Session, restore: Restore): Promise<Rest
   if (request === undefined) return restore;
   const undoPlan = await findTargetPlan(session, request);
   if (typeof undoPlan === 'string') return ended(session, { ...row, undo: { state: 'failed' } }, undoPlan);
-  return { request, undoPlan, row: { ...row, undo: { state: 'planned', plan: undoPlan.metadata.name } } };
+  return { ...restore, undoPlan, row: { ...row, undo: { state: 'planned', plan: undoPlan.metadata.name } } };
 }
 
 /** During a question or a backup, retention may have deleted the Backup, or other work may have started. */
@@ -100,8 +112,10 @@ export async function takeUndoBackup(
   const { row, request, undoPlan } = checked;
   if (request === undefined || undoPlan === undefined) return checked;
   return attempt(session, { ...row, undo: { ...row.undo, state: 'failed' } }, async () => {
-    const undo = await backUpTarget(session, request, undoPlan, options);
-    return { request, row: { ...row, undo: { ...row.undo, ...undo } } };
+    const { undo, backup } = await backUpTarget(session, request, undoPlan, options);
+    const withUndo = { ...row, undo: { ...row.undo, ...undo } };
+    const doubt = checked.isPresumedLost && survivalDoubt(request.backup, backup);
+    return doubt ? stopped(session, withUndo, doubt) : { request, row: withUndo };
   });
 }
 

@@ -40,10 +40,14 @@ function impersonationHeaders(user: User, asFlag: string | undefined): IdentityH
 }
 
 function fromFiles(request: KubeconfigRequest, context: ConnectContext) {
-  const { cluster, user, namespace } = selectContext(kubeconfigFiles(request, context.env), request);
+  const { cluster, user, namespace, contextName } = selectContext(
+    kubeconfigFiles(request, context.env),
+    request,
+  );
   return {
     cluster: { name: cluster.name, server: cluster.value.server, proxyUrl: cluster.value['proxy-url'] },
     namespace,
+    contextName,
     impersonation: impersonationHeaders(user.value, request.as),
     authenticate: (server: string) => userCredentials(server, cluster, user, context),
   };
@@ -59,6 +63,7 @@ function fromObject(config: KubeConfigLike, request: KubeconfigRequest, { clock 
   return {
     cluster,
     namespace: config.getContextObject(config.getCurrentContext())?.namespace,
+    contextName: config.getCurrentContext(),
     impersonation: impersonationHeaders({ as: config.getCurrentUser()?.impersonateUser }, request.as),
     async authenticate(): Promise<Credentials> {
       // A SyntaxError quotes the output of a plugin.
@@ -84,7 +89,7 @@ function serverOf(server: string | null | undefined, owner: string): string {
 
 async function resolveConnection(request: KubeconfigRequest, context: ConnectContext) {
   const { kubeconfig } = request;
-  const { cluster, namespace, impersonation, authenticate } =
+  const { cluster, namespace, contextName, impersonation, authenticate } =
     typeof kubeconfig === 'object' ? fromObject(kubeconfig, request, context) : fromFiles(request, context);
   const owner = describeEntry('cluster', cluster);
   const server = serverOf(cluster.server, owner);
@@ -96,7 +101,7 @@ async function resolveConnection(request: KubeconfigRequest, context: ConnectCon
   // As in kubectl, a server without TLS gets the impersonation headers, but no credentials.
   const credentials = server.startsWith('https:') ? await authenticate(server) : undefined;
   const { tls = {}, headers, expires = Infinity } = credentials ?? {};
-  return { server, namespace, tls, proxy, headers: { ...headers, ...impersonation }, expires };
+  return { server, namespace, contextName, tls, proxy, headers: { ...headers, ...impersonation }, expires };
 }
 
 /**
@@ -108,7 +113,7 @@ export async function kubeconfigConnection(
   context: ConnectContext,
 ): Promise<Connection> {
   const first = await resolveConnection(request, context);
-  const { server, namespace, tls, proxy } = first;
+  const { server, namespace, contextName, tls, proxy } = first;
   let { headers, expires } = first;
   /** Concurrent requests share one renewal. */
   let renewal: Promise<void> | undefined;
@@ -129,6 +134,7 @@ export async function kubeconfigConnection(
     description: `cluster ${server}`,
     server,
     namespace,
+    contextName,
     tls,
     ...(proxy === undefined ? {} : { agent: await proxyAgent(proxy, server, POOL) }),
     credentials: async (rejected) => {

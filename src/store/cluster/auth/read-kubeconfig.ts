@@ -92,7 +92,12 @@ function find<T extends { name: string }>(entries: readonly T[], name: string, t
 export function selectContext(
   files: readonly string[],
   request: KubeconfigRequest,
-): { cluster: KubeconfigEntry<Cluster>; user: KubeconfigEntry<User>; namespace: string | undefined } {
+): {
+  cluster: KubeconfigEntry<Cluster>;
+  user: KubeconfigEntry<User>;
+  namespace: string | undefined;
+  contextName: string | undefined;
+} {
   const configs = files.map((file) => ({ file, ...readKubeconfig(file) }));
   const merge = <T>(listIn: (config: Kubeconfig) => T[] | null | undefined) =>
     configs.flatMap((config) => listIn(config)?.map((entry) => ({ ...entry, file: config.file })) ?? []);
@@ -113,5 +118,6 @@ export function selectContext(
     cluster: { ...cluster, value: cluster.cluster ?? {} },
     user: { ...user, value: user.user ?? {} },
     namespace: context?.namespace || undefined,
+    contextName: current && cluster.name === context?.cluster ? current : undefined,
   };
 }

@@ -26,6 +26,8 @@ export interface Connection {
   readonly server: string;
   /** The namespace of the kubeconfig context, if it sets one. */
   readonly namespace?: string | undefined;
+  /** The name of the kubeconfig context that has chosen the cluster. */
+  readonly contextName?: string | undefined;
   readonly tls: TlsOptions;
   /** The proxy agent, if any. */
   readonly agent?: Agent;

@@ -1,0 +1,77 @@
+/** Finds the signs that `restore --lost` would lose data, either by restoring an application or by skipping it. */
+
+import { backupsOfPlan, type ReadyBackup } from '#backups/api/plan-backups.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import { acceptAnnotation } from '#backups/data-loss/data-loss-findings.ts';
+import { hasGrown } from '#backups/data-loss/sizes.ts';
+import { firstCompleteRestore, pastRestores } from '#backups/restore/past-restores.ts';
+import { type ChoiceFilter, matchesFilter } from '#backups/restore/restore-choice.ts';
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { isUndoBackup, withoutUndo } from '#backups/restore/undo-backup.ts';
+import type { VerdictInput } from '#backups/retention/verdict.ts';
+import { isRecovered, recoveredAt } from '#backups/storage/origin.ts';
+import type { KubeObject } from '#core/object/object.ts';
+import { sizeText } from '#core/text/size-text.ts';
+import { formatInstant } from '#core/time/instant.ts';
+
+/** A choice between a Backup and the application's current data, which only a person can make. */
+export interface Doubt {
+  readonly backup: RestorePoint;
+  readonly message: string;
+}
+
+function keepAdvice({ takenAt }: RestorePoint): string {
+  if (takenAt === undefined) return '';
+  return `; to keep the current data, add this Plan annotation in Git: ${acceptAnnotation(takenAt)}`;
+}
+
+/**
+ * The old cluster's Backups that are newer than the restored data, and that no restore could have chosen. Newest first.
+ * After a rehearsal, they have the data to move. After a finished move, they are outdated.
+ */
+export function importedSinceRestore(
+  plan: KubeObject,
+  { referents, settings, now }: VerdictInput,
+  filter: ChoiceFilter,
+): readonly ReadyBackup[] {
+  const backups = backupsOfPlan(plan, referents, now) ?? [];
+  const restores = pastRestores(backups, referents).filter(({ hasFailed }) => !hasFailed);
+  const { acceptSize = 0 } = planSettings(plan, settings);
+  // A time in the future only turns the comparison of sizes off.
+  const acceptedUntil = acceptSize <= now ? acceptSize : 0;
+
+  function isUndecided(backup: ReadyBackup): boolean {
+    const knownAt = Math.max(backup.takenAt, recoveredAt(backup) ?? 0);
+    const previous = restores.find(({ startedAt }) => startedAt < knownAt);
+    if (previous === undefined) return false;
+    const restored = backups.find(({ key }) => key.name === previous.backup);
+    if (backup.takenAt <= (restored?.takenAt ?? previous.startedAt)) return false;
+    const since = restores.filter(({ startedAt }) => startedAt >= knownAt);
+    return firstCompleteRestore(since, backup.contents?.databases) === undefined;
+  }
+
+  return withoutUndo(backups)
+    .filter((one) => isRecovered(one) && one.takenAt > acceptedUntil && matchesFilter(one, filter))
+    .filter(isUndecided);
+}
+
+export function newerImportDoubt(backup: ReadyBackup): Doubt {
+  const what = `the imported Backup ${backup.key.name} (${formatInstant(backup.takenAt)}) is newer than the data of the last restore`;
+  return { backup, message: what + keepAdvice(backup) };
+}
+
+export function survivalDoubt(chosen: RestorePoint, undo: RestorePoint | undefined): Doubt | undefined {
+  if (undo === undefined || !hasGrown(undo, chosen)) return undefined;
+  const sized = ({ key, sizeBytes }: RestorePoint): string => `${key.name} (${sizeText(sizeBytes)})`;
+  const what = `the application has probably survived: its undo Backup ${sized(undo)} has more data than Backup ${sized(chosen)}`;
+  return { backup: chosen, message: what + keepAdvice(chosen) };
+}
+
+/** The undo Backup of an earlier command, if it is this cluster's latest view of the application. */
+export function latestUndoBackup(
+  plan: KubeObject,
+  { referents, now }: VerdictInput,
+): RestorePoint | undefined {
+  const newest = backupsOfPlan(plan, referents, now)?.find((one) => !one.imported && !isRecovered(one));
+  return newest && isUndoBackup(newest) ? newest : undefined;
+}
