@@ -2,10 +2,12 @@ import type { Input } from '#app/load/input.ts';
 import { typeId } from '#core/model/observed.ts';
 import { keyId, keyOf } from '#core/object/key.ts';
 import type { SourcedObject } from '#core/object/object.ts';
+import { omitUndefined } from '#core/object/omit-undefined.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import { equalsIgnoringDefaults } from '#kubernetes/api/api-defaults.ts';
 import type { AssumedState } from '#review/diff/compare/assume-settled.ts';
 import { simulateApply, withLiveState } from '#review/diff/compare/live-state.ts';
+import { withNextSlot } from '#review/diff/compare/next-slot.ts';
 
 /** Defaults the namespace of namespaced objects, and removes it from cluster-scoped ones. */
 export function withDefaultNamespaces(input: Input, types: readonly ResourceType[]): Input {
@@ -48,7 +50,7 @@ export function overlayLive(
   return [...merged, ...[...live.values()].filter((source) => !ids.has(idOf(source)) && isKept(source))];
 }
 
-/** Adds the assumed status and creation time to manifests. */
+/** Adds the assumed status, creation time and next-slot record to manifests. */
 export function withAssumedStatus(
   sources: readonly SourcedObject[],
   assumed: ReadonlyMap<string, AssumedState>,
@@ -58,9 +60,10 @@ export function withAssumedStatus(
     if (found === undefined) return source;
     const { object } = source;
     const { creationTimestamp = found.creationTimestamp } = object.metadata;
-    return {
-      ...source,
-      object: { ...object, metadata: { ...object.metadata, creationTimestamp }, status: found.status },
+    const metadata = {
+      ...withNextSlot(object.metadata, found.nextSlot),
+      ...omitUndefined({ creationTimestamp }),
     };
+    return { ...source, object: { ...object, metadata, ...omitUndefined({ status: found.status }) } };
   });
 }

@@ -5,8 +5,13 @@ import type { Ports } from '#app/ports.ts';
 import { invalidOptions, notice, type UseCaseResult } from '#app/result.ts';
 import { type ForecastSlot, forecast } from '#core/forecast/forecast.ts';
 import { toForecastSlotDocument } from '#core/forecast/forecast-document.ts';
+import { CRON_ANNOTATION } from '#core/object/annotations.ts';
+import { compileCalendar } from '#core/slot/calendar/compile-calendar.ts';
+import { usesHash } from '#core/slot/calendar/hashed-fields.ts';
 import { DIALECTS } from '#core/slot/dialect.ts';
-import { compileTiming } from '#core/slot/timing.ts';
+import { splitZonePrefix } from '#core/slot/prefix.ts';
+import type { TimingProblem } from '#core/slot/problem.ts';
+import { type CompiledTiming, compileTiming, type TimingInput } from '#core/slot/timing.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { Zone } from '#core/time/zone.ts';
 import { quoted } from '#kubernetes/api/shown-value.ts';
@@ -21,6 +26,29 @@ export interface ExpressionResult extends UseCaseResult {
 /** Kinds and names have no blanks, and none of these characters. */
 export function cannotBeName(word: string): boolean {
   return /^@|[\s*]/.test(word);
+}
+
+const ANNOTATION_ONLY = `a spec does not accept this expression; put it in the annotation ${CRON_ANNOTATION}`;
+const CALENDAR_SYNTAX = /[;#\n]|\b(?:LW?|\dL|(?:SUN|MON|TUE|WED|THU|FRI|SAT)L)\b/;
+
+const NEEDS_NAME: TimingProblem = {
+  code: 'InvalidSchedule',
+  what: '`H` has no value without an object',
+  why: 'it is derived from the namespace and the name',
+  fix: `put the expression in the annotation ${CRON_ANNOTATION}, and pass the manifest with -f`,
+};
+
+/** Falls back to the syntax of a calendar, if the expression uses any of it. */
+function compileExpression(input: TimingInput): CompiledTiming {
+  const plain = compileTiming(input);
+  if (plain.ok) return plain;
+  if (usesHash(input.expression)) return { ok: false, problem: NEEDS_NAME };
+  const prefix = splitZonePrefix(input.expression.trim(), input.dialect, false);
+  const { zone, rest: cron } = prefix.kind === 'zone' ? prefix : { zone: input.zone, rest: input.expression };
+  if (!CALENDAR_SYNTAX.test(cron)) return plain;
+  // A calendar takes only the zone and the DST rule from this expression.
+  const spec = compileTiming({ ...input, zone, expression: '@daily' });
+  return spec.ok ? compileCalendar(spec.timing, { cron, except: '', seed: '', mayEnd: false }) : spec;
 }
 
 /** Reads the expression as a CronJob's, and also accepts a `CRON_TZ=` prefix. */
@@ -39,7 +67,7 @@ export async function nextOfExpression(
     dst: options.dst ?? 'clean',
     every: now,
   } as const;
-  const read = compileTiming(timing);
+  const read = compileExpression(timing);
   if (!read.ok) {
     const { what, why, fix } = read.problem;
     throw invalidOptions(`${quoted(expression)} cannot be evaluated: ${what}`, [
@@ -47,13 +75,13 @@ export async function nextOfExpression(
       `fix: ${fix}`,
     ]);
   }
-  const { zone, notes } = read.timing;
+  const { zone, notes, calendar } = read.timing;
   const triggers = [{ name: '', written: expression, timing, compiled: read.timing, range: undefined }];
   const slots = forecast(triggers, now, windowOf(options, now));
   return {
     status: 'complete',
     diagnostics: [],
-    notices: notes.map(({ what }) => notice(what)),
+    notices: calendar ? [notice(ANNOTATION_ONLY)] : notes.map(({ what }) => notice(what)),
     slots,
     zone,
     now,

@@ -20,9 +20,20 @@ function clockFix({ timing, compiled }: CompiledTrigger): string {
   return 'choose a time outside the hour in which the clocks change, or use UTC';
 }
 
+/** Gives each line of a calendar its own trigger, with the calendar's exclusions. */
+function splitLines(trigger: CompiledTrigger): readonly CompiledTrigger[] {
+  const { calendar } = trigger.compiled;
+  if (calendar === undefined) return [trigger];
+  return calendar.lines.map((line) => {
+    const alone = { ...calendar, lines: [line], patterns: [line.fields] };
+    return { ...trigger, compiled: { ...line, calendar: alone } };
+  });
+}
+
 /** Reports the first slot within a year that a clock change skips or doubles. Hourly schedules are exempt. */
 function clockAdvice(triggers: readonly CompiledTrigger[], { now }: CheckContext): readonly Finding[] {
   return triggers
+    .flatMap(splitLines)
     .filter(({ compiled }) => countBits(compiled.fields.hours) < 24)
     .flatMap((trigger) =>
       triggerDstNotes([trigger], now, instant(now + YEAR))

@@ -1,3 +1,4 @@
+import { ALL_EXCLUDED, isAllExcluded } from '#core/checks/timing-findings.ts';
 import type { Settled, SettledSlot, SettleInput } from '#core/kind/kind.ts';
 import {
   handledSlot,
@@ -100,6 +101,7 @@ function outcomeOf(plan: KubeObject, { decision, outcomes }: SettleInput): PlanO
     case 'badTiming':
       return invalid(plan, problemText(plan, decision.problem));
     case 'never':
+      if (isAllExcluded(decision.timing)) return invalid(plan, ALL_EXCLUDED.what);
       return invalid(plan, problemText(plan, { what: 'it does not fire in the next nine years' }));
     case 'held':
     case 'leaving':
@@ -125,6 +127,8 @@ function outcomeOf(plan: KubeObject, { decision, outcomes }: SettleInput): PlanO
 
 /** An unknown schedule type is not reported as an error in the expression. */
 function problemText({ spec }: KubeObject, problem: TimingProblem | { readonly what: string }): string {
+  // A problem in an annotation names its own place.
+  if ('path' in problem) return problem.what;
   const { type, cron = '' } = textMembers(memberAt(spec, 'schedule'));
   const shown = JSON.stringify(cron.slice(0, 200));
   if (!('why' in problem) || isCronType({ type })) return `the schedule ${shown} is invalid: ${problem.what}`;

@@ -8,6 +8,11 @@ import { later } from '#core/time/instant.ts';
 import { timingOf } from './entry-timing.ts';
 import type { Entry } from './settle.ts';
 
+/** Whether ticks run the schedule by a calendar, or have done so until its latest edit. */
+export function keepsNextSlot({ kind, schedule }: Entry): boolean {
+  return kind.rules.hasCalendars === true && schedule.timing.basesAfter !== undefined;
+}
+
 /** Removing a calendar is an edit too, so the record stays until a slot of the spec is handled. Null removes it. */
 function wantedRecord({ schedule }: Entry, timing: Timing, status: ApplyChange | undefined): string | null {
   const anchor = later(schedule.anchor, timeOf(readTime(status?.fields, 'lastScheduleTime')));
@@ -23,9 +28,8 @@ function wantedRecord({ schedule }: Entry, timing: Timing, status: ApplyChange |
  */
 export function nextSlotChange(entry: Entry, status: ApplyChange | undefined): AnnotateChange | undefined {
   const { kind, schedule, decision } = entry;
-  const keepsRecord = kind.rules.hasCalendars && schedule.timing.basesAfter !== undefined;
   const timing = timingOf(decision);
-  if (!keepsRecord || timing === undefined || decision.state === 'never') return undefined;
+  if (!keepsNextSlot(entry) || timing === undefined || decision.state === 'never') return undefined;
   const { object } = schedule;
   const record = wantedRecord(entry, timing, status);
   if (record === object.metadata.annotations?.[NEXT_SLOT_ANNOTATION]) return undefined;

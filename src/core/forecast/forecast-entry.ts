@@ -2,6 +2,7 @@ import { internalErrorFinding } from '#core/checks/internal-error.ts';
 import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
 import type { Entry } from '#core/decide/settle.ts';
+import { unsupportedCalendarFindings } from '#core/kind/calendar-annotations.ts';
 import type { ForecastKind, ForecastSchedule, Trigger } from '#core/kind/forecast-kind.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
 import type { Finding, OpenContext } from '#core/kind/kind.ts';
@@ -72,6 +73,7 @@ function evaluate(kind: ForecastKind, source: SourcedObject, context: OpenContex
     ...schedule.findings,
     ...compiled.flatMap((one) => one.findings),
     ...keyFindings(source.object),
+    ...unsupportedCalendarFindings(source.object),
   ];
   // Triggers that share a time zone report the same problem.
   const findings = distinctBy(all, (one) => `${one.path} ${one.what}`);

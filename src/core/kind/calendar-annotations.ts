@@ -25,7 +25,7 @@ function calendarTiming(kind: ScheduleKind, { metadata }: KubeObject, spec: Timi
   const calendar = {
     cron: metadata.annotations?.[CRON_ANNOTATION],
     except: metadata.annotations?.[EXCEPT_ANNOTATION] ?? '',
-    seed: `${metadata.namespace ?? ''}/${metadata.name}`,
+    seed: `${metadata.namespace || 'default'}/${metadata.name}`,
     // Backups must not stop quietly.
     mayEnd: kind.backups === undefined,
     specExpression: spec.expression,

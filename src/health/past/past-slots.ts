@@ -1,5 +1,6 @@
 /** The one account of past slots. It joins the run history, which `status` shows, with runs, events and the verdict. */
 
+import { keepsNextSlot } from '#core/decide/next-slot-change.ts';
 import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { type CompiledTrigger, mergedSlots, previousSlot } from '#core/forecast/triggers.ts';
 import { compareText } from '#core/object/key.ts';
@@ -82,6 +83,13 @@ function isAboutSlot({ note, failedSlot }: ScheduleEvent, slot: Instant): boolea
   return failedSlot === slot - (slot % 60) || note.includes(formatInstant(slot));
 }
 
+/** Whether an edit of a calendar has put the slot into the past, so that it was never due. */
+function isAddedByEdit(entry: AnyEntry, slot: Instant): boolean {
+  if (entry.decision === undefined || !keepsNextSlot(entry)) return false;
+  const { anchor, timing } = entry.schedule;
+  return slot > anchor && slot <= (timing.basesAfter ?? anchor);
+}
+
 /** Returns the slots in [from, upTo] in order, including those that ran under an earlier expression. */
 export function pastSlots(source: PastSource, from: Instant, upTo: Instant): readonly PastSlot[] {
   const { entry, history, events = [] } = source;
@@ -98,7 +106,7 @@ export function pastSlots(source: PastSource, from: Instant, upTo: Instant): rea
     history.series.every(({ since, through }) => since <= slot && slot <= through);
   const matched = new Map(
     mergedSlots(triggers, instant(from - 1), upTo)
-      .filter(({ slot }) => !isRecorded(slot) || dueAt(slot))
+      .filter(({ slot }) => !(isRecorded(slot) || isAddedByEdit(entry, slot)) || dueAt(slot))
       .map(({ slot, until }) => [slot, until]),
   );
   // A pinned slot is due even if the expression does not match it.

@@ -1,5 +1,11 @@
 import type { Finding, Schedule } from '#core/kind/kind.ts';
-import { DST_ANNOTATION, GROUP_ANNOTATION } from '#core/object/annotations.ts';
+import {
+  CRON_ANNOTATION,
+  DST_ANNOTATION,
+  EXCEPT_ANNOTATION,
+  GROUP_ANNOTATION,
+} from '#core/object/annotations.ts';
+import { isObject } from '#core/object/canonical.ts';
 import { groupIdOf } from '#core/object/group.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import { valueAt } from '#core/object/value-at.ts';
@@ -56,6 +62,28 @@ export function dstFindings(object: KubeObject): Finding[] {
   const what = `the annotation ${DST_ANNOTATION} is ${JSON.stringify(value.slice(0, 40))}, which has no effect`;
   const path = ['metadata', 'annotations', DST_ANNOTATION];
   return [{ ...invalidField(path, what, 'set it to safe or remove it'), severity: 'warning' }];
+}
+
+const SCHEDULING_KEYS = [CRON_ANNOTATION, EXCEPT_ANNOTATION, GROUP_ANNOTATION];
+const TEMPLATE_ANNOTATIONS = [
+  ['jobTemplate', 'metadata', 'annotations'],
+  ['jobTemplate', 'spec', 'template', 'metadata', 'annotations'],
+];
+
+/** Reports scheduling annotations that only a template has. Kustomize copies common annotations there, which is harmless. */
+export function misplacedKeyFindings({ metadata, spec }: KubeObject): Finding[] {
+  return TEMPLATE_ANNOTATIONS.flatMap((path) => {
+    const annotations = valueAt(spec, path);
+    if (!isObject(annotations)) return [];
+    const misplaced = SCHEDULING_KEYS.filter(
+      (key) => key in annotations && metadata.annotations?.[key] === undefined,
+    );
+    return misplaced.map((key): Finding => {
+      const what = `the annotation ${key} has no effect inside the spec`;
+      const fix = 'move it to the metadata of the CronJob';
+      return { ...invalidField(['spec', ...path, key], what, fix), severity: 'warning' };
+    });
+  });
 }
 
 const MISSING_ZONE: Finding = {

@@ -26,6 +26,7 @@ import {
   dstFindings,
   isTooLongForJobName,
   MAX_RUN_NAME,
+  misplacedKeyFindings,
   nameFindings,
   templateFindings,
 } from './findings.ts';
@@ -107,6 +108,7 @@ function openCronJob(object: KubeObject, { settings, now }: OpenContext): Opened
     };
   }
   findings.push(...nameWarnings(name), ...dstFindings(object), ...warnings(spec, parsed.data, settings));
+  findings.push(...misplacedKeyFindings(object));
   return { state: 'open', schedule: scheduleOf(object, parsed.data, { ...anchor, findings }, settings) };
 }
 
@@ -134,7 +136,7 @@ function scheduleOf(object: KubeObject, spec: CronJobSpec, anchor: Anchor, setti
     misconfiguration: () =>
       completions === 0
         ? 'spec.jobTemplate.spec.completions is 0, so its Jobs succeed without a pod'
-        : undefined,
+        : misplacedKeyFindings(object)[0]?.what,
     readRun: (job) => readRun(job, object),
     lanes: () => [],
     absent: () => [],

@@ -4,6 +4,7 @@ import type { Explanation, RulesExplanation, TimingExplanation } from '#explain/
 import type { Fact } from '#render/plan/verdict-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { isUtc } from '#render/text/moment-text.ts';
+import { calendarFacts } from './calendar-text.ts';
 
 function zoneText({ zoneName, zoneProblem, zoneOrigin }: TimingExplanation): string {
   const name = zoneProblem === undefined ? escapeText(zoneName) : `none: ${escapeText(zoneProblem)}`;
@@ -24,11 +25,19 @@ const CLOCK_CHANGES = {
   safe: 'a fixed time skipped by a clock change runs at the change, and a repeated time runs once',
 };
 
+function clockText({ dst, calendar }: TimingExplanation): string {
+  if (!calendar?.hasSafeHours) return CLOCK_CHANGES[dst];
+  if (calendar.lines.length === 1) return CLOCK_CHANGES.safe;
+  return `a fixed time with H in its hour runs exactly once; on other lines, ${CLOCK_CHANGES.clean}`;
+}
+
 export function timingFacts(timing: TimingExplanation): readonly Fact[] {
   return [
-    { label: 'schedule', text: scheduleText(timing) },
+    ...(timing.calendar
+      ? calendarFacts(timing.calendar)
+      : [{ label: 'schedule', text: scheduleText(timing) }]),
     { label: 'zone', text: zoneText(timing) },
-    ...(isUtc(timing.zone) ? [] : [{ label: 'clocks', text: CLOCK_CHANGES[timing.dst] }]),
+    ...(isUtc(timing.zone) ? [] : [{ label: 'clocks', text: clockText(timing) }]),
     ...jitterFacts(timing),
   ];
 }

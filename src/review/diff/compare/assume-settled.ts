@@ -1,9 +1,12 @@
 import { timingOf } from '#core/decide/entry-timing.ts';
+import { keepsNextSlot } from '#core/decide/next-slot-change.ts';
 import type { Entry } from '#core/decide/settle.ts';
 import { isHandedOver } from '#core/kind/handover.ts';
 import type { Settings } from '#core/kind/kind.ts';
 import { slotRulesOf } from '#core/kind/kind-rules.ts';
+import { nextSlotRecord } from '#core/kind/next-slot-record.ts';
 import { settingsFor } from '#core/kind/settings-for.ts';
+import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId } from '#core/object/key.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Reconciliation } from '#core/reconcile/reconcile.ts';
@@ -12,11 +15,13 @@ import { type Timing, withoutLowerBound } from '#core/slot/timing.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 
-/** The assumed state of a schedule without a status. */
+/** The assumed state of a schedule. The status and the creation time are set only if the manifest has no status. */
 export interface AssumedState {
-  readonly status: JsonObject;
+  readonly status?: JsonObject;
   /** RFC 3339. Used if the manifest has none. */
-  readonly creationTimestamp: string;
+  readonly creationTimestamp?: string;
+  /** The record that ticks keep for the base's calendar. */
+  readonly nextSlot?: string | undefined;
 }
 
 /**
@@ -51,12 +56,18 @@ function assumedOf(
 ): AssumedState | undefined {
   if (entry?.decision === undefined || entry.range !== undefined) return undefined;
   const { decision, schedule } = entry;
-  if (schedule.object.status !== undefined) return undefined;
   const timing = timingOf(decision);
   if (timing === undefined) return undefined;
+  if (schedule.object.status !== undefined) {
+    const nextSlot = schedule.object.metadata.annotations?.[NEXT_SLOT_ANNOTATION];
+    return keepsNextSlot(entry)
+      ? { nextSlot: nextSlot ?? nextSlotRecord(timing, schedule.anchor) }
+      : undefined;
+  }
   const isMissed = missesSlots(entry, settings);
   const slot = settledSlot(timing, isMissed, now);
-  if (slot === undefined) return undefined;
+  const nextSlot = timing.calendar && nextSlotRecord(withoutLowerBound(timing), slot ?? now);
+  if (slot === undefined) return nextSlot === undefined ? undefined : { nextSlot };
   // Ignore the planned status if a slot was missed, because a recorded suspension would skip that slot.
   const written = isMissed ? undefined : changes.changes.find((change) => change.verb === 'apply');
   const fresh: KubeObject = {
@@ -69,7 +80,7 @@ function assumedOf(
     next: firstAfter(withoutLowerBound(timing), slot),
     plan,
   });
-  return { status, creationTimestamp: formatInstant(slot) };
+  return { status, creationTimestamp: formatInstant(slot), nextSlot };
 }
 
 /** Assumes that each base schedule ran its latest slot, or missed it if suspended. Keyed by `keyId`. */

@@ -1,6 +1,6 @@
 import { type FieldDiff, fieldDiffs, pointerKeys } from '#core/change/field-diff.ts';
 import type { Mask } from '#core/mask/mask.ts';
-import { LAST_APPLIED_ANNOTATION } from '#core/object/annotations.ts';
+import { LAST_APPLIED_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject, sameValue } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { pointerOf, textMember, valueAt } from '#core/object/value-at.ts';
@@ -9,6 +9,7 @@ import { type ManifestEdit, manifestEdit } from './manifest-edit.ts';
 /** Annotations and labels that tools write and users do not declare. */
 const KEPT_BY_TOOLS = [
   LAST_APPLIED_ANNOTATION,
+  NEXT_SLOT_ANNOTATION,
   'kustomize.toolkit.fluxcd.io/checksum',
   'kustomize.toolkit.fluxcd.io/name',
   'kustomize.toolkit.fluxcd.io/namespace',

@@ -1,3 +1,4 @@
+import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { isObject } from '#core/object/canonical.ts';
 import type { Json, JsonObject, KubeObject } from '#core/object/object.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
@@ -12,13 +13,14 @@ import {
   similarItem,
   wasFieldApplied,
 } from './field-ownership.ts';
+import { withNextSlot } from './next-slot.ts';
 
-/** Adds the live object's uid, creation time and status to a manifest. */
+/** Adds the live object's uid, creation time, next-slot record and status to a manifest. */
 export function withLiveState({ status: _status, ...declared }: KubeObject, live: KubeObject): KubeObject {
   const { uid, resourceVersion, generation, creationTimestamp, deletionTimestamp } = live.metadata;
   const { managedFields, finalizers } = live.metadata;
   const metadata = {
-    ...declared.metadata,
+    ...withNextSlot(declared.metadata, live.metadata.annotations?.[NEXT_SLOT_ANNOTATION]),
     ...omitUndefined({ uid, resourceVersion, generation, creationTimestamp, deletionTimestamp }),
     ...omitUndefined({ managedFields, finalizers }),
   };
