@@ -93,7 +93,11 @@ spec:
             summary: "{{ $labels.kind }} {{ $labels.namespace }}/{{ $labels.name }} has had a slot waiting for {{ $value | humanizeDuration }}"
             description: A due slot is blocked by another run or by a missing object.
         - alert: MinutehandCronJobsHeld
-          expr: sum by (kind) (minutehand_schedules{kind="CronJob",verdict="held"}) > 0
+          expr: |
+            (
+              sum by (kind) (minutehand_schedules{kind="CronJob",verdict="held"}) - sum by (kind) (minutehand_intended_waits)
+              or sum by (kind) (minutehand_schedules{kind="CronJob",verdict="held"})
+            ) > 0
           for: 1h
           labels:
             severity: warning

@@ -18,6 +18,7 @@ import { diagnosticsAbout } from '#core/model/diagnostic.ts';
 import { keyText } from '#core/object/key.ts';
 import type { Instant } from '#core/time/instant.ts';
 import { assertCovered } from './covered.ts';
+import { assertGroupIsFree } from './group-conflicts.ts';
 import { assertNoConflictingOrder } from './order-conflicts.ts';
 import { blockedByRunsError, startableEntry } from './run.ts';
 
@@ -45,10 +46,11 @@ export function decideBackfill(evaluation: Evaluation, ref: ObjectRef, range: Ra
       diagnosticsAbout(diagnostics, key),
     );
   }
+  const entry = startableEntry(evaluation, changes);
   const result = planBackfill({
     ...range,
     schedule: changes,
-    entry: startableEntry(evaluation, changes),
+    entry,
     observed: tick.observed,
     now,
     graceSeconds: tick.settings.graceSeconds,
@@ -63,6 +65,8 @@ export function decideBackfill(evaluation: Evaluation, ref: ObjectRef, range: Ra
     case 'held':
       throw blockedByRunsError(result.entry, result.by);
     case 'planned':
+      if (!range.despiteRunning && result.backfill.reconciliation.changeSet.counts.creates > 0)
+        assertGroupIsFree(entry);
       return result.backfill;
   }
 }

@@ -6,6 +6,7 @@ import { timingFindings } from '#core/checks/timing-findings.ts';
 import { compileSchedule } from '#core/decide/decide.ts';
 import { type ForecastEntry, openForecastEntry } from '#core/forecast/forecast-entry.ts';
 import type { Driver, FollowInput } from '#core/kind/driver.ts';
+import { observedMemberNotes } from '#core/kind/group-annotation.ts';
 import { keyFindings } from '#core/kind/key-findings.ts';
 import type { BaseKind, Decision, Finding, Opened, ScheduleKind } from '#core/kind/kind.ts';
 import { openSchedule } from '#core/kind/open-schedule.ts';
@@ -138,12 +139,14 @@ function kindFindings(source: SourcedObject, kind: ScheduleKind, context: CheckC
   const own = found.filter(({ code }) => code !== 'InvalidMetadata');
   const absent = opened.state === 'open' ? opened.schedule.absent() : [];
   const mistakes = kind.mistakes?.(source.object) ?? [];
+  const notes = observedMemberNotes(kind, source.object, context.settings);
   return [
     ...own,
     ...absent,
     ...timingProblems(opened, kind, context.now),
     ...unknownFields(source, kind),
     ...mistakes,
+    ...notes,
   ];
 }
 

@@ -1,5 +1,5 @@
 import { ALL_EXCLUDED, isAllExcluded } from '#core/checks/timing-findings.ts';
-import { GROUP_BUSY, groupHoldOf } from '#core/group/hold.ts';
+import { groupHoldOf } from '#core/group/hold.ts';
 import type { Decision, Firing } from '#core/kind/kind.ts';
 import type { Verdict } from '#core/model/verdict.ts';
 import { omitUndefined } from '#core/object/omit-undefined.ts';
@@ -35,11 +35,6 @@ function names(runs: readonly Run[]): readonly string[] {
   return runs.map((run) => run.object.metadata.name);
 }
 
-function groupFields(decision: Decision): Pick<Verdict, 'reason' | 'runs'> {
-  const hold = groupHoldOf(decision);
-  return hold?.code === 'held' ? { reason: GROUP_BUSY, runs: hold.holders } : {};
-}
-
 /** Returns the verdict for a decision, assuming that its writes succeed. */
 export function verdictOf(decision: Decision): Verdict {
   switch (decision.state) {
@@ -73,8 +68,7 @@ export function verdictOf(decision: Decision): Verdict {
       return {
         code: decision.plan.blocked[0]?.code ?? 'held',
         ...dueFields(decision.owed),
-        ...groupFields(decision),
-        ...omitUndefined({ reason: decision.plan.blocked[0]?.reason }),
+        ...omitUndefined({ reason: decision.plan.blocked[0]?.reason, runs: groupHoldOf(decision)?.holders }),
         detail: sentences(decision.plan.blocked),
       };
     case 'empty':

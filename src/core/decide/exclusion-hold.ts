@@ -6,7 +6,7 @@ import type { Timing } from '#core/slot/timing.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** The verdict's reason while a late run waits for the end of an exclusion. */
-const EXCLUDED = 'Excluded';
+export const EXCLUDED = 'Excluded';
 
 /** Returns the hold on a late run, if an exclusion covers this time. */
 export function exclusionHold(timing: Timing, at: Instant): BlockedTarget | undefined {

@@ -15,6 +15,7 @@ import type { Zone } from '#core/time/zone.ts';
 import { newSimulatedCluster } from './cluster.ts';
 import { mayHaveLostSlotsToPool, withLostSlots } from './dropped-runs.ts';
 import { durationOf, measuredDuration, type RunDuration } from './duration.ts';
+import { findObservedMembers } from './observed-members.ts';
 import type { OrderSummary } from './orders/order-recorder.ts';
 import { newOrderSimulator } from './orders/orders.ts';
 import { finishDueRuns, recordRemainingWaits, scheduleInitialRunEnds, startQueued } from './runs.ts';
@@ -122,11 +123,29 @@ export function simulate(given: SimulationInput): Simulation {
   }
 }
 
+/**
+ * Other controllers start their runs before the tick of the same minute, so those runs already hold their groups.
+ * @param ids default: all
+ */
+function decideDue(
+  sim: SimState,
+  tick: Instant,
+  ids: ReadonlySet<string> | undefined,
+  observedMembers: ReadonlySet<string>,
+): void {
+  if (ids?.size === 0) return;
+  const earlier = new Set([...observedMembers].filter((id) => ids?.has(id) ?? true));
+  if (earlier.size > 0) runTick(sim, tick, earlier);
+  runTick(sim, tick, ids);
+}
+
 /** Like `simulate`, but yields after each evaluated tick for progress reporting. */
 export function* simulateStepwise(given: SimulationInput): Generator<Instant, Simulation> {
   const { from, until, kinds } = given;
   const input = { ...given, settings: simulatedSettings(given.settings, kinds) };
   const sim = initialState(input);
+  const observedMembers = findObservedMembers(given);
+  for (const id of observedMembers) sim.cluster.exemptFromGroup(id);
   const beginning = sim.tickAt(from);
   const { orders } = sim;
   let decidedTicks = 0;
@@ -136,7 +155,7 @@ export function* simulateStepwise(given: SimulationInput): Generator<Instant, Si
     orders?.finishPods(tick);
     const ids = sim.agenda.take(tick);
     const isFirst = tick === beginning;
-    if (isFirst || ids.size > 0) runTick(sim, tick, isFirst ? undefined : ids);
+    decideDue(sim, tick, isFirst ? undefined : ids, observedMembers);
     // Runs that this tick creates or deletes are seen by the next one.
     const isDriven = orders?.decide(tick) === true;
     if (!isFirst && ids.size === 0 && !isDriven) continue;

@@ -2,6 +2,7 @@
 
 import type { Entry } from '#core/decide/settle.ts';
 import { createdAt } from '#core/decide/stuck-run.ts';
+import { awaitsTurn } from '#core/group/hold.ts';
 import { allObjects, type Observed, objectsOf } from '#core/model/observed.ts';
 import { OWNER_UID_ANNOTATION, SLOT_ANNOTATION } from '#core/object/annotations.ts';
 import { keyId, keyOf, keyText } from '#core/object/key.ts';
@@ -80,7 +81,8 @@ function isReachable(
 export function findDeferral(entry: Entry, due: Instant, context: HealthContext): Deferral | undefined {
   const { observed, now, tolerance, budgets: { maxCreates, maxCreatesPerLane } = {} } = context;
   if ((maxCreates ?? maxCreatesPerLane) === undefined) return undefined;
-  if (entry.decision.state !== 'fire' && entry.decision.state !== 'deferred') return undefined;
+  const { decision } = entry;
+  if (decision.state !== 'fire' && decision.state !== 'deferred' && !awaitsTurn(decision)) return undefined;
   const runs = memoized(createdRuns, observed, () => readCreatedRuns(observed));
   const limits = Object.entries({ maxCreates, maxCreatesPerLane }).filter(
     ([, value]) => value !== undefined && isReachable(value, entry, runs, due, observed),

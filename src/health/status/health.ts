@@ -148,6 +148,10 @@ export interface HealthContext {
   readonly onSeries: (track: RunSeries) => void;
 }
 
+/** A restore or a run that holds a slot for longer has probably been forgotten. */
+export const MAX_HOLD_SECONDS = 6 * 3600;
+export const TICKS_STOPPED = 'ticks had stopped';
+
 export const SUSPENDED: Diagnosis = { reason: 'Suspended', message: 'the schedule is suspended' };
 export const SUCCEEDED: Diagnosis = { reason: 'Succeeded', message: 'the last run succeeded' };
 export const NO_OUTCOME: Diagnosis = { reason: 'NoOutcome', message: 'no finished run is recorded' };

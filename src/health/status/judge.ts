@@ -118,16 +118,32 @@ function explainAbsence({ track, active: [run], lastSuccess, context: { evidence
   };
 }
 
+function explainLostSlot(judged: Judged, slot: Instant): CauseAndLogs {
+  const holder = judged.track.lostTurn?.(slot);
+  return holder === undefined ? explainAbsence(judged) : { cause: holder };
+}
+
 /** The slot that the oldest active run serves, if it is not a manual run. */
 function activeSlot({ track, active }: Judged): Instant | undefined {
   const slot = active.find((run) => run.slot !== undefined)?.slot;
   return slot && (track.previous(slot) ?? slot);
 }
 
+/** The last success, if the slots between it and this one have passed in the wait for a concurrency group. */
+function successBeforeWait({ track, lastSuccess }: Judged, slot: Instant): Instant | undefined {
+  const { lostTurn, next, previous } = track;
+  if (lostTurn === undefined || lastSuccess === undefined) return undefined;
+  const first = next(lastSuccess);
+  const last = previous(instant(slot - 1));
+  if (first === undefined || last === undefined || first > last) return undefined;
+  return lostTurn(first) && lostTurn(last) ? lastSuccess : undefined;
+}
+
 /** The time up to which every slot should have an outcome. */
 function settledUpTo(judged: Judged): Instant {
   const slot = activeSlot(judged);
-  return slot === undefined ? (judged.track.handled ?? instant(0)) : instant(slot - 1);
+  if (slot === undefined) return judged.track.handled ?? instant(0);
+  return successBeforeWait(judged, slot) ?? instant(slot - 1);
 }
 
 function findFailure(judged: Judged): Diagnosis | undefined {
@@ -162,7 +178,7 @@ function findSilentFailure(judged: Judged): Diagnosis | undefined {
   if (!(isStreak || track.obstacle?.() || latestWarning(object, context.evidence, first - 1)))
     return undefined;
   const message = `no run has succeeded from the slot ${formatInstant(first)} on`;
-  return { reason: 'NoRecentSuccess', message, since: first, ...explainAbsence(judged) };
+  return { reason: 'NoRecentSuccess', message, since: first, ...explainLostSlot(judged, first) };
 }
 
 /** Reports a schedule as healthy only if a success covers its last completed slot. */

@@ -8,7 +8,7 @@ import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { deletedJobWarning, explainRun } from './causes.ts';
-import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
+import { type Diagnosis, type HealthContext, isUnhealthyReason, TICKS_STOPPED } from './health.ts';
 import { findOverdue } from './judge.ts';
 import { deletedFailureSlots } from './streak.ts';
 import { outcomesOf, type RunSeries } from './track.ts';
@@ -31,7 +31,6 @@ export interface Assessed {
 }
 
 const SUSPENDED: NoRun = { outcome: 'skipped', cause: 'the schedule was suspended' };
-export const TICKS_STOPPED = 'ticks had stopped';
 const BUSY: NoRun = { outcome: 'skipped', cause: 'an earlier run was still active' };
 
 function notStarted(isLatest: boolean, startError: string | undefined): NoRun {
@@ -105,6 +104,19 @@ function whyNoRun(
   return wasBusy ? BUSY : undefined;
 }
 
+/** Names the holder, if a slot without another explanation has waited for its concurrency group. */
+function byGroup(
+  { lostTurn, handled }: RunSeries,
+  slot: Instant,
+  found: NoRun | undefined,
+): NoRun | undefined {
+  // A handled slot may have had a run that was deleted.
+  const isOpen =
+    found === undefined ? slot > (handled ?? 0) : found.outcome === 'missed' && found.cause !== TICKS_STOPPED;
+  const cause = isOpen ? lostTurn?.(slot) : undefined;
+  return cause === undefined ? undefined : { outcome: 'skipped', cause };
+}
+
 /** Presents a judged series to the run history. */
 export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
   const { context, diagnosis } = assessed;
@@ -122,7 +134,10 @@ export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
     totals: track.totals,
     // Ticks miss a run that a TTL deletes between two of them.
     recordsEverySuccess: track.absence === 'failure' && assessed.isObserved,
-    whyNoRun: (slot, records) => bySupersededRun(track, slot) ?? whyNoRun(track, assessed, slot, records),
+    whyNoRun: (slot, records) => {
+      const found = bySupersededRun(track, slot) ?? whyNoRun(track, assessed, slot, records);
+      return byGroup(track, slot, found) ?? found;
+    },
     causeOf: (run) =>
       run.phase === 'failed'
         ? explainRun(track, run, evidence)

@@ -61,6 +61,8 @@ export interface RunSeries {
   readonly createError?: string | undefined;
   /** Set if the missed slot waits for a create budget. */
   readonly deferral?: Deferral | undefined;
+  /** Set if its slots wait for a concurrency group. Names the member that kept a slot from starting, if one did. */
+  readonly lostTurn?: (slot: Instant) => string | undefined;
   readonly podsOf: (run: Run) => PodSelector | undefined;
   readonly messageOf: (run: Run) => string;
 }

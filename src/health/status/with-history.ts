@@ -10,8 +10,14 @@ import {
   shortUid,
 } from '#health/history/records.ts';
 import { isPlausible, toTestRecord, withTests } from '#health/history/restore-tests.ts';
-import { type Diagnosis, type HistoryFacts, isUnhealthyReason, STATE_BY_REASON } from './health.ts';
-import { type Assessed, TICKS_STOPPED, viewOf } from './series-view.ts';
+import {
+  type Diagnosis,
+  type HistoryFacts,
+  isUnhealthyReason,
+  STATE_BY_REASON,
+  TICKS_STOPPED,
+} from './health.ts';
+import { type Assessed, viewOf } from './series-view.ts';
 import type { RunSeries, SlotSearch } from './track.ts';
 
 /** A second failure within this many slots of a recovery already counts as a pattern. */
@@ -21,6 +27,12 @@ const UNKNOWN_SLOTS = 3;
 const UNKNOWN_SECONDS = 1800;
 /** Nobody can fix a kind that records no outcomes. A moving queue and a running backup need no fix. */
 const NEEDS_NO_FIX: readonly Diagnosis['reason'][] = ['NotRecorded', 'Queued', 'AwaitingBackup'];
+
+/** A wait for a concurrency group has its own limit, after which the schedule is overdue. */
+function needsNoFix(reason: Diagnosis['reason'], tracks: readonly RunSeries[]): boolean {
+  const takesTurns = tracks.some(({ lostTurn }) => lostTurn !== undefined);
+  return NEEDS_NO_FIX.includes(reason) || (reason === 'Held' && takesTurns);
+}
 
 /** Counts the slots in (after, upTo], up to the limit. */
 function countSlots(next: SlotSearch, after: Instant, upTo: Instant, limit: number): number {
@@ -124,7 +136,7 @@ export function withHistory(
     ? tracks.flatMap(({ next }, index) => findIntermittentFailures(series[index]?.records ?? [], next) ?? [])
     : [];
   const { reason } = problem ?? diagnosis;
-  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && !NEEDS_NO_FIX.includes(reason);
+  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && !needsNoFix(reason, tracks);
   const unknownSince = isUnknown ? (stored?.unknownSince ?? context.now) : undefined;
   const { uid, resourceVersion = '' } = entry.schedule.object.metadata;
   const version = reason === 'Succeeded' || reason === 'Suspended' ? resourceVersion : '';

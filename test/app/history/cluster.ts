@@ -33,6 +33,8 @@ export interface ClusterOptions {
   readonly ttl?: number;
   /** Lists are too large to read in full. */
   readonly isLarge?: boolean;
+  /** The creates that exceed a quota. */
+  readonly rejects?: (object: KubeObject) => boolean;
   readonly config?: object;
   readonly sinkUrl?: string;
   readonly readLog?: OpenedStore['readLog'];
@@ -129,6 +131,8 @@ export function simulatedCluster(schedules: readonly KubeObject[], options: Clus
       return sized.get(type, key);
     },
     create: async (type, object) => {
+      if (options.rejects?.(object))
+        return { ok: false, failure: { kind: 'forbidden', message: 'exceeded quota' } };
       const existed = find(object);
       try {
         return await sized.create(type, object);

@@ -45,6 +45,12 @@ export const METRICS = {
     ['kind'],
     'Due slots that were skipped because their deadline had passed.',
   ),
+  intendedWaits: metric(
+    'intended_waits',
+    '{schedule}',
+    ['kind'],
+    'Held schedules that wait for their concurrency group or for the end of an exclusion.',
+  ),
   orders: metric(
     'orders',
     '{order}',

@@ -1,4 +1,5 @@
 import { CHANGE_STATES } from '#core/change/applied.ts';
+import { isIntendedWait } from '#core/decide/intended-wait.ts';
 import { ORDER_STATES } from '#core/kind/driver.ts';
 import type { Lag } from '#core/model/lag.ts';
 import { REQUEST_VERBS, RESPONSE_CLASSES, type Requests } from '#core/model/requests.ts';
@@ -63,12 +64,20 @@ function durationFamily(durations: TickDurations): MetricFamily {
 function outcomeFamilies(outcome: TickOutcome): readonly MetricFamily[] {
   const verdicts = finalVerdicts(outcome);
   const expired = countExpiredSlots(verdicts);
+  const waiting = verdicts.filter(({ verdict }) => isIntendedWait(verdict));
   const { kinds, orderKinds } = outcome;
   return [
     table(METRICS.schedules, kinds, VERDICT_CODES, verdictTable(verdicts)),
     {
       definition: METRICS.slotsExpired,
       samples: kinds.map((kind) => ({ labels: [kind], value: expired.get(kind) ?? 0 })),
+    },
+    {
+      definition: METRICS.intendedWaits,
+      samples: kinds.map((kind) => ({
+        labels: [kind],
+        value: waiting.filter((one) => one.kind === kind).length,
+      })),
     },
     table(METRICS.orders, orderKinds, ORDER_STATES, orderTable(outcome)),
     table(METRICS.changes, CHANGE_VERBS, CHANGE_STATES, changeTable(outcome)),

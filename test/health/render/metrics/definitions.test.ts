@@ -26,6 +26,7 @@ describe('metric names', () => {
       'minutehand_tick_exit_code',
       'minutehand_schedules',
       'minutehand_slots_expired',
+      'minutehand_intended_waits',
       'minutehand_orders',
       'minutehand_changes',
       'minutehand_requests',

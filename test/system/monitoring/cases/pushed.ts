@@ -9,6 +9,8 @@ function schedules(
   return { [`minutehand_schedules{kind="${kind}",verdict="${verdict}",job="minutehand"}`]: steps };
 }
 
+const INTENDED_WAITS = 'minutehand_intended_waits{kind="CronJob",job="minutehand"}';
+
 /** Cases for the alerts on the aggregate metrics that a tick pushes. */
 export const PUSHED: AlertCases = {
   MinutehandCronJobsHeld: [
@@ -17,6 +19,19 @@ export const PUSHED: AlertCases = {
       series: schedules('CronJob', 'held', always(2)),
       at: HOUR,
       fires: [{ labels: { kind: 'CronJob' }, summary: 'slots of 2 CronJobs have waited for an hour' }],
+    },
+    {
+      what: 'all held CronJobs wait for their group or for the end of an exclusion',
+      series: { ...schedules('CronJob', 'held', always(2)), [INTENDED_WAITS]: always(2) },
+      throughout: true,
+      at: 2 * HOUR,
+      fires: [],
+    },
+    {
+      what: 'only two of five held CronJobs are meant to wait',
+      series: { ...schedules('CronJob', 'held', always(5)), [INTENDED_WAITS]: always(2) },
+      at: HOUR,
+      fires: [{ labels: { kind: 'CronJob' }, summary: 'slots of 3 CronJobs have waited for an hour' }],
     },
     {
       what: 'CronJobs are held for only 50 minutes',

@@ -1,0 +1,161 @@
+/** Tells an ordinary wait for a concurrency group from a slot that starves or has another problem. */
+
+import { dueSlotsOf, timingOf } from '#core/decide/entry-timing.ts';
+import { isHeldByExclusion } from '#core/decide/exclusion-hold.ts';
+import type { Entry } from '#core/decide/settle.ts';
+import { type ConcurrencyGroup, kindAndName } from '#core/group/group.ts';
+import { currentHold, groupHoldOf } from '#core/group/hold.ts';
+import type { Decision } from '#core/kind/kind.ts';
+import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
+import { excludedSeconds } from '#core/slot/calendar/excluded-time.ts';
+import { parseDuration } from '#core/time/duration.ts';
+import { type Instant, instant } from '#core/time/instant.ts';
+import { latestWarning } from './causes.ts';
+import { busyPeriod, type Turn } from './group-turns.ts';
+import {
+  type Diagnosis,
+  type HealthContext,
+  isUnhealthyReason,
+  MAX_HOLD_SECONDS,
+  type RunFacts,
+  TICKS_STOPPED,
+} from './health.ts';
+import { diagnoseSeries } from './judge.ts';
+import type { RunSeries } from './track.ts';
+
+/** Run histories store these words, and are searched for them. */
+const HAD_GROUP = 'had the concurrency group';
+
+interface MemberFacts {
+  readonly entry: Entry;
+  readonly group: ConcurrencyGroup;
+  readonly track: RunSeries;
+  readonly context: HealthContext;
+}
+
+interface GroupWait {
+  /** Names the holder. */
+  readonly what: string;
+  readonly since: Instant;
+  readonly isTooLong: boolean;
+}
+
+/** The time at which the slot expires or is superseded. */
+function lastChance({ entry, track }: MemberFacts, slot: Instant): number {
+  return Math.min(track.next(slot) ?? Infinity, slot + (entry.schedule.deadlineSeconds ?? Infinity));
+}
+
+/** The turns from `since` on that kept the slot from starting. */
+function turnsAhead(facts: MemberFacts, slot: Instant, since: Instant): readonly Turn[] {
+  const {
+    group,
+    context: { now, tolerance },
+  } = facts;
+  const end = Math.min(lastChance(facts, slot), now);
+  const period = busyPeriod(group, since, end, tolerance);
+  if (period.length > 0) return period;
+  // The holder may seem to be later, because of the grace period or the API server's clock.
+  return busyPeriod(group, since, end + tolerance, tolerance);
+}
+
+/** A failed create shows that the slot has had its turn. The group must not hide that whenever it is busy. */
+function hasHadTurn({ track, context }: MemberFacts, since: Instant): boolean {
+  if ((track.createError ?? context.startError) !== undefined) return true;
+  const latest = context.recordsOf(track.name).at(-1);
+  if (latest?.outcome === 'missed' && latest.last >= since && latest.cause !== TICKS_STOPPED) return true;
+  return latestWarning(track.object, context.evidence, since - 1)?.startsWith('FailedCreate') === true;
+}
+
+/** Names the member that kept a slot from starting, if one did. */
+function lostTurn(facts: MemberFacts, slot: Instant): string | undefined {
+  const { group, track, context } = facts;
+  const end = lastChance(facts, slot);
+  const record = context
+    .recordsOf(track.name)
+    .find((one) => one.slot <= slot && slot <= one.last && !one.isManual);
+  if (end <= context.now && record?.outcome === 'skipped' && record.cause?.includes(HAD_GROUP))
+    return record.cause;
+  // The member's own later run did not hold this slot.
+  const isOwnLater = ({ member, from }: Turn): boolean =>
+    member.metadata.uid === track.object.metadata.uid && from >= slot;
+  const first = turnsAhead(facts, slot, slot).findLast((turn) => !isOwnLater(turn));
+  if (first === undefined || hasHadTurn(facts, slot)) return undefined;
+  return `${kindAndName(first.member)} ${HAD_GROUP} ${group.name}`;
+}
+
+/** Adds to the series of a member what its group explains. */
+export function withLostTurns(entry: Entry, track: RunSeries, context: HealthContext): RunSeries {
+  const { group } = entry;
+  // Only the entries of observed schedules have this field, and those never wait.
+  if (group === undefined || entry.isLeftToOthers !== undefined) return track;
+  return { ...track, lostTurn: (slot) => lostTurn({ entry, group, track, context }, slot) };
+}
+
+/**
+ * A slot may have been due long before the group became busy, as after a pause. But runs that skip the queue can
+ * follow each other for ever, and their earlier ones are deleted.
+ */
+function startOfWait(turns: readonly Turn[], since: Instant): Instant {
+  const [last, ...earlier] = turns;
+  if (last === undefined) return since;
+  if (last.skipsQueue && earlier.some(({ member }) => member === last.member)) return since;
+  return instant(Math.max(since, Math.min(...turns.map(({ from }) => from))));
+}
+
+function allowedSeconds(turns: readonly Turn[]): number {
+  const declared = turns.map(
+    ({ member }) => parseDuration(member.metadata.annotations?.[MAX_DURATION_ANNOTATION] ?? '') ?? 0,
+  );
+  return Math.max(MAX_HOLD_SECONDS, ...declared);
+}
+
+/** The holder may have ended since the last tick, or a slot may have become due since the one that it cost. */
+function describeHolder(facts: MemberFacts, slot: Instant, since: Instant): string | undefined {
+  const { entry, group, track, context } = facts;
+  const hold = entry.decision.state === 'expired' ? undefined : currentHold(group);
+  if (hold !== undefined) return hold.code === 'held' ? hold.what : undefined;
+  const isFresh = since < slot && context.now - slot <= context.tolerance;
+  const previous = isFresh ? track.previous(instant(slot - 1)) : undefined;
+  return lostTurn(facts, slot) ?? (previous && lostTurn(facts, previous));
+}
+
+function hasOtherObstacle(decision: Decision): boolean {
+  if (decision.state !== 'blocked') return decision.state === 'taken';
+  return groupHoldOf(decision) === undefined && !isHeldByExclusion(decision);
+}
+
+function findGroupWait(entry: Entry, track: RunSeries, context: HealthContext): GroupWait | undefined {
+  const { group, decision } = entry;
+  const { missed: since } = track;
+  const timing = timingOf(decision);
+  const owed = dueSlotsOf(decision);
+  if (!(group && track.lostTurn && since && timing && owed)) return undefined;
+  if (hasOtherObstacle(decision)) return undefined;
+  const facts = { entry, group, track, context };
+  const what = describeHolder(facts, owed.slot, since);
+  if (what === undefined || hasHadTurn(facts, since)) return undefined;
+  const turns = turnsAhead(facts, owed.slot, since);
+  const start = startOfWait(turns, since);
+  // An exclusion only interrupts the wait if the group has been busy all along.
+  if (isHeldByExclusion(decision) && start - since > context.tolerance) return undefined;
+  // After a deadline, the schedule cannot run before its next slot.
+  const end = decision.state === 'expired' ? owed.next : context.now;
+  const waited = end === undefined ? Infinity : end - start - excludedSeconds(timing, start, end);
+  return { what, since, isTooLong: waited > allowedSeconds(turns) };
+}
+
+/** Returns undefined unless the group is the reason why a due slot has no run. */
+export function diagnoseGroupWait(
+  entry: Entry,
+  track: RunSeries,
+  context: HealthContext,
+): (Diagnosis & RunFacts) | undefined {
+  const wait = findGroupWait(entry, track, context);
+  if (wait === undefined) return undefined;
+  const { what, since, isTooLong } = wait;
+  if (isTooLong) return diagnoseSeries({ ...track, obstacle: () => what }, context);
+  const health = diagnoseSeries({ ...track, missed: undefined }, context);
+  if (isUnhealthyReason(health)) return health;
+  const message = `the due slot ${entry.decision.state === 'expired' ? 'has expired' : 'is held'}: ${what}`;
+  return { ...health, reason: 'Held', message, since, cause: undefined, logTail: undefined };
+}
