@@ -1,5 +1,5 @@
 /** Runs each flag of each command, and records how the result differs from the same line without it. */
-import { readdirSync } from 'node:fs';
+import { cpSync, readdirSync } from 'node:fs';
 import { type RequestListener, request } from 'node:http';
 import { join } from 'node:path';
 import { parse, parseAllDocuments } from 'yaml';
@@ -87,9 +87,9 @@ function printedFacts(stdout: string): string[] {
   return markup === null ? [] : [`prints ${markup[0]}`];
 }
 
-/** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback, and `BUCKET` for the recorded bucket. */
+/** The exit code, requests, new files and printed values of a line. `URL` stands for a server on loopback, and `BUCKET` for a copy of the recorded bucket. */
 export async function lineFacts(run: Run, line: string, describe = printedFacts): Promise<string[]> {
-  const site = /^(coverage|verify|import|restore) /.test(line) ? siteFiles() : undefined;
+  const site = /^(coverage|verify|import|restore|download|delete) /.test(line) ? siteFiles() : undefined;
   // An import must find the Backups missing.
   if (site && line.startsWith('import')) site['in/backups.yaml'] = '';
   const objects = line.includes('--kubeconfig')
@@ -135,11 +135,12 @@ export async function lineFacts(run: Run, line: string, describe = printedFacts)
         'sinks.yaml': SINKS,
       },
       async (cwd) => {
+        if (line.includes('BUCKET')) cpSync(join(SITE, 'bucket'), join(cwd, 'bucket'), { recursive: true });
         const before = readdirSync(cwd);
         const { code, stdout } = await run(
           line
             .replace('URL', `${url}/hook`)
-            .replace('BUCKET', join(SITE, 'bucket'))
+            .replace('BUCKET', join(cwd, 'bucket'))
             .replace(' kubeconfig', ` ${join(cwd, 'kubeconfig')}`),
           cwd,
         );
@@ -168,6 +169,8 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   adopt: 'etcddefragpolicy/nightly',
   verify: 'backup/sessions-29971680',
   import: 'backups --source BUCKET',
+  download: `plan/sessions --before 2026-12-26T18:00:00Z --source BUCKET ${SITE_NOW}`,
+  delete: `backup/sessions-29971680 --namespace shop --source BUCKET --yes ${SITE_NOW}`,
   notify: 'test --config sinks.yaml',
   restore: `plan/orders --yes ${SITE_NOW}`,
 };
@@ -187,6 +190,9 @@ export async function commandFacts(run: Run): Promise<Facts> {
     `notify ${ARGUMENTS['notify']}`,
     `restore plan/orders backup/sessions-29971680 -n shop --yes ${CLUSTER}`,
     `restore --all -A --yes ${CLUSTER}`,
+    `restore --lost -A --yes ${CLUSTER}`,
+    `download backup/sessions-29971680 --source BUCKET ${CLUSTER}`,
+    `delete backup/sessions-29971680 -n shop --source BUCKET --yes ${CLUSTER}`,
     `suspend -l app=dump -n shop ${CLUSTER}`,
     `resume etcddefragpolicy monthly-full nightly -n vault-a ${CLUSTER}`,
   ]) {
@@ -310,6 +316,19 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
   'restore --target': ['StatefulSet/sessions'],
   'restore --wait': ['1s', CLUSTER, 'backup/orders-29971920 --name undo --yes'],
   'restore --writer': ['none 0123abcd'],
+  'restore --lost': ['', CLUSTER, `-n shop --yes ${SITE_NOW}`],
+  'restore --backup-first': ['', `${CLUSTER} --dry-run=client`],
+  'download --before': ['2026-12-26T18:00:00Z 2026-12-25T00:00:00Z'],
+  'download --namespace': ['shop other'],
+  'download --now': ['2026-12-26T22:00:00Z'],
+  'download --source': ['BUCKET missing'],
+  'download --to': ['copy.rdb'],
+  'download --writer': ['none 0123abcd'],
+  'delete --namespace': ['shop other'],
+  'delete --now': ['2026-12-26T22:00:00Z'],
+  'delete --plan': ['sessions', CLUSTER, `backups -n shop --source BUCKET --yes ${SITE_NOW}`],
+  'delete --source': ['BUCKET missing'],
+  'delete --yes': ['', CLUSTER, `backup/sessions-29971680 -n shop --source BUCKET ${SITE_NOW}`],
   'restore --yes': ['', CLUSTER, `plan/orders ${SITE_NOW}`],
 };
 
@@ -317,7 +336,11 @@ const USES: Readonly<Record<string, readonly [values: string, input?: string, ar
 function linesFor(command: string, flag: string, help: readonly string[]): string[] {
   const listed = help.flatMap((fact) => (fact.startsWith(`${flag}=`) ? fact.slice(flag.length + 1) : []));
   const hasInput = !/version|notify/.test(command);
-  const usual = /adopt|suspend|resume|import/.test(command) ? CLUSTER : hasInput ? '-f in' : '';
+  const usual = /adopt|suspend|resume|import|download|delete/.test(command)
+    ? CLUSTER
+    : hasInput
+      ? '-f in'
+      : '';
   const [values, input = usual, args = ARGUMENTS[command] ?? ''] = USES[`${command} ${flag}`] ??
     USES[flag] ?? [listed.join(' ')];
   const line = (source: string, given: string): string => {

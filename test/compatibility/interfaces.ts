@@ -39,7 +39,7 @@ export const FIXTURES: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** The directory of each release, oldest first. A later release holds only the facts and files that differ. */
-export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44', '0.3.0', '0.4.0', '0.5.0', '0.6.0'];
+export const RELEASES = ['.', '0.2.0', '0.2.0-56adae44', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'];
 export const RELEASED = join(import.meta.dirname, 'released');
 
 export const releasesSince = (first: string): string[] => RELEASES.slice(RELEASES.indexOf(first));
@@ -123,7 +123,9 @@ async function outputFacts(run: Run, line: string, files: Files): Promise<string
 /** Commands, flags, flag values and documented exit codes. */
 export async function helpFacts(run: Run, root: string): Promise<Facts> {
   const commands = `reconcile plan diff validate next timeline simulate explain get run backfill suspend
-    resume adopt capture completion version status coverage verify import notify restore`.split(/\s+/);
+    resume adopt capture completion version status coverage verify import notify restore download delete`.split(
+    /\s+/,
+  );
   const facts: Facts = { 'version -o json': await outputFacts(run, 'version', {}) };
   for (const command of commands) {
     const { stdout } = await run(`${command} --help`, root);

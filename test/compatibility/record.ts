@@ -3,6 +3,7 @@
  * `npm run build:types`. Write values.yaml yourself, and changes.yaml if `diff` has new fields or guards.
  * Never record to make the test pass.
  */
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, relative, resolve } from 'node:path';
@@ -36,6 +37,7 @@ import {
 import { recordNotifications } from './notifications.ts';
 import { recordBackups } from './record-backups.ts';
 import { recordContents } from './record-contents.ts';
+import { recordMongodb } from './record-mongodb.ts';
 import { recordMysql } from './record-mysql.ts';
 import { recordRestores } from './record-restores.ts';
 import { exportedShapes } from './types.ts';
@@ -109,6 +111,7 @@ await packOnce('mysql', () => recordMysql(root, 'mysql', 'the administrator'));
 await packOnce('contents', () => recordContents(root));
 await packOnce('back-ends', () => recordBackEnds(root));
 await packOnce('restores', () => recordRestores(root));
+await packOnce('mongodb', () => recordMongodb(root));
 pack('types', await exportedShapes(join(root, 'dist/types/index.d.ts')));
 pack('strategies', manifestsIn(join(root, 'examples/strategies')));
 pack('examples', await recordExamples(run, root));

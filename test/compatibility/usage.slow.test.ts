@@ -22,15 +22,16 @@ import {
 import { brokenTypes, exportedShapes } from './types.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
+const usesRclone = (line: string) => /^(import|download|delete) /.test(line);
 const run: Run = (line, cwd) =>
-  runMinutehand(line.split(' '), { cwd, env: line.startsWith('import') ? { PATH } : {} });
+  runMinutehand(line.split(' '), { cwd, env: usesRclone(line) ? { PATH } : {} });
 
 const LATER = RELEASES.slice(1);
 
 for (const [line, recorded] of LATER.flatMap((one) => Object.entries<string[]>(released(`${one}/flags`))))
   test(line, async ({ skip }) => {
     skip(/--(repo|kustomize) /.test(line) && !findProgram('kustomize', 'kubectl'), 'needs kustomize');
-    skip(line.startsWith('import') && !locate('rclone'), 'needs rclone');
+    skip(usesRclone(line) && !locate('rclone'), 'needs rclone');
     const facts = await lineFacts(run, line);
     const holds = (fact: string) =>
       fact.startsWith('not ') ? !facts.includes(fact.slice(4)) : facts.includes(fact);
@@ -46,7 +47,7 @@ let currentOutput: ReturnType<typeof commandFacts>;
 let currentShapes: ReturnType<typeof exportedShapes>;
 
 test.for(WITH_NEW_OUTPUT)(
-  'coverage, verify, import and notify keep the JSON fields of %s',
+  'the commands without a fixture keep the JSON fields of %s',
   async (release, { skip }) => {
     skip(!locate('rclone'), 'needs rclone');
     currentOutput ??= commandFacts(run);

@@ -41,7 +41,8 @@ const deployAll =
   };
 
 const STARTS: readonly Start[] = [
-  { name: 'the first revision of 0.6.0', prepare: deployAll('0.6.0', FIRST), majors: [4] },
+  { name: 'the first revision of 0.7.0', prepare: deployAll('0.7.0', FIRST), majors: [4] },
+  { name: 'the first revision of 0.6.0', prepare: deployAll('0.6.0', FIRST), majors: [] },
   { name: 'the first revision of 0.5.0', prepare: deployAll('0.5.0', FIRST), majors: [] },
   // upgrades.test.ts also upgrades from these three.
   { name: 'the first revision of 0.4.0', prepare: deployAll('0.4.0', FIRST), stopsWith: [3], majors: [] },

@@ -1,0 +1,45 @@
+/** Uses the releases' Backups of MongoDB, their undo Backups, and the restore tests in their run history. */
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { nameOf } from '#test/backups/driver/support/site.ts';
+import { watchSite } from '#test/backups/driver/support/watch-site.ts';
+import { PREFIX, startMongodb } from '#test/system/strategies/mongodb.ts';
+import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
+import { jsonFacts, releasesSince, unpacked } from './interfaces.ts';
+import { completeRestore, type MongodbRecording, mongodbSetup } from './record-mongodb.ts';
+import { openStoredBackups } from './stored-backups.ts';
+
+const PROGRAMS = ['helm', 'rclone', ...(existsSync(PREFIX) ? [] : ['MongoDB'])];
+
+async function define(release: string): Promise<void> {
+  const { backups, history, restore, restoreTests }: MongodbRecording = unpacked(`${release}/mongodb`);
+  const resources = await suiteResources();
+  const server = await startMongodb(resources);
+  const setup = await mongodbSetup(server.port, await resources.directory());
+  const open = async () => openStoredBackups(backups, await resources.directory(), setup);
+
+  test('its undo Backup is restored by name, and its ordinary Backup for the Plan', async () => {
+    const site = await open();
+    const { run } = watchSite(site);
+    await completeRestore(site, run, `backup/${restore.restores[0].undo.backup}`);
+    expect(await server.ids()).toEqual([1, 2]);
+    const result = await completeRestore(site, run, 'plan/nightly --backup-first');
+    expect(await server.ids()).toEqual([1]);
+    expect(jsonFacts(result)).toEqual(expect.arrayContaining(jsonFacts(restore)));
+  });
+
+  test('its Backup passes a test, which the history adds to the recorded ones', async () => {
+    const site = await open();
+    for (const object of history) site.store.put(object);
+    const { run, tick } = watchSite(site);
+    await run('verify plan/nightly -n shop');
+    await site.work();
+    await tick();
+    const current = JSON.parse(await run('explain plan/nightly -n shop -o json')).history.restoreTests;
+    expect(current).toMatchObject([...restoreTests, { backup: nameOf(site.backups()[0]) }]);
+    expect(current.map(({ result }) => result)).toEqual(['Failed', 'Passed', 'Passed']);
+  });
+}
+
+for (const release of releasesSince('0.7.0'))
+  describeWith(PROGRAMS, `the MongoDB Plan of ${release}`, () => define(release));

@@ -1,0 +1,59 @@
+restore plan/orders backup/sessions-29971680 -n shop --yes --kubeconfig kubeconfig:
+  - .restores[].backup.ageSeconds number
+restore --all -A --yes --kubeconfig kubeconfig:
+  - .restores[].backup.ageSeconds number
+  - .restores[].showsLoss boolean
+restore --lost -A --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - .dryRun boolean
+  - .formatVersion = 1
+  - .restores[]
+  - .restores[].backup null
+  - .restores[].candidates[]
+  - .restores[].message string
+  - .restores[].namespace string
+  - .restores[].passedOver[]
+  - .restores[].plan string
+  - .restores[].state = skipped
+download backup/sessions-29971680 --source BUCKET --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - creates sessions-29971680.rdb
+  - .backup.ageSeconds number
+  - .backup.name string
+  - .backup.sizeBytes number
+  - .backup.takenAt string
+  - .backup.writer null
+  - .backup.writerName null
+  - .candidates[]
+  - .file.decrypted boolean
+  - .file.load.command string
+  - .file.load.description string
+  - .file.path string
+  - .file.sizeBytes number
+  - .file.uri string
+  - .formatVersion = 1
+  - .namespace string
+  - .passedOver[]
+  - .plan string
+delete backup/sessions-29971680 -n shop --source BUCKET --yes --kubeconfig kubeconfig:
+  - exit 0
+  - requests /main as itself
+  - sends a write
+  - .backups[]
+  - .backups[].ageSeconds number
+  - .backups[].files[]
+  - .backups[].files[] string
+  - .backups[].lastGood boolean
+  - .backups[].name string
+  - .backups[].namespace string
+  - .backups[].plan string
+  - .backups[].sizeBytes number
+  - .backups[].state = deleted
+  - .backups[].takenAt string
+  - .backups[].uri string
+  - .backups[].writer null
+  - .backups[].writerName null
+  - .dryRun boolean
+  - .formatVersion = 1
