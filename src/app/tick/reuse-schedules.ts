@@ -43,11 +43,16 @@ export function keepSchedules(store: Store, tick: Tick): { store: Store; lists: 
     return result;
   };
   const latest = (one: SourcedObject): SourcedObject => written.get(keyId(keyOf(one.object))) ?? one;
+  const { mergePatch, annotateThroughStatus } = store;
   return {
     store: {
       ...store,
       applyStatus: (...write) => store.applyStatus(...write).then(note),
       annotate: (...write) => store.annotate(...write).then(note),
+      ...(mergePatch && { mergePatch: (...write) => mergePatch(...write).then(note) }),
+      ...(annotateThroughStatus && {
+        annotateThroughStatus: (...write) => annotateThroughStatus(...write).then(note),
+      }),
     },
     lists: () => {
       const schedules = [...kept].map(

@@ -2,22 +2,29 @@
 
 import { dueSlotsOf } from '#core/decide/entry-timing.ts';
 import { exclusionHold, isHeldByExclusion } from '#core/decide/exclusion-hold.ts';
+import { awaitsTurn } from '#core/group/hold.ts';
 import type { Decision } from '#core/kind/kind.ts';
 import { excludedSeconds } from '#core/slot/calendar/excluded-time.ts';
 import type { Timing } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
-import type { HealthContext } from './health.ts';
+import {
+  type Diagnosis,
+  type HealthContext,
+  isUnhealthyReason,
+  MAX_HOLD_SECONDS,
+  type RunFacts,
+} from './health.ts';
+import { diagnoseSeries } from './judge.ts';
 import type { RunSeries } from './track.ts';
 
-/** A due slot that is held on purpose. */
-export interface Wait {
+interface Wait {
   readonly what: string;
   readonly since: Instant;
   /** The part of the wait that counts towards being overdue. */
   readonly seconds: number;
 }
 
-export function findExclusionWait(
+function findExclusionWait(
   decision: Decision,
   timing: Timing,
   { missed, createError }: RunSeries,
@@ -28,11 +35,28 @@ export function findExclusionWait(
   if (since === undefined || (createError ?? startError) !== undefined) return undefined;
   // An exclusion that has just ended still counts, because the next tick may not have come yet.
   const lately = instant(now - tolerance);
-  const awaitsTick = decision.state === 'fire' && missed !== undefined && missed < lately;
+  const awaitsTick =
+    (decision.state === 'fire' || awaitsTurn(decision)) && missed !== undefined && missed < lately;
   if (!isHeld && !awaitsTick) return undefined;
   const hold = exclusionHold(timing, isHeld ? now : lately);
   if (hold === undefined) return undefined;
   // Excluded time does not count. The rest does, so a daily window cannot hide days without a run.
   const from = missed ?? now;
   return { what: hold.what, since, seconds: now - from - excludedSeconds(timing, from, now) };
+}
+
+/** Returns undefined unless an exclusion is the reason why a due slot has no run. */
+export function diagnoseExclusionWait(
+  decision: Decision,
+  timing: Timing,
+  track: RunSeries,
+  context: HealthContext,
+): (Diagnosis & RunFacts) | undefined {
+  const wait = findExclusionWait(decision, timing, track, context);
+  if (wait === undefined) return undefined;
+  const { what, since, seconds } = wait;
+  if (seconds > MAX_HOLD_SECONDS) return diagnoseSeries({ ...track, obstacle: () => what }, context);
+  const health = diagnoseSeries({ ...track, missed: undefined }, context);
+  if (isUnhealthyReason(health)) return health;
+  return { ...health, reason: 'Held', message: what, since, cause: undefined, logTail: undefined };
 }

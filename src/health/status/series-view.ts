@@ -1,3 +1,5 @@
+import { verdictOf } from '#core/change/verdict-of.ts';
+import { isHeldByExclusion } from '#core/decide/exclusion-hold.ts';
 import { createdAt, startOfRun } from '#core/decide/stuck-run.ts';
 import type { AnyEntry } from '#core/forecast/entries.ts';
 import { editedAt } from '#core/kind/edited-at.ts';
@@ -86,6 +88,12 @@ function bySupersededRun({ runs }: RunSeries, slot: Instant): NoRun | undefined 
   return cause === undefined ? undefined : { outcome: 'skipped', cause };
 }
 
+/** If the late run starts after all, its record replaces this one. */
+function byExclusion({ decision }: AnyEntry): NoRun | undefined {
+  if (decision === undefined || !isHeldByExclusion(decision)) return undefined;
+  return { outcome: 'skipped', cause: verdictOf(decision).detail };
+}
+
 function whyNoRun(
   track: RunSeries,
   { entry, diagnosis, applied, context }: Assessed,
@@ -101,7 +109,7 @@ function whyNoRun(
   const overdue = isUnhealthyReason(diagnosis) ? findOverdue(track, context) : undefined;
   if (overdue?.since !== undefined && slot >= overdue.since)
     return { outcome: 'missed', cause: overdue.cause ?? diagnosis.cause };
-  return wasBusy ? BUSY : undefined;
+  return wasBusy ? BUSY : byExclusion(entry);
 }
 
 /** Names the holder, if a slot without another explanation has waited for its concurrency group. */

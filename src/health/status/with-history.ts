@@ -5,6 +5,7 @@ import { recordSlots } from '#health/history/record-slots.ts';
 import {
   RECENT_RECORDS,
   type ScheduleHistory,
+  type SeriesHistory,
   type SlotRecord,
   seriesNamed,
   shortUid,
@@ -110,6 +111,21 @@ function afterOutage(diagnosis: Diagnosis, records: readonly SlotRecord[]): Diag
   return { ...diagnosis, reason: 'NoOutcome', message, cause: undefined };
 }
 
+/**
+ * Removing an annotation, such as a freeze, may leave no edit time in the object. The history still shows that the slots
+ * between the last success and the active run never existed.
+ */
+function afterEdit(diagnosis: Diagnosis, series: SeriesHistory | undefined): Diagnosis {
+  const { reason, since = 0 } = diagnosis;
+  if (reason !== 'NoRecentSuccess' || series === undefined || since < series.since) return diagnosis;
+  const later = series.records.filter(({ last }) => last >= since);
+  const hasOnlyNewRuns =
+    later.length > 0 && later.every(({ outcome, slot }) => outcome === 'running' && slot > since);
+  if (!hasOnlyNewRuns) return diagnosis;
+  const message = 'no run has finished since the schedule was edited';
+  return { ...diagnosis, reason: 'NoOutcome', message, cause: undefined };
+}
+
 function recordTests(
   stored: ScheduleHistory | undefined,
   { entry, context }: Assessed,
@@ -130,7 +146,8 @@ export function withHistory(
   const isMain = ({ name }: RunSeries): number => Number(name === entry.kind.backups?.trigger);
   const tracks = seen.toSorted((a, b) => isMain(b) - isMain(a));
   const series = tracks.map((track) => recordSlots(seriesNamed(stored, track.name), viewOf(track, assessed)));
-  const diagnosis = afterOutage(assessed.diagnosis, series[0]?.records ?? []);
+  const judged = afterEdit(assessed.diagnosis, series[0]);
+  const diagnosis = afterOutage(judged, series[0]?.records ?? []);
   const isJudged = stored && !isUnhealthyReason(diagnosis) && !entry.schedule.suspended;
   const [problem] = isJudged
     ? tracks.flatMap(({ next }, index) => findIntermittentFailures(series[index]?.records ?? [], next) ?? [])

@@ -67,6 +67,13 @@ function watched(store: OpenedStore, before: BeforeWrite): OpenedStore {
       await before({ verb: 'merge', key });
       return (await store.mergePatch?.(type, key, uid, patch)) ?? Promise.reject(new Error('not a cluster'));
     },
+    annotateThroughStatus: async (type, key, uid, annotations) => {
+      await before({ verb: 'annotate', key });
+      return (
+        (await store.annotateThroughStatus?.(type, key, uid, annotations)) ??
+        Promise.reject(new Error('not a cluster'))
+      );
+    },
     delete: async (type, key, precondition, propagation) => {
       await before({ verb: 'delete', key });
       return store.delete(type, key, precondition, propagation);

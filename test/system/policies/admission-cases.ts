@@ -361,7 +361,13 @@ const HANDOVER_CASES: readonly RuleCase[] = [
     name: 'changing an annotation in a status write of a CronJob',
     file: 'admission/handover.yaml',
     says: 'the annotations of a CronJob must not change; use another account',
-    accepted: writesStatus(HANDED_OVER, ANCHOR, ACCOUNT),
+    accepted: {
+      verb: 'status',
+      given: HANDED_OVER,
+      status: ANCHOR,
+      metadata: { annotations: { 'minutehand.dev/next-slot': 'none' } },
+      as: ACCOUNT,
+    },
     refused: {
       verb: 'status',
       given: HANDED_OVER,
