@@ -24,7 +24,7 @@ async function define(release: string): Promise<void> {
     await completeRestore(site, run, `backup/${restore.restores[0].undo.backup}`);
     expect(await server.ids()).toEqual([1, 2]);
     const result = await completeRestore(site, run, 'plan/nightly --backup-first');
-    expect(await server.ids()).toEqual([1]);
+    expect(await server.ids(), JSON.stringify(result)).toEqual([1]);
     expect(jsonFacts(result)).toEqual(expect.arrayContaining(jsonFacts(restore)));
   });
 

@@ -1,5 +1,5 @@
 /** Moves the Backups of a ChartSite into a recording, and back into a site with today's chart. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
@@ -36,6 +36,8 @@ export async function openStoredBackups(
   for (const [name, data] of Object.entries(files)) {
     const path = join(storage, name);
     mkdirSync(dirname(path), { recursive: true });
+    // The pods add further Backups as another user.
+    chmodSync(dirname(path), 0o777);
     writeFileSync(path, data, 'base64');
   }
   const site = await ChartSite.open({ ...setup, ...changes }, storage);

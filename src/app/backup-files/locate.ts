@@ -11,6 +11,7 @@ import { listAll } from '#app/import/list-all.ts';
 import type { Session } from '#app/load/session.ts';
 import { resolveBackupClass } from '#backups/api/backup-class.ts';
 import { effectiveParameters, type Parameters } from '#backups/api/parameters.ts';
+import { applicationIn } from '#backups/api/reference.ts';
 import { BACKUP_CLASS, JOB_BACKUP_STRATEGY, JOB_DRIVER_GROUP } from '#backups/api/resources.ts';
 import type { RestorePoint } from '#backups/restore/restore-point.ts';
 import { artifactDirectory, artifactFile, artifactRoot } from '#backups/storage/artifact-uri.ts';
@@ -56,7 +57,8 @@ export async function artifactLocator(session: Session, host: StorageOptions): P
   }
 
   /** Whether an administrator has chosen this bucket for applications like the Backup's. */
-  function isBucketOfClass(directory: string, { key, application }: RestorePoint): boolean {
+  function isBucketOfClass(directory: string, { key, object: backup }: RestorePoint): boolean {
+    const application = applicationIn(backup);
     return classes.some((object) => {
       const entry = resolveBackupClass({ state: 'found', object }, application);
       if (entry.state !== 'matched' || templates === undefined) return false;

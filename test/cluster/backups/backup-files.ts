@@ -198,11 +198,11 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
   });
 
   test.each([
-    ['download', 's3', /kubectl port-forward .* set RCLONE_S3_ENDPOINT=http:..127.0.0.1:9000/],
-    ['download', 'pvc', /copy its files/],
-  ])('%s from %s storage that this machine cannot reach advises %s', async (verb, type, advice) => {
+    ['s3', /kubectl port-forward .* set RCLONE_S3_ENDPOINT=http:..127.0.0.1:9000/],
+    ['pvc', /copy its files/],
+  ])('download from %s storage that this machine cannot reach advises %s', async (type, advice) => {
     await store('orders-1', { uri: `${type}://backups/shop/${fileOf('orders-1')}` });
-    const { stderr } = await runWithEndpoint(`${verb} backup/orders-1`, await deadAddress());
+    const { stderr } = await runWithEndpoint('download backup/orders-1', await deadAddress());
     expect(stderr).toMatch(advice);
   });
 
