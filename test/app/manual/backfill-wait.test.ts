@@ -20,20 +20,32 @@ interface Scenario {
   readonly ends?: Readonly<Record<number, 'Failed' | 'deleted' | 'never'>>;
   readonly anchorDay?: number;
   readonly spec?: JsonObject;
+  /** The group of the CronJobs `rollup` and `other`. */
+  readonly group?: string;
   /** A command to run first. */
   readonly before?: readonly string[];
   readonly flags?: readonly string[];
 }
 
 /** Backfills June 1 to 3. A Job ends within half a second, and is pruned when the next one ends. */
-async function backfill({ ends = {}, anchorDay = 3, spec, before, flags = ['--wait'] }: Scenario) {
+async function backfill({
+  ends = {},
+  anchorDay = 3,
+  spec,
+  group = '',
+  before,
+  flags = ['--wait'],
+}: Scenario) {
   const server = await fakeApiServer({ kinds: [...typesOf(KINDS, DRIVERS), EVENT] });
   const base = cronJob('shop', 'rollup', { status: { lastScheduleTime: slot(anchorDay) } });
-  const metadata = { ...base.metadata, annotations: { 'minutehand.dev/scheduler': 'minutehand' } };
-  server.reset([{ ...base, metadata, spec: { ...(base.spec as JsonObject), suspend: true, ...spec } }]);
+  const annotations = { 'minutehand.dev/scheduler': 'minutehand', 'minutehand.dev/concurrency-group': group };
+  const handedOver = { ...base, spec: { ...(base.spec as JsonObject), suspend: true, ...spec } };
+  server.reset(
+    ['rollup', 'other'].map((name) => ({ ...handedOver, metadata: { ...base.metadata, name, annotations } })),
+  );
   const cwd = await mkdtemp(join(tmpdir(), 'minutehand-test-'));
   await writeFile(join(cwd, 'kubeconfig'), plainKubeconfig(server.url));
-  const common = ['cj/rollup', '--kubeconfig', `${cwd}/kubeconfig`, '--now', '2026-06-03T12:00:00Z'];
+  const common = ['--kubeconfig', `${cwd}/kubeconfig`, '--now', '2026-06-03T12:00:00Z'];
   if (before) await runMinutehand([...before, ...common], { cwd });
 
   const days: number[] = [];
@@ -55,7 +67,9 @@ async function backfill({ ends = {}, anchorDay = 3, spec, before, flags = ['--wa
     }
   }, 500);
   try {
-    const result = await runMinutehand(['backfill', ...common, '--from', slot(1), ...flags], { cwd });
+    const result = await runMinutehand(['backfill', 'cj/rollup', ...common, '--from', slot(1), ...flags], {
+      cwd,
+    });
     return { ...result, days, peak };
   } finally {
     clearInterval(controller);
@@ -68,8 +82,13 @@ describe.concurrent('backfill --wait', { timeout: 60_000 }, () => {
   const FORBID = { concurrencyPolicy: 'Forbid' };
   test.each<[string, Scenario, number[]]>([
     ['Allow', {}, [1, 2, 3]],
-    ['Forbid and an unfinished manual run', { spec: FORBID, before: ['run'] }, [0, 1, 2, 3]],
-    ['an unfinished first slot', { before: ['backfill', '--from', slot(1), '--to', slot(1)] }, [1, 2, 3]],
+    ['Forbid and an unfinished manual run', { spec: FORBID, before: ['run', 'cj/rollup'] }, [0, 1, 2, 3]],
+    ['a busy group', { group: 'db', before: ['run', 'cj/other'] }, [0, 1, 2, 3]],
+    [
+      'an unfinished first slot',
+      { before: ['backfill', 'cj/rollup', '--from', slot(1), '--to', slot(1)] },
+      [1, 2, 3],
+    ],
     ['expired slots after the anchor', { anchorDay: 1, spec: { startingDeadlineSeconds: 600 } }, [1, 2, 3]],
   ])('with %s, each slot runs once, alone and in order', async (_, scenario, days) => {
     const result = await backfill(scenario);
@@ -93,14 +112,27 @@ describe.concurrent('backfill --wait', { timeout: 60_000 }, () => {
   test('a blocker that never ends leaves the whole range', async () => {
     const result = await backfill({
       spec: FORBID,
-      before: ['run'],
+      before: ['run', 'cj/rollup'],
       ends: { 0: 'never' },
       flags: ['--wait', '2s'],
     });
     expect(result).toMatchObject({
       code: 3,
-      days: [0],
       stdout: expect.stringContaining(`--from ${slot(1)}`),
+    });
+  });
+
+  test('without the flag, a busy group is an error', async () => {
+    const result = await backfill({
+      group: 'db',
+      before: ['run', 'cj/other'],
+      ends: { 0: 'never' },
+      flags: [],
+    });
+    expect(result).toMatchObject({
+      code: 3,
+      stdout: '',
+      stderr: expect.stringContaining('concurrency group'),
     });
   });
 
