@@ -28,15 +28,21 @@ const run: Run = (line, cwd) =>
 
 const LATER = RELEASES.slice(1);
 
-for (const [line, recorded] of LATER.flatMap((one) => Object.entries<string[]>(released(`${one}/flags`))))
+/** A release rejected these lines as usage errors, and the flag has gained a meaning since. */
+const NOW_ACCEPTED = /^next -f in --timezone /;
+
+const LINES = LATER.flatMap((one) => Object.entries<string[]>(released(`${one}/flags`)));
+
+for (const [line, recorded] of LINES)
   test(line, async ({ skip }) => {
     skip(/--(repo|kustomize) /.test(line) && !findProgram('kustomize', 'kubectl'), 'needs kustomize');
     skip(usesRclone(line) && !locate('rclone'), 'needs rclone');
     const facts = await lineFacts(run, line);
     const holds = (fact: string) =>
       fact.startsWith('not ') ? !facts.includes(fact.slice(4)) : facts.includes(fact);
+    const expected = NOW_ACCEPTED.test(line) ? ['exit 0', 'prints JSON'] : recorded;
     expect(
-      recorded.filter((fact) => !holds(fact)),
+      expected.filter((fact) => !holds(fact)),
       facts[0],
     ).toEqual([]);
   });
