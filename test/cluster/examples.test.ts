@@ -208,6 +208,9 @@ const NO_INPUT = ['status', 'cluster', 'demo', 'monitoring', 'schemas', 'coverag
 /** Its expected output is a pull request comment, which `test/system/pull-request` checks. */
 const OF_CHANGES = ['pull-request'];
 
+/** Its expected output is in a guide, which `test/system/docs` checks. */
+const OF_GUIDES = ['scheduling'];
+
 /** These need an application CRD that is not installed here. `backups.test.ts` covers them. */
 const OF_APPLICATIONS = ['backup-plan', 'restore', 'strategies'];
 /** Pod names depend on the Job's uid. `managed-jobs.test.ts` covers such Jobs. */
@@ -218,7 +221,7 @@ test('EXAMPLE_CASES covers every expected plan in examples/', () => {
     .filter(
       (entry) =>
         entry.isDirectory() &&
-        ![...NO_INPUT, ...OF_CHANGES, ...OF_APPLICATIONS, ...OF_JOBS].includes(entry.name),
+        ![...NO_INPUT, ...OF_CHANGES, ...OF_GUIDES, ...OF_APPLICATIONS, ...OF_JOBS].includes(entry.name),
     )
     .map(({ name }) => name);
   const found = folders.flatMap((folder) => {

@@ -115,7 +115,8 @@ export const DIAGNOSTIC_HELP = {
   FiringsChanged: 'The change moves, adds or removes firings of a schedule.',
   StopsFiring: 'The change stops a schedule from firing.',
   UnsetVariable: 'A manifest uses a variable that its Flux Kustomization does not set.',
-  UnusedValue: 'A new cron expression is under a key that no template of the chart reads.',
+  UnusedValue:
+    'A new cron expression is under a key that no template of the chart reads, or in a field that `minutehand.dev/cron` replaces.',
   UnlistedFile:
     'A new file has a schedule, a claim or a Secret, but the build around it does not include it.',
   MissingReference: 'A schedule or a workload names an object or a key that the repository does not declare.',

@@ -1,3 +1,4 @@
+import { CRON_ANNOTATION } from '#core/object/annotations.ts';
 import { splitWords } from './blanks.ts';
 import type { Dialect } from './dialect.ts';
 import {
@@ -90,23 +91,31 @@ function elementError(element: string, spec: FieldSpec, dialect: Dialect): Timin
 
 type Reason = readonly [why: string, fix: string];
 
+const CALENDAR_FIX = `a Plan or a handed-over CronJob accepts this syntax in the annotation ${CRON_ANNOTATION} (docs/guides/scheduling.md)`;
+
+const PLAIN_DAYS_ONLY: Reason = [
+  'this field does not support last and nth days (`L`, `LW`, `#`)',
+  `use plain days, such as \`28\` for a day that every month has; ${CALENDAR_FIX}`,
+];
+
 function foreignSyntax(element: string, spec: FieldSpec, dialect: Dialect): Reason | undefined {
   const { hash, extendedDays } = dialect;
   if (/^h(?:$|[(/#-])|-h(?:$|\/)/i.test(element)) {
     if (!hash) {
-      return ['only SnapshotSchedule supports `H`', `use a number from ${spec.min} to ${spec.max}`];
+      return [
+        'this field does not support `H`',
+        `use a number from ${spec.min} to ${spec.max}; ${CALENDAR_FIX}`,
+      ];
     }
     return ['`H` must be upper case and alone in its field', 'use `H`, without range, step or list'];
   }
+  if (element === 'LW' && !extendedDays) return PLAIN_DAYS_ONLY;
   if (/^(?:\d+W|L?W|WL)$/i.test(element))
     return ['nearest weekday (`W`) is not supported', 'use days or weekdays'];
   if (element.includes('~')) return ['random ranges (`~`) are not supported', 'use a number'];
   if (!/#|^L(?:$|[-/])|L$/i.test(element) || valueAt(element, 0, element.length, spec) >= 0) return undefined;
   if (extendedDays) return extendedReason(spec);
-  return [
-    'only SnapshotSchedule supports last and nth days (`L`, `#`)',
-    'use plain days, such as `28` for a day that every month has',
-  ];
+  return PLAIN_DAYS_ONLY;
 }
 
 function extendedReason(spec: FieldSpec): Reason {

@@ -24,6 +24,7 @@ import {
 } from './coverage.ts';
 import { mountIds, mountingJobs, namedJobLinker } from './cron-jobs.ts';
 import { type DataStore, fromTemplate, isScratchClaim } from './data.ts';
+import { withoutExclusions } from './exclusions.ts';
 import { type Assessment, assessDataStore } from './judge.ts';
 import { unknownBackupFinder } from './links.ts';
 import { type GapMeter, longestGapFinder } from './longest-gap.ts';
@@ -168,10 +169,12 @@ function retentionReader(
     const triggers = triggersOf(entries.get(keyId(schedule.key))).filter(
       ({ name }) => name === (trigger ?? name),
     );
+    // Lifting a freeze does not make the backups more frequent.
+    const usual = triggers.map(withoutExclusions);
     const referenced = schedule.references.flatMap(({ key }) => (key && sources.get(keyId(key))) ?? []);
     return [...new Set([schedule, ...referenced])].flatMap(({ object, placeOf }) => {
       const rule = keeps(object, settingsFor(settings, schedule.object).kindDefaults ?? {});
-      return rule ? { key: keyOf(object), place: placeOf?.([]), rule, gapSeconds: gapOf(triggers) } : [];
+      return rule ? { key: keyOf(object), place: placeOf?.([]), rule, gapSeconds: gapOf(usual) } : [];
     });
   };
 }

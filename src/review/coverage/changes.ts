@@ -46,6 +46,14 @@ function isMuchLonger(before: number, after: number): boolean {
   return after > before * 1.5 && after - before > 3600;
 }
 
+/** Four days off, as at Easter, and a clock change. */
+const HOLIDAY_SECONDS = (4 * 24 + 1) * 3600;
+
+/** Leaves out exclusions that skip a few days or a single slot, as holidays and maintenance windows do. */
+function notableGap({ gapSeconds = 0, usualGapSeconds: usual = gapSeconds }: CoverageRow): number {
+  return gapSeconds - usual > Math.max(usual, HOLIDAY_SECONDS) ? gapSeconds : usual;
+}
+
 /** Explains a lost backup. The row's own message is no use for an undeclared claim, which is always `unknown`. */
 function whyLost(before: CoverageRow, { mentionedBy, message, backups, state }: CoverageRow): string {
   // An unrendered object that might define a backup is not the reason.
@@ -69,8 +77,9 @@ function changeOf(before: CoverageRow, after: CoverageRow): CoverageChange | und
   const [old = 0, gap = 0] = [before.gapSeconds, after.gapSeconds];
   if (after.reason === 'GapExceeded')
     return before.reason !== 'GapExceeded' || gap > old ? { ...after, change: 'gap' } : undefined;
-  return old > 0 && strength(after) === strength(before) && isMuchLonger(old, gap)
-    ? { ...after, change: 'longer', message: `from ${spanText(old)} to ${spanText(gap)}` }
+  const [from, to] = [notableGap(before), notableGap(after)];
+  return from > 0 && strength(after) === strength(before) && isMuchLonger(from, to)
+    ? { ...after, change: 'longer', message: `from ${spanText(from)} to ${spanText(to)}` }
     : undefined;
 }
 

@@ -58,6 +58,8 @@ export interface CoverageRow extends CoverageReason {
   readonly jobs?: readonly MountingJob[] | undefined;
   /** The longest time between two slots of the backups that can run. */
   readonly gapSeconds?: number | undefined;
+  /** The longest gap without the exclusions. Set only if a backup has some. */
+  readonly usualGapSeconds?: number | undefined;
   readonly maxGapSeconds?: number | undefined;
   readonly lastSuccess?: Instant | undefined;
 }

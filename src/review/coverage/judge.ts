@@ -12,6 +12,7 @@ import {
   isCertainBackup,
   type MountingJob,
 } from './coverage.ts';
+import { hasExclusions, withoutExclusions } from './exclusions.ts';
 import type { GapMeter } from './longest-gap.ts';
 import type { TimedBackup } from './schedules.ts';
 
@@ -66,7 +67,8 @@ export function assessDataStore(evidence: CoverageEvidence, gapOf: GapMeter, now
   const possible = backups.filter(({ obstacle }) => obstacle === undefined);
   const certain = backups.filter(isCertainBackup);
   const counted = certain.length > 0 ? certain : possible;
-  const gapSeconds = gapOf(counted.flatMap(({ triggers }) => triggers));
+  const triggers = counted.flatMap((backup) => backup.triggers);
+  const gapSeconds = gapOf(triggers);
   const lastSuccess = latestOf((certain.length > 0 ? certain : backups).map((one) => one.lastSuccess));
   const exceeded = (what: string, seconds: number | undefined): CoverageReason | undefined =>
     maxGapSeconds !== undefined && seconds !== undefined && seconds > maxGapSeconds
@@ -92,6 +94,7 @@ export function assessDataStore(evidence: CoverageEvidence, gapOf: GapMeter, now
     backups: backups.map(({ triggers: _triggers, ...backup }) => backup),
     jobs: evidence.jobs,
     gapSeconds,
+    ...(triggers.some(hasExclusions) && { usualGapSeconds: gapOf(triggers.map(withoutExclusions)) }),
     maxGapSeconds,
     lastSuccess,
   };

@@ -6,12 +6,15 @@ import { editedAt } from '#core/kind/edited-at.ts';
 import { effectiveVerdict } from '#core/model/verdict.ts';
 import { keyId } from '#core/object/key.ts';
 import type { KubeObject, ObjectKey } from '#core/object/object.ts';
+import { countBetween } from '#core/slot/search.ts';
+import { withoutLowerBound } from '#core/slot/timing.ts';
 import { spanText } from '#core/text/span-text.ts';
-import { type Instant, parseInstant } from '#core/time/instant.ts';
+import { type Instant, instant, parseInstant } from '#core/time/instant.ts';
 import type { StartProblems } from '#health/next-run/next-run.ts';
 import { startObstacle, suspectedObstacle } from '#health/next-run/next-run.ts';
 import { isUnhealthy, type ScheduleHealth } from '#health/status/health.ts';
 import type { CoveringSchedule } from './coverage.ts';
+import { hasExclusions, withoutExclusions } from './exclusions.ts';
 import type { GapMeter } from './longest-gap.ts';
 
 /** The evaluated schedules, as input for the coverage check. */
@@ -70,9 +73,24 @@ function editDoubt(
   return isEdited ? `spec.${fields[0]} may have changed since its last success` : undefined;
 }
 
+/** Whether a success is more than two gaps old. Exclusions excuse only the slots that they have removed. */
+function isStale(
+  success: Instant,
+  triggers: readonly CompiledTrigger[],
+  gapOf: GapMeter,
+  now: Instant,
+): boolean {
+  const usualGap = gapOf(triggers.map(withoutExclusions)) ?? 0;
+  if (now - success <= 2 * usualGap + RUN_SECONDS) return false;
+  if (!triggers.some(hasExclusions)) return true;
+  const upTo = instant(now - RUN_SECONDS);
+  return triggers.some(({ compiled }) => countBetween(withoutLowerBound(compiled), success, upTo, 2) >= 2);
+}
+
 /** Returns a reason to doubt the backup, unless it has a recent success that is newer than the claim. */
 function healthDoubt(
-  { lastSuccess, gapSeconds = 0 }: Pick<CoveringSchedule, 'lastSuccess' | 'gapSeconds'>,
+  { lastSuccess, triggers }: Pick<TimedBackup, 'lastSuccess' | 'triggers'>,
+  gapOf: GapMeter,
   health: ScheduleHealth | undefined,
   claim: KubeObject | undefined,
   now: Instant,
@@ -82,7 +100,7 @@ function healthDoubt(
   if (lastSuccess === undefined) return 'no success is recorded';
   if (lastSuccess < (parseInstant(claim?.metadata.creationTimestamp ?? '') ?? 0))
     return 'its last success is older than the data';
-  return now - lastSuccess > 2 * gapSeconds + RUN_SECONDS
+  return isStale(lastSuccess, triggers, gapOf, now)
     ? `its last success was ${spanText(now - lastSuccess)} ago`
     : undefined;
 }
@@ -122,6 +140,7 @@ export function backupLinkEvaluator(
     // A source with its own success record ignores the schedule's health, which another source may have caused.
     const row = link.lastSuccess === undefined ? healthById.get(id) : undefined;
     const facts = {
+      triggers,
       gapSeconds: obstacle === undefined ? gap : undefined,
       lastSuccess: health && link.obstacle === undefined ? lastSuccessOf(link, row) : undefined,
     };
@@ -130,10 +149,10 @@ export function backupLinkEvaluator(
       link.doubt ??
       suspectedObstacle(startProblems, link.schedule) ??
       (link.includedAt === null ? NOT_INCLUDED : undefined) ??
-      (health && (healthDoubt(facts, row, object, now) ?? editDoubt(link, entries.get(id), facts, now)));
+      (health &&
+        (healthDoubt(facts, gapOf, row, object, now) ?? editDoubt(link, entries.get(id), facts, now)));
     return {
       schedule: link.schedule,
-      triggers,
       ...facts,
       ...(obstacle === undefined ? { doubt, isUnlikely: link.isUnlikely } : { obstacle }),
     };

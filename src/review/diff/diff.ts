@@ -26,6 +26,23 @@ export interface ClockChange {
   readonly after: string | undefined;
 }
 
+/** The first slot after the window that only one side has. */
+export interface LaterChange {
+  readonly slot: Instant;
+  readonly change: 'added' | 'removed';
+  /** The number of slots in the 365 days from that slot. */
+  readonly before: number;
+  readonly after: number;
+}
+
+/** The names of a schedule's concurrency group on both sides. */
+export interface GroupChange {
+  readonly before?: string;
+  readonly after?: string;
+  /** The other members of the group that it joins, or else of the one that it leaves. */
+  readonly members: readonly ObjectKey[];
+}
+
 /** The declared timing of a schedule on one side. */
 export interface Timetable {
   readonly suspended: boolean;
@@ -53,6 +70,9 @@ export interface ScheduleDiff {
   readonly condition?: string;
   /** The API server rejects the edit, so the schedule goes on as it is. */
   readonly isRejected?: boolean;
+  /** Set only for the edit of a calendar. */
+  readonly later?: LaterChange | undefined;
+  readonly concurrencyGroup?: GroupChange | undefined;
   /** Set if one side could not be evaluated. No effects are reported then. */
   readonly unknown: 'unreadable' | 'unselected' | undefined;
   /** The position in the head, or else in the base. */

@@ -16,8 +16,19 @@ export function countsText({ rows }: Timeline): string {
   return `${plural(rows.length, 'schedule')}, ${plural(count, 'slot')}`;
 }
 
+const MAX_ENTRIES = 6;
+
+/** A calendar can list a hundred holidays, which would push the other rows off the page. */
+function shortened(expression: string): string {
+  const [lines, except] = expression.split(' except ');
+  const entries = except?.split('; ') ?? [];
+  if (entries.length <= MAX_ENTRIES) return expression;
+  return `${lines} except ${entries.slice(0, MAX_ENTRIES).join('; ')} and ${entries.length - MAX_ENTRIES} more`;
+}
+
 /** For example `0 3 * * * Europe/Berlin`, or only the zone if the expression is unknown. The result is escaped. */
-export function timingText({ expression, zone }: TimelineRow): string {
+export function timingText({ expression: whole, zone }: TimelineRow): string {
+  const expression = whole && shortened(whole);
   const parts =
     expression !== undefined && hasZonePrefix(expression) ? [expression] : [expression, zone?.name];
   return parts.flatMap((part) => (part === undefined ? [] : [escapeText(part)])).join(' ');

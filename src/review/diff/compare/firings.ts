@@ -4,7 +4,7 @@ import { type AnyEntry, triggersOf } from '#core/forecast/entries.ts';
 import { mergedSlots } from '#core/forecast/triggers.ts';
 import type { SlotRange } from '#core/slot/range.ts';
 import { firstAfter, latestAtOrBefore } from '#core/slot/search.ts';
-import { withoutLowerBound } from '#core/slot/timing.ts';
+import { linesOf, withoutLowerBound } from '#core/slot/timing.ts';
 import { type Instant, instant } from '#core/time/instant.ts';
 import type { DiffedSchedule } from './merge-effects.ts';
 
@@ -36,7 +36,8 @@ function shapeOf({ schedule, proved, decision }: Entry, { now }: Window): string
   if (timing === undefined || timing.spread !== undefined || timing.kind === 'every') return undefined;
   if (schedule.pin !== undefined || proved !== undefined || schedule.anchor > now) return undefined;
   if (timing.basesAfter > now) return undefined;
-  return `${timing.resolved}\n${timing.zone.name}\n${timing.safe}`;
+  const dstRules = linesOf(timing).map(({ safe }) => safe);
+  return `${timing.resolved}\n${timing.zone.name}\n${dstRules}`;
 }
 
 /** Caches results, so that schedules with the same timing need only one search. */

@@ -58,6 +58,7 @@ function causeOf(before: DiffedSchedule | undefined, after: DiffedSchedule): Fir
   if (before.entry?.schedule.suspended === true) return 'unsuspended';
   const old = timingOf(before.entry?.decision);
   const fresh = timingOf(after.entry?.decision);
+  if (old?.calendar && heldSlot(before) === verdictOn(after).slot) return 'released';
   if (old?.zone.name !== fresh?.zone.name) return 'zone';
   if (old?.resolved !== fresh?.resolved) return 'expression';
   if (verdictOn(before).code === 'held') return 'released';
@@ -93,8 +94,10 @@ function firesNow(
   if (isDue && runs.length === 0) return undefined;
   const { kind, schedule } = asDecidedEntry(after.entry) ?? {};
   const oldTiming = asDecidedEntry(old)?.schedule.timing;
+  // The other controller had no timer for a calendar, so a hand-back starts the run at once.
   const isEdited =
     oldTiming !== undefined &&
+    oldTiming.calendar === undefined &&
     (oldTiming.expression !== schedule?.timing.expression || oldTiming.zone !== schedule.timing.zone);
   return firesNowOf(
     { slot, lateSeconds, cause: causeOf(before, after), runs },
@@ -120,7 +123,9 @@ function stoppedSlot(
   after: DiffedSchedule | undefined,
 ): Instant | undefined {
   if (before === undefined || verdictOn(before).code !== 'fired') return undefined;
-  return after !== undefined && verdictOn(after).code === 'fired' ? undefined : verdictOn(before).slot;
+  const verdict = after && verdictOn(after);
+  const isPostponed = verdict?.reason === 'GroupBusy' || verdict?.reason === 'Excluded';
+  return verdict?.code === 'fired' || isPostponed ? undefined : verdictOn(before).slot;
 }
 
 export function mergeEffects(

@@ -5,6 +5,7 @@
 
 import {
   isRepositoryError,
+  isSchedulingAnnotation,
   isTimingLeaf,
   type JsonLeaf,
   leavesOf,
@@ -29,7 +30,7 @@ const POD_SETTING =
   /(?:^|\.)(?:env|\w*containers|nodeSelector|affinity|topology\w+|\w+Monitor|networkPolicy)\b/i;
 
 function marksSchedule({ label, value }: JsonLeaf): boolean {
-  if (looksLikeCron(value)) return true;
+  if (looksLikeCron(value) || isSchedulingAnnotation(label)) return true;
   // An application's own setting only counts if it is a cron expression.
   if (typeof value !== 'string' || value === '' || VERSION.test(value) || /\.env[.[]/.test(label))
     return false;

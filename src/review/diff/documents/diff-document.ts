@@ -54,7 +54,12 @@ function editsOf({ target, place, broken, fixed, fields }: ScheduleDiff | Refere
   });
 }
 
-function toSchedule({ firings, ...one }: ScheduleDiff): Omit<ScheduleDiffDocument, keyof Edits> {
+function toSchedule({
+  firings,
+  later,
+  concurrencyGroup: group,
+  ...one
+}: ScheduleDiff): Omit<ScheduleDiffDocument, keyof Edits> {
   return omitUndefined({
     ...toObjectDocument(apiVersionOf(one.type), one.key),
     change: one.change,
@@ -73,6 +78,8 @@ function toSchedule({ firings, ...one }: ScheduleDiff): Omit<ScheduleDiffDocumen
       removed: firings.removed.map(toFiring),
       moved: firings.moved.map(({ from, to }) => ({ from: toFiring(from), to: toFiring(to) })),
     },
+    later: later && { ...later, slot: formatInstant(later.slot) },
+    concurrencyGroup: group && { ...group, members: group.members.map(toKeyDocument) },
     merge: toMerge(one.merge),
     clockChanges: one.clockChanges.map(({ at, ...rest }) =>
       omitUndefined({ at: formatInstant(at), ...rest }),

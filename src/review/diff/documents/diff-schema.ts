@@ -103,6 +103,16 @@ function diffSchema() {
     runsBefore: count(),
     runsAfter: count(),
     firings: firings(),
+    later: z.optional(
+      z.strictObject({ slot: time(), change: z.enum(['added', 'removed']), before: count(), after: count() }),
+    ),
+    concurrencyGroup: z.optional(
+      z.strictObject({
+        before: z.optional(z.string()),
+        after: z.optional(z.string()),
+        members: z.array(objectKey()),
+      }),
+    ),
     merge: merge(),
     clockChanges: z.array(
       z.strictObject({ at: time(), before: z.optional(z.string()), after: z.optional(z.string()) }),

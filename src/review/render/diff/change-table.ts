@@ -51,10 +51,12 @@ const QUOTED = [
   'held',
   'released',
   'not now',
+  'turns',
 ];
 
 /** Fields that the columns Before and After show. */
-const TIMING_FIELD = /^\/spec\/(?:.*\/)?(?:schedule|cron|timezone|jitter|suspend|paused)$/i;
+const TIMING_FIELD =
+  /^\/spec\/(?:.*\/)?(?:schedule|cron|timezone|jitter|suspend|paused)$|^\/metadata\/annotations\/minutehand\.dev~1(?:cron|except)$/i;
 
 function timetableText({ triggers, suspended }: Timetable): string {
   const texts = triggers.map(({ name, expression, zone = 'UTC', jitterSeconds }) =>
@@ -74,6 +76,13 @@ function timingCells(one: ObjectDiff): readonly [string, string] {
   if (!isScheduleDiff(one)) return ['', ''];
   const { before, after } = one.timetables;
   return [before ? timetableText(before) : '', after ? timetableText(after) : ''];
+}
+
+/** Two long calendars can differ only in the part that their cells cut off. */
+function hasNewExpression(one: ObjectDiff): boolean {
+  if (!isScheduleDiff(one)) return false;
+  const { before, after } = one.timetables;
+  return before?.triggers[0]?.expression !== after?.triggers[0]?.expression;
 }
 
 function firingEffects({ firings, change }: ScheduleDiff, windowSeconds: number): readonly string[] {
@@ -117,13 +126,14 @@ function cellsOf(change: RankedChange, windowSeconds: number): readonly string[]
       .slice(0, MAX_QUOTES)
       .map(quote),
     ...(isScheduleDiff(one) ? firingEffects(one, windowSeconds) : []),
+    ...lines.filter(({ label }) => label === 'later').map(quote),
     ...(lines.some(({ label }) => label === 'clocks') ? ['differs at a clock change'] : []),
     ...fieldSummary(one.fields.filter(({ path }) => !(isTimingShown && TIMING_FIELD.test(path)))),
   ];
   // If no effect above applies, show the first remaining one: the next slot or a fixed problem.
   const rest = lines.slice(0, 1).map(({ label, text }) => quote({ label, text: `${label} ${text}` }));
   return [
-    before === after && after !== '' ? 'same' : after,
+    before === after && after !== '' && !hasNewExpression(one) ? 'same' : after,
     (effects.length > 0 ? effects : rest).join('; '),
   ];
 }

@@ -5,6 +5,7 @@ import { effectiveVerdict, type Verdict } from '#core/model/verdict.ts';
 import { distinctBy } from '#core/object/distinct.ts';
 import { keyText } from '#core/object/key.ts';
 import type { ObjectKey } from '#core/object/object.ts';
+import { usesHash } from '#core/slot/calendar/hashed-fields.ts';
 import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
@@ -204,6 +205,25 @@ function firingLines(one: ScheduleDiff): readonly EffectLine[] {
   ];
 }
 
+/** Leaves out a move that the window or the next slot already shows. */
+function laterLines(one: ScheduleDiff): readonly EffectLine[] {
+  if (one.later === undefined) return [];
+  const { slot, change, before, after } = one.later;
+  if (before === after && firingLines(one).length + nextLines(one).length > 0) return [];
+  const counts = `${grouped(before)} → ${plural(after, 'firing')} in the year from then`;
+  return [{ label: 'later', text: `slot ${utcText(slot)} is ${change}; ${counts}` }];
+}
+
+function groupLines({ concurrencyGroup }: ScheduleDiff): readonly EffectLine[] {
+  if (concurrencyGroup === undefined) return [];
+  const { before, after, members } = concurrencyGroup;
+  const left = before === undefined ? [] : [`leaves the group ${maskedText(before)}`];
+  const joined = after === undefined ? [] : [`joins the group ${maskedText(after)}`];
+  const others =
+    members.length === 0 ? 'no other member was found' : `with ${listed(members.map(plainName), MAX_NAMED)}`;
+  return [{ label: 'turns', text: `${listed([...left, ...joined])} (${others})` }];
+}
+
 /** Reports a change in the number of runs per firing. */
 function startLines({ runsBefore, runsAfter, firings }: ScheduleDiff): readonly EffectLine[] {
   if (runsBefore === runsAfter || firings.before === 0 || firings.after === 0) return [];
@@ -291,12 +311,17 @@ function neverLines({ neverFires, isManualOnly }: ScheduleDiff): readonly Effect
   return neverFires ? [{ label: 'never', text: 'it has no future slots', guard: 'never-fires' }] : [];
 }
 
+function renameLines({ renamedFrom, timetables }: ScheduleDiff): readonly EffectLine[] {
+  if (renamedFrom === undefined) return [];
+  const isHashed = timetables.after?.triggers.some(({ expression }) => usesHash(expression));
+  const effect = isHashed ? 'so H chooses new times' : 'with the same firings';
+  return [{ label: 'renamed', text: `from ${objectText(renamedFrom)}, ${effect}` }];
+}
+
 /** Lists the effects on a schedule, most dangerous first. Field changes are listed separately. */
 export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
   return [
-    ...(one.renamedFrom
-      ? [{ label: 'renamed', text: `from ${objectText(one.renamedFrom)}, with the same firings` }]
-      : []),
+    ...renameLines(one),
     ...unknownLines(one),
     ...(one.undeployed === undefined
       ? []
@@ -315,6 +340,8 @@ export function effectLines(one: ScheduleDiff): readonly EffectLine[] {
     ...startLines(one),
     ...nextLines(one),
     ...firingLines(one),
+    ...laterLines(one),
+    ...groupLines(one),
     ...clockLines(one),
     ...(one.acknowledged.length === 0
       ? []

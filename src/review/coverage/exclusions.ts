@@ -1,0 +1,14 @@
+import type { CompiledTrigger } from '#core/forecast/triggers.ts';
+
+export function hasExclusions({ compiled }: CompiledTrigger): boolean {
+  return (compiled.calendar?.exclusions.length ?? 0) > 0;
+}
+
+/** The trigger as it fires outside holidays, freezes and maintenance windows. */
+export function withoutExclusions(trigger: CompiledTrigger): CompiledTrigger {
+  const { compiled } = trigger;
+  if (compiled.calendar === undefined) return trigger;
+  const calendar = { ...compiled.calendar, exclusions: [] };
+  const resolved = calendar.lines.map((line) => line.resolved).join('; ');
+  return { ...trigger, compiled: { ...compiled, calendar, resolved } };
+}
