@@ -48,6 +48,12 @@ async function tour(cwd: string): Promise<void> {
     '5. A release on Sunday at noon damaged the data. Which Backup is fit to restore?',
     `restore plan/orders --before 2026-11-29T12:00:00Z --dry-run=client ${input}`,
   );
+
+  await cp(join(import.meta.dirname, '../scheduling/month-end.yaml'), join(cwd, 'month-end.yaml'));
+  await show(
+    '6. With minutehand.dev/cron: "0 18 LW * *", a CronJob runs on the last working day.',
+    'next -f month-end.yaml --count 3 --now 2026-10-24T21:05:00Z',
+  );
   console.log('For a whole night with a clock change and an outage: npm run demo -- --night');
 }
 

@@ -8,11 +8,9 @@ metadata:
 spec:
   suspend: true # stops Kubernetes' own controller
   schedule: "0 4 * * *"
-  concurrencyPolicy: Forbid
   timeZone: Europe/Berlin
   jobTemplate:
     spec:
-      activeDeadlineSeconds: 3600
       template:
         spec:
           restartPolicy: Never

@@ -103,7 +103,7 @@ function foreignSyntax(element: string, spec: FieldSpec, dialect: Dialect): Reas
   if (/^h(?:$|[(/#-])|-h(?:$|\/)/i.test(element)) {
     if (!hash) {
       return [
-        'this field does not support `H`',
+        'only SnapshotSchedule supports `H` in its spec',
         `use a number from ${spec.min} to ${spec.max}; ${CALENDAR_FIX}`,
       ];
     }

@@ -22,7 +22,13 @@ describe('an invalid cron expression', () => {
     ['0 0 * * MONTUE', 'kubernetes', 'day of week', 'MONTUE', 'use `mon,tue`'],
     ['*/0 * * * *', 'kubernetes', 'minute', '*/0', 'use a step of 1 or more'],
     ['/5 * * * *', 'kubernetes', 'minute', '/5', 'use `*/5`'],
-    ['H 2 * * *', 'kubernetes', 'minute', 'H', 'use a number from 0 to 59'],
+    [
+      'H 2 * * *',
+      'kubernetes',
+      'minute',
+      'H',
+      expect.stringMatching(/^use a number from 0 to 59; .*minutehand.dev\/cron/),
+    ],
     ['H/15 2 * * *', 'kopiur', 'minute', 'H/15', 'use `H`, without range, step or list'],
     ['h 2 * * *', 'kopiur', 'minute', 'h', 'use `H`, without range, step or list'],
     [

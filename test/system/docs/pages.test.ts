@@ -89,6 +89,7 @@ test.each([
   'README.md',
   'docs/guides/coverage.md',
   'docs/guides/getting-started.md',
+  'docs/guides/scheduling.md',
   'docs/guides/status.md',
   'docs/guides/troubleshooting.md',
   'docs/guides/validation.md',

@@ -11,12 +11,13 @@ async function demo(...args: string[]): Promise<string> {
 }
 
 describe('the demo', () => {
-  test('shows a tick, a diff, a failure with its cause and the choice of a restore', async () => {
+  test('shows a tick, a diff, a failure with its cause, the choice of a restore and a calendar', async () => {
     const output = await demo();
     expect(output).toMatch(/^fired +CronJob shop.sync.*^guard +extra-run.*^failing .*cause: .*password/ms);
     expect(output).toMatch(
       /simulated.*Chosen: +backup.orders-29930520.*Passed over: backup.orders-29931960/s,
     );
+    expect(output).toMatch(/last working day.*Fri 2026-10-30.*Mon 2026-11-30/s);
     expect(output.split('\n').length).toBeLessThan(130);
   });
 
