@@ -26,36 +26,44 @@ const ROLLUP = cronJob(`${namespace}/rollup`, {
   },
 });
 
-describeOnServer('backfill --wait', () => {
-  test('gives each slot to one pod template, in order, while ticks prune the finished Jobs', async () => {
-    const server = await sharedServer();
-    await createNamespace(server, namespace);
-    await create(server, CRON_JOB, ROLLUP);
-    const minutehand = (line: string) =>
-      runMinutehand([...line.split(' '), '-n', namespace, '--kubeconfig', server.kubeconfig]);
-    const backfill = minutehand('backfill cj/rollup --from 2021-01-01 --to 2024-01-01 --wait 2m');
+describeOnServer(
+  'backfill --wait',
+  () => {
+    test('gives each slot to one pod template, in order, while ticks run and the controller prunes', async () => {
+      const server = await sharedServer();
+      await server.controllerManager(['cronjob-controller']);
+      await createNamespace(server, namespace);
+      await create(server, CRON_JOB, ROLLUP);
+      const minutehand = (line: string) =>
+        runMinutehand([...line.split(' '), '-n', namespace, '--kubeconfig', server.kubeconfig]);
+      const backfill = minutehand('backfill cj/rollup --from 2021-01-01 --to 2024-01-01 --wait 2m');
 
-    for (const slot of SLOTS) {
-      const job = await until(`the Job of ${slot} exists`, async () =>
-        (await listAll(server, JOB, namespace)).find(({ status }) => !status?.conditions),
+      for (const slot of SLOTS) {
+        const job = await until(`the Job of ${slot} exists`, async () =>
+          (await listAll(server, JOB, namespace)).find(({ status }) => !status?.conditions),
+        );
+        expect(valueAt(job.spec, ['template', 'metadata', 'annotations', 'minutehand.dev/slot'])).toBe(slot);
+        const tick = await minutehand('reconcile');
+        expect(tick.code, tick.stderr).toBe(0);
+        const now = formatInstant(instant(Date.now() / 1000));
+        const status = {
+          startTime: now,
+          completionTime: now,
+          succeeded: 1,
+          conditions: endConditions(true).map((type) => ({ type, status: 'True' })),
+        };
+        await patchStatus(server, { type: JOB, namespace, name: job.metadata.name }, status);
+      }
+
+      expect(await backfill).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining('4 succeeded, 0 runs left'),
+      });
+      await until(
+        'one Job is left',
+        async () => (await listAll(server, JOB, namespace)).length === 1 || undefined,
       );
-      expect(valueAt(job.spec, ['template', 'metadata', 'annotations', 'minutehand.dev/slot'])).toBe(slot);
-      const tick = await minutehand('reconcile');
-      expect(tick.code, tick.stderr).toBe(0);
-      const now = formatInstant(instant(Date.now() / 1000));
-      const status = {
-        startTime: now,
-        completionTime: now,
-        succeeded: 1,
-        conditions: endConditions(true).map((type) => ({ type, status: 'True' })),
-      };
-      await patchStatus(server, { type: JOB, namespace, name: job.metadata.name }, status);
-    }
-
-    expect(await backfill).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining('4 succeeded, 0 runs left'),
     });
-    expect(await listAll(server, JOB, namespace)).toHaveLength(2);
-  });
-});
+  },
+  { also: ['kube-controller-manager'] },
+);

@@ -32,7 +32,7 @@ import { isWrite, requestsSentTo } from './world/sent.ts';
 
 const HOUR = 3600;
 /** A slot of `0 3 * * *` after the objects are created. */
-const SLOT = (Math.floor(Date.now() / 86_400_000) + 5) * 24 * HOUR + 3 * HOUR;
+const SLOT = (Math.floor(Date.now() / 86_400_000) + 3) * 24 * HOUR + 3 * HOUR;
 const NOW = SLOT + 5 * HOUR;
 const time = (at: number) => formatInstant(instant(at));
 const SYNCED = { lastSyncTime: time(SLOT + 60) };
@@ -156,20 +156,6 @@ describeOnServer('coverage', () => {
       [claim(backupBy('cronjob/dump')), BOUND],
       [cronJob(), { lastScheduleTime: time(SLOT), lastSuccessfulTime: time(SLOT + 240) }],
     );
-    const frozenSince = time(SLOT - 71 * HOUR).slice(0, 16);
-    const frozen = `${frozenSince}..${time(NOW).slice(0, 10)}`;
-    for (const [namespace, except] of Object.entries({ frozen, ending: '2999-01-01..' })) {
-      const annotations = { 'minutehand.dev/scheduler': 'minutehand', 'minutehand.dev/except': except };
-      const last = SLOT - 72 * HOUR;
-      await plant(
-        namespace,
-        [claim(backupBy('cronjob/dump')), BOUND],
-        [
-          cronJob({ suspend: true }, { annotations }),
-          { lastScheduleTime: time(last), lastSuccessfulTime: time(last + 240) },
-        ],
-      );
-    }
   });
 
   test('rates each data source by its last successful backup, and writes nothing', async () => {
@@ -191,11 +177,9 @@ describeOnServer('coverage', () => {
       skipped: ['BackupUncertain', null],
       snapshots: ['BackupUncertain', 5 * HOUR - 300],
       dumped: ['BackedUp', 5 * HOUR - 240],
-      frozen: ['BackedUp', 77 * HOUR - 240],
-      ending: ['BackupUncertain', 77 * HOUR - 240],
       bare: ['NoBackup', null],
     });
-    expect(report.data).toHaveLength(15);
+    expect(report.data).toHaveLength(13);
     expect(report).toMatchObject({ complete: true, missingSources: [{ schedule: { namespace: 'orphan' } }] });
     expect(code, stderr).toBe(0);
     expect((await sent.next()).filter(isWrite)).toEqual([]);
@@ -320,4 +304,25 @@ describeOnServer('coverage', () => {
       lastSuccessAgeSeconds: null,
     });
   });
+
+  test.each([
+    ['frozen', `${time(SLOT + HOUR).slice(0, 16)}..${time(SLOT + 96 * HOUR).slice(0, 10)}`, 'BackedUp'],
+    ['ending', '2999-01-01..', 'BackupUncertain'],
+  ])(
+    'a success from three days ago counts only if the slots since were excluded: %s',
+    async (namespace, except, reason) => {
+      const annotations = { 'minutehand.dev/scheduler': 'minutehand', 'minutehand.dev/except': except };
+      const status = { lastScheduleTime: time(SLOT), lastSuccessfulTime: time(SLOT + 240) };
+      await plant(
+        namespace,
+        [claim(backupBy('cronjob/dump')), BOUND],
+        [cronJob({ suspend: true }, { annotations }), status],
+      );
+      // A configuration stands in for the installation that a handover needs.
+      const cwd = await temporaryFolder({ 'config.yaml': 'cronJob: observe' });
+      const line = `coverage -n ${namespace} --config config.yaml --now ${time(NOW + 72 * HOUR)} -o json`;
+      const { stdout } = await runMinutehand([...line.split(' '), '--kubeconfig', accounts.both], { cwd });
+      expect(JSON.parse(stdout).data).toMatchObject([{ reason }]);
+    },
+  );
 });

@@ -19,6 +19,7 @@ export function overriddenSpecWarnings(
   head: DiffedSchedule | undefined,
   source: SourcedObject | undefined,
 ): readonly Diagnostic[] {
+  if (head?.entry?.decision?.state === 'badTiming') return [];
   const old = asDecidedEntry(base?.entry)?.schedule.timing.calendar;
   const fresh = asDecidedEntry(head?.entry)?.schedule.timing.calendar;
   if (source === undefined || old?.cron === undefined || fresh?.cron !== old.cron) return [];

@@ -210,8 +210,9 @@ function laterLines(one: ScheduleDiff): readonly EffectLine[] {
   if (one.later === undefined) return [];
   const { slot, change, before, after } = one.later;
   if (before === after && firingLines(one).length + nextLines(one).length > 0) return [];
+  const effect = before === after ? 'the first that differs' : change;
   const counts = `${grouped(before)} → ${plural(after, 'firing')} in the year from then`;
-  return [{ label: 'later', text: `slot ${utcText(slot)} is ${change}; ${counts}` }];
+  return [{ label: 'later', text: `slot ${utcText(slot)} is ${effect}; ${counts}` }];
 }
 
 function groupLines({ concurrencyGroup }: ScheduleDiff): readonly EffectLine[] {
