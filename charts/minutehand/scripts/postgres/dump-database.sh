@@ -16,6 +16,7 @@ set -euo pipefail
 . "${0%/*}/../postgres/compression.sh"
 . "${0%/*}/../postgres/standby.sh"
 . "${0%/*}/../postgres/exclusions.sh"
+. "${0%/*}/../postgres/rewrites.sh"
 . "${0%/*}/../postgres/size.sh"
 . "${0%/*}/../postgres/space.sh"
 . "${0%/*}/../postgres/record.sh"
@@ -37,8 +38,7 @@ if can_write_zstd; then
   options+=(--compress=zstd)
   record compression zstd
 fi
-run_pg_dump "$PGDATABASE" --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" \
-  "${options[@]}"
+dump_after_rewrites "$database" --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${options[@]}"
 if [ -e "$tmp/unconfirmed" ]; then
   record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
 fi

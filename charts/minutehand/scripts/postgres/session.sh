@@ -54,6 +54,19 @@ sql() { # DATABASE [OPTION...]
     SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
 }
 
+# Runs pg_dump so that another process of this step can stop it.
+stoppable_pg_dump() { # OPTION...
+  local status=0
+  (
+    echo $BASHPID >"$tmp/dump-process"
+    exec pg_dump -w "$@"
+  ) || status=$?
+  : >"$tmp/dump-process"
+  return $status
+}
+
+stop_pg_dump() { kill "$(<"$tmp/dump-process")" 2>/dev/null || true; }
+
 pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
 
 # pg_dump cannot run a check, but it can import a snapshot, which only the server that exports it knows.
@@ -65,7 +78,7 @@ dump_snapshot() ( # DATABASE OPTION...
   exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
     sql "$database" >"$tmp/snapshot")
   read -r snapshot <"$tmp/snapshot" || exit
-  until_reached pg_dump_missed pg_dump -w --snapshot="$snapshot" -d "$@"
+  until_reached pg_dump_missed stoppable_pg_dump --snapshot="$snapshot" -d "$@"
 )
 
 # Runs pg_dump on the recorded server. A proxy or a connection limit can prevent the check. pg_dump then runs without
@@ -78,7 +91,7 @@ run_pg_dump() { # DATABASE OPTION...
     sql "$database" </dev/null || return
     if [ ! -e "$tmp/balanced" ]; then
       touch "$tmp/unconfirmed"
-      pg_dump -w -d "$@"
+      stoppable_pg_dump -d "$@"
       return
     fi
   fi
