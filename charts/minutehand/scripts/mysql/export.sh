@@ -3,8 +3,9 @@
 # "-- minutehand KIND TEXT", so a stock client ignores it. index.awk reads the facts for a restore or a test.
 #
 # Reads: FORMAT, the connection and dump_flags
-# Leaves: ./facts
+# Leaves: ./facts, and a record in CONTENTS
 . "${0%/*}/../shared/drain.sh"
+. "${0%/*}/../mysql/dropped.sh"
 . "${0%/*}/../mysql/settings.sh"
 
 DUMP_PROGRAM=mysqldump
@@ -58,7 +59,7 @@ dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
 # Prints the artifact for these databases.
 print_dump() {
-  local options=("${server[@]}" "${COMMON_OPTIONS[@]}")
+  local dropped options=("${server[@]}" "${COMMON_OPTIONS[@]}")
   # mariadb-dump cannot run a statement when it connects, so the query of each table checks the server.
   options+=(--where="$(server_check)")
   # --hex-blob is not among these. It would double a value, and take it over the server's max_allowed_packet.
@@ -66,6 +67,15 @@ print_dump() {
   if [ "$FORMAT" != mariadb ]; then options+=(--set-gtid-purged=OFF --column-statistics=0); fi
   # Locks would keep a table from its sequence.
   options+=("${dump_flags[@]}" --skip-add-locks --add-drop-database)
-  until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
+  for _ in 1 2; do
+    remember_columns "$@"
+    until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
+    dropped=$(find_dropped_column "$@")
+    if [ -z "$dropped" ]; then break; fi
+  done
+  if [ -n "$dropped" ]; then
+    record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
+      'Take another backup.'
+  fi
   drain dump.gz
 }

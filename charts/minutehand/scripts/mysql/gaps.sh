@@ -137,8 +137,15 @@ check_triggers() {
 check_transactions() {
   local db=$1 table
   table=$(sql_in "$db" "SELECT concat(table_schema, '.', table_name, ' uses ', engine) $TABLES
-    AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO') LIMIT 1")
-  if [ -n "$table" ]; then echo "warning: $table, so its dump is consistent only if nothing writes to it." >&2; fi
+    AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO')
+    ORDER BY engine = 'MEMORY' LIMIT 1")
+  local text="$table, so its dump is consistent only if nothing writes to it."
+  case $table in
+    '') ;;
+    # Every restart empties such a table, so an application cannot rely on its rows.
+    *' uses MEMORY') record unchecked "$text" ;;
+    *) echo "warning: $text" >&2 ;;
+  esac
 }
 
 # A killed restore can leave old tables or a draft behind.

@@ -5,6 +5,7 @@
 # Leaves: a server that ends with the script, its files in ./data, the connection, and DB_USER for messages.
 # log_in sets `imitated` to the account whose privileges the login has, or to nothing for root.
 . "${0%/*}/../mysql/settings.sh"
+. "${0%/*}/../shared/memory.sh"
 . "${0%/*}/../shared/sql-check.sh"
 
 use_login() {
@@ -25,6 +26,19 @@ initialize() {
   fi
 }
 
+# Prints the size of the buffer pool in MiB. A load slows down sharply once a table's indexes outgrow the pool.
+buffer_pool_size() {
+  local limit size
+  limit=$(($(pod_memory) / 1048576))
+  # The recorded sizes are estimates, and an older dump has none.
+  size=$(indexed size | awk '{ bytes += $1 } END { printf "%.0f", 512 + 2 * bytes / 1048576 }')
+  if ((size > limit / 2)); then size=$((limit / 2)); fi
+  # The rest of the server and the client need room too.
+  if ((size > limit - 512)); then size=$((limit - 512)); fi
+  # The server would round up to a multiple of its default, 128 MiB.
+  echo $((size > 128 ? size / 128 * 128 : 128))
+}
+
 start_server() {
   local name value log=(--skip-log-bin) settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD")
   # The data need not survive a crash.
@@ -43,6 +57,7 @@ start_server() {
 
   initialize "${settings[@]}" >server.log 2>&1 || fail_to_start
   "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" \
+    --innodb-buffer-pool-size="$(buffer_pool_size)M" --loose-innodb-buffer-pool-instances=1 \
     --skip-networking --event-scheduler=OFF >server.log 2>&1 &
   pid=$!
   trap 'kill -9 $pid' EXIT

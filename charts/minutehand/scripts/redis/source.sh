@@ -7,6 +7,7 @@
 #   ./roles and the lines of ./contents
 # shellcheck shell=dash
 . "${0%/*}/../shared/contents.sh"
+. "${0%/*}/../shared/memory.sh"
 
 # Prints the fix for a failed snapshot.
 snapshot_advice() {
@@ -111,14 +112,6 @@ predict_restore() { # BYTES
   if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
     warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
   fi
-}
-
-# Prints the bytes that this container can get: its limit in either version of cgroups, or the node's free memory.
-pod_memory() {
-  {
-    grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
-    awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
-  } | sort -n | head -n 1
 }
 
 check_modules() { # BYTES

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { until } from '#test/cluster/support/until.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 import { APP, describeMysql, failure, succeeds } from './mysql-cases.ts';
 import { ATTACHMENT } from './mysql-engine.ts';
@@ -65,13 +66,46 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
   );
 
   test('a MyISAM table makes the health unknown only if its database is selected', async () => {
-    const shop = await given('CREATE DATABASE old; CREATE TABLE old.log (id int) ENGINE MyISAM');
+    const shop = await given(
+      'CREATE DATABASE old; CREATE TABLE old.cache (id int) ENGINE MEMORY; CREATE TABLE old.log (id int) ENGINE MyISAM',
+    );
     await shop.backUp();
     expect((await shop.site.health()).state).toBe('unknown');
     await shop.use({ parameters: { databases: 'shop' } });
     await shop.backUp();
     expect((await shop.site.health()).state).toBe('healthy');
     expect(shop.site.newest().contents.excluded).toEqual(['database old']);
+  });
+
+  test('a MEMORY table is named in the record, and leaves the Plan healthy', async () => {
+    const { site } = await given('CREATE TABLE sessions (id int) ENGINE MEMORY');
+    succeeds(await site.take());
+    expect(site.newest().contents.unchecked).toEqual([expect.stringContaining('shop.sessions uses MEMORY')]);
+    expect((await site.health()).state).toBe('healthy');
+  });
+
+  test('values that a migration moves to a new column during the dump are in the Backup', async () => {
+    const { site, sql } = await given(
+      "CREATE TABLE gate (id int); CREATE TABLE people AS SELECT 1 AS id, 'kept' AS name",
+    );
+    const session = (condition: string) =>
+      until(
+        condition,
+        async () =>
+          (await sql(`SELECT id FROM information_schema.processlist WHERE ${condition}`)) || undefined,
+        120_000,
+      );
+    const lock = sql('LOCK TABLE gate WRITE; DO sleep(300)').catch(() => undefined);
+    const holder = await session("state = 'User sleep'");
+    const backup = site.take();
+    await session("state = 'Waiting for table metadata lock'");
+    await sql(
+      `ALTER TABLE people ADD label text; UPDATE people SET label = name; ALTER TABLE people DROP name; KILL ${holder}`,
+    );
+    await lock;
+    succeeds(await backup);
+    expect((await site.health()).state).toBe('healthy');
+    succeeds(await site.verify("SELECT label = 'kept' FROM shop.people"));
   });
 
   test('a FLOAT column, which the dump rounds, is named in the record', async () => {
