@@ -641,24 +641,128 @@ spec:
       rm -rf scratch
 
       report_success test "$script" "$began" >"$TERMINATION_LOG"
+    mongodb/definitions.sh: |
+      
+      print_definitions() {
+        { tail -c +5 | bsondump --quiet || true; } 2>/dev/null | sed -nE '
+          /"type":"(view|timeseries)"[}]$/d
+          s/^[{]"db":"([^"]*)","collection":"(.*)","metadata":"(.+)","size":.*/\1.\2\t\3/
+          T
+          s/\\"/"/g
+          p'
+      }
+
+      print_stored_definitions() { { gzip -d <"$1" || true; } 2>/dev/null | print_definitions; } # ARCHIVE
     mongodb/dump.sh: |
       . "${0%/*}/../shared/contents.sh"
+      . "${0%/*}/../shared/drain.sh"
       . "${0%/*}/../mongodb/tools.sh"
+      . "${0%/*}/../mongodb/renames.sh"
 
       [ "${DATABASES:-*}" = '*' ] || fail "A MongoDB backup holds all databases. Remove $ANNOTATION.databases."
       connect
-      run_tool mongodump --archive --gzip
+      run_tool mongodump --archive --gzip >archive
 
       logged_databases 'done dumping' >names
       if [ ! -s names ]; then
         mark_no_database
-        fail "The server $DB_HOST has no database besides admin, config and local. Check that the application writes to it."
+        fail "The server $DB_HOST has no database with an application's collections. Check that the application writes to it."
       fi
       while read -r name; do record databases "$name"; done <names
+      record_renames
+      drain archive
       echo 'note: A restore keeps the collections that this Backup lacks. If it fails, the target can be partly restored.' >&2
+    mongodb/load.sh: |
+      . "${0%/*}/../mongodb/tools.sh"
+      . "${0%/*}/../mongodb/definitions.sh"
+
+      LOAD_OPTIONS=(--archive="$DUMP" --gzip --bypassDocumentValidation --batchSize=100
+        --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*')
+
+      create_collection() { # DATABASE.COLLECTION DEFINITION
+        local name=$1 definition=$2
+        mkdir -p empty
+        : >empty/collection.bson
+        LC_ALL=C.UTF-8 printf %b "$definition" >empty/collection.metadata.json
+        run_tool mongorestore --drop --db="${name%%.*}" --collection="${name#*.}" --dir=empty/collection.bson
+      }
+
+      load_with_unique_indexes_first() { # DATABASE, or * for all
+        local database=$1 name definition patterns=()
+        print_stored_definitions "$DUMP" | without_internal >definitions
+        while IFS=$'\t' read -r name definition; do
+          LC_ALL=C.UTF-8 printf -v name %b "$name"
+          [[ $database = '*' || $database = "${name%%.*}" ]] || continue
+          [[ $definition = *'"unique":'* && ${name#*.} != system.* ]] || continue
+          create_collection "$name" "$definition"
+          name=${name//\\/\\\\}
+          patterns+=("${name//\*/\\*}")
+        done <definitions
+        [ ${#patterns[@]} != 0 ] || fail_with_log mongorestore
+
+        run_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" --nsExclude='*.system.js' \
+          "${patterns[@]/#/--nsExclude=}"
+        run_tool mongorestore "${LOAD_OPTIONS[@]}" "${patterns[@]/#/--nsInclude=}"
+      }
+
+      list_skipped() {
+        sed -nE 's/.*\tfinished restoring [`"]?(.*[^`"])[`"]? \([0-9]+ documents?, ([1-9][0-9]*) failures?\)$/\2 in \1/p' log
+      }
+
+      warn_of_skipped() {
+        awk '
+          { name = substr($0, length($1) + 5); if (!(name in count)) names[++size] = name; count[name] = $1 }
+          END {
+            for (i = 1; i <= size; i++) {
+              item = count[names[i]] " in " names[i]
+              total += count[names[i]]
+              print "Skipped " item
+              if (i == 1 || length(text item) < 280) text = text (i > 1 ? ", " : "") item
+              else more = ", and more that the log of the pod lists"
+            }
+            if (size) print "warning: mongorestore skipped " total " of the Backup\047s documents, because their" \
+              " unique keys already existed: " text more ". A skipped document may be the newer one."
+          }' >&2
+      }
+
+      load_archive() { # DATABASE, or * for all
+        local database=$1 status=0
+        try_tool mongorestore "${LOAD_OPTIONS[@]}" --drop --nsInclude="$database.*" || status=$?
+        list_skipped >skipped
+        if [ $status != 0 ]; then
+          grep -q 'Failed: .*error creating indexes.*E11000' log || fail_with_log mongorestore
+          load_with_unique_indexes_first "$database"
+          list_skipped >>skipped
+        fi
+        warn_of_skipped <skipped
+      }
+    mongodb/renames.sh: |
+      . "${0%/*}/../mongodb/definitions.sh"
+
+      with_uuid() { sed -nE 's/^([^\t]*)\t.*"uuid":"([0-9a-f]+)".*/\2\t\1/p'; }
+
+      record_renames() {
+        local renamed
+        sed -nE 's/^[^\t]*\tdone dumping [`"]?(.*[^`"])[`"]? \(0 documents\)$/\1/p' log |
+          sed '/\.tmp\.agg_out\./d' | without_internal >empty
+        [ -s empty ] || return 0
+
+        print_stored_definitions archive | with_uuid >before
+        { try_tool mongodump --archive --numParallelCollections=1 || true; } | print_definitions | with_uuid >after
+        [ -s after ] || record unchecked 'The collections could not be listed again, to find those that were renamed.'
+        renamed=$(awk -F '\t' '
+          FILENAME == "empty" { empty[$0] }
+          FILENAME == "before" && $2 in empty { old[$1] = $2 }
+          FILENAME == "after" && $1 in old && old[$1] != $2 { printf "%s%s to %s", count++ ? ", " : "", old[$1], $2 }
+        ' empty before after)
+        if [ -n "$renamed" ]; then
+          record uncertain "The Backup has no documents of a collection that was renamed during the dump: ${renamed:0:200}." \
+            'Take another backup.'
+        fi
+      }
     mongodb/restore.sh: |
       . "${0%/*}/../shared/restore-frame.sh"
-      . "${0%/*}/../mongodb/tools.sh"
+      . "${0%/*}/../mongodb/load.sh"
 
       RENAME_ADVICE='A MongoDB database cannot be restored under another name.'
 
@@ -678,16 +782,19 @@ spec:
       load_backup() {
         stage partly-changed
         load_archive "${DATABASE:-*}"
+        remark warning "A restore creates no users or roles. On a new server, create the application's users again."
       }
 
       run_steps
     mongodb/test.sh: |
-      . "${0%/*}/../mongodb/tools.sh"
+      . "${0%/*}/../mongodb/load.sh"
 
       [ -z "${CHECK:-}" ] || fail "A MongoDB restore test runs no check. Remove the annotation minutehand.dev/verify-check."
 
+      unset GLIBC_TUNABLES
       mkdir data
-      mongod --dbpath=data --bind_ip=127.0.0.1 --port=27099 --nounixsocket --wiredTigerCacheSizeGB=0.25 \
+      port=$((20000 + RANDOM % 7000))
+      mongod --dbpath=data --bind_ip=127.0.0.1 --port=$port --nounixsocket --wiredTigerCacheSizeGB=0.25 \
         --setParameter=maxIndexBuildMemoryUsageMegabytes=100 >server.log 2>&1 &
       server=$!
       trap '{ kill -9 $server; wait $server; } 2>/dev/null || true' EXIT
@@ -699,13 +806,14 @@ spec:
         sleep 0.2
       done
 
-      uri=mongodb://127.0.0.1:27099/
+      uri=mongodb://127.0.0.1:$port/
       load_archive '*'
     mongodb/tools.sh: |
       . "${0%/*}/../shared/fail.sh"
       . "${0%/*}/../shared/connection.sh"
 
       login=()
+      export GOMEMLIMIT=${GOMEMLIMIT:-300MiB}
 
       try_tool() { # PROGRAM ARGUMENT...
         "$1" --uri="$uri" "${login[@]}" "${@:2}" <<<"${DB_PASSWORD:-}" 2>log
@@ -718,7 +826,10 @@ spec:
         cause=${cause#Failed: }
         cause=${cause%.}
         case $cause in
-          *AuthenticationFailed* | *Unauthorized*) fail "$1 was denied: ${cause:0:330}. $(login_advice)" ;;
+          *AuthenticationFailed* | *Unauthorized*)
+            fail "$1 was denied: ${cause:0:230}." \
+              "The user must be in the database admin, with the roles backup, restore and clusterMonitor. $(login_advice)"
+            ;;
           *) fail "$1 failed: ${cause:0:500}" ;;
         esac
       }
@@ -739,18 +850,10 @@ spec:
         fi
       }
 
-      logged_databases() { # WORDS
-        sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+)\..*/\1/p" log | sed -E '/^(admin|config|local)$/d' | sort -u
-      }
+      without_internal() { sed -E '/^(admin\.system\.|admin\.pbm|config\.|local\.)/d'; }
 
-      load_archive() { # DATABASE, or * for all
-        local skipped
-        run_tool mongorestore --archive="$DUMP" --gzip --drop --bypassDocumentValidation \
-          --nsExclude='admin.*' --nsExclude='config.*' --nsInclude="$1.*"
-        skipped=$(sed -nE 's/.* ([1-9][0-9]*) document\(s\) failed to restore.*/\1/p' log)
-        if [ -n "$skipped" ]; then
-          echo "warning: mongorestore skipped $skipped of the Backup's documents, because their keys already existed." >&2
-        fi
+      logged_databases() { # WORDS
+        sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+\.)/\1/p" log | without_internal | cut -d . -f 1 | sort -u
       }
     mysql/account.sh: |
       
@@ -1107,6 +1210,39 @@ spec:
             "Let it finish, run it again, or put the old data back with: $(put_back_command "$db")"
         fi
       }
+    mysql/dropped.sh: |
+      
+      list_columns() {
+        local db
+        for db in "$@"; do
+          echo "USE $(identifier "$db");"
+          echo "SELECT ordinal_position, substring_index(column_type, ' ', 1), table_schema, table_name, column_name
+            FROM information_schema.columns WHERE table_schema = database() AND NOT $IS_OWN
+              AND table_name NOT IN (SELECT table_name $TABLES AND table_type IN ('VIEW', 'SEQUENCE'));"
+        done | sql | sed 's/`/``/g; s/\t/ /; s/\t/ `/; s/\t/`.`/g; s/$/`/'
+      }
+
+      list_dumped_columns() {
+        gzip -d <dump.gz | cut -c -4000 | awk '
+          !/^(USE|CREATE TABLE| ) `/ || !match($0, /`([^`]|``)*`/) { next }
+          { name = substr($0, RSTART, RLENGTH) }
+          /^USE/ { db = name }
+          /^CREATE/ { table = name; position = 0 }
+          /^ / {
+            type = substr($0, RSTART + RLENGTH + 1)
+            sub(/ .*|,$/, "", type)
+            print ++position, type, db "." table "." name
+          }'
+      }
+
+      lines_only_in() { awk 'FILENAME == "-" { seen[$0]; next } !($0 in seen)' - "$1"; }
+
+      remember_columns() { list_columns "$@" >columns; }
+
+      find_dropped_column() {
+        list_columns "$@" | lines_only_in columns >dropped
+        if [ -s dropped ]; then list_dumped_columns | lines_only_in dropped | sed -n 1p | cut -d ' ' -f 3-; fi
+      }
     mysql/dump.sh: |
       . "${0%/*}/../shared/contents.sh"
       . "${0%/*}/../mysql/sql.sh"
@@ -1149,6 +1285,7 @@ spec:
       for db in "${readable[@]}"; do require_whole "$db"; done
     mysql/export.sh: |
       . "${0%/*}/../shared/drain.sh"
+      . "${0%/*}/../mysql/dropped.sh"
       . "${0%/*}/../mysql/settings.sh"
 
       DUMP_PROGRAM=mysqldump
@@ -1195,12 +1332,21 @@ spec:
       dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
       print_dump() {
-        local options=("${server[@]}" "${COMMON_OPTIONS[@]}")
+        local dropped options=("${server[@]}" "${COMMON_OPTIONS[@]}")
         options+=(--where="$(server_check)")
         options+=(--single-transaction --routines --events --no-tablespaces)
         if [ "$FORMAT" != mariadb ]; then options+=(--set-gtid-purged=OFF --column-statistics=0); fi
         options+=("${dump_flags[@]}" --skip-add-locks --add-drop-database)
-        until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
+        for _ in 1 2; do
+          remember_columns "$@"
+          until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
+          dropped=$(find_dropped_column "$@")
+          if [ -z "$dropped" ]; then break; fi
+        done
+        if [ -n "$dropped" ]; then
+          record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
+            'Take another backup.'
+        fi
         drain dump.gz
       }
     mysql/gaps.sh: |
@@ -1333,8 +1479,14 @@ spec:
       check_transactions() {
         local db=$1 table
         table=$(sql_in "$db" "SELECT concat(table_schema, '.', table_name, ' uses ', engine) $TABLES
-          AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO') LIMIT 1")
-        if [ -n "$table" ]; then echo "warning: $table, so its dump is consistent only if nothing writes to it." >&2; fi
+          AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions = 'NO')
+          ORDER BY engine = 'MEMORY' LIMIT 1")
+        local text="$table, so its dump is consistent only if nothing writes to it."
+        case $table in
+          '') ;;
+          *' uses MEMORY') record unchecked "$text" ;;
+          *) echo "warning: $text" >&2 ;;
+        esac
       }
 
       ignore_own_tables() {
@@ -2142,6 +2294,7 @@ spec:
       }
     mysql/test-server.sh: |
       . "${0%/*}/../mysql/settings.sh"
+      . "${0%/*}/../shared/memory.sh"
       . "${0%/*}/../shared/sql-check.sh"
 
       use_login() {
@@ -2160,6 +2313,15 @@ spec:
         fi
       }
 
+      buffer_pool_size() {
+        local limit size
+        limit=$(($(pod_memory) / 1048576))
+        size=$(indexed size | awk '{ bytes += $1 } END { printf "%.0f", 512 + 2 * bytes / 1048576 }')
+        if ((size > limit / 2)); then size=$((limit / 2)); fi
+        if ((size > limit - 512)); then size=$((limit - 512)); fi
+        echo $((size > 128 ? size / 128 * 128 : 128))
+      }
+
       start_server() {
         local name value log=(--skip-log-bin) settings=(--no-defaults --datadir="$PWD/data" --tmpdir="$PWD")
         settings+=(--innodb-flush-log-at-trx-commit=0 --skip-innodb-doublewrite)
@@ -2175,6 +2337,7 @@ spec:
 
         initialize "${settings[@]}" >server.log 2>&1 || fail_to_start
         "${FORMAT}d" "${settings[@]}" "${log[@]}" --socket="$PWD/socket" --pid-file="$PWD/pid" \
+          --innodb-buffer-pool-size="$(buffer_pool_size)M" --loose-innodb-buffer-pool-instances=1 \
           --skip-networking --event-scheduler=OFF >server.log 2>&1 &
         pid=$!
         trap 'kill -9 $pid' EXIT
@@ -2593,6 +2756,14 @@ spec:
 
       publish_failure() { # TEXT
         printf "%.${failure_length}s%s\n" "$1" "$failure_ending" | tee "$log" >&2
+      }
+    shared/memory.sh: |
+      
+      pod_memory() {
+        {
+          grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
+          awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
+        } | sort -n | head -n 1
       }
     shared/one-server.sh: |
       

@@ -779,6 +779,7 @@ spec:
       . "${0%/*}/../postgres/compression.sh"
       . "${0%/*}/../postgres/standby.sh"
       . "${0%/*}/../postgres/exclusions.sh"
+      . "${0%/*}/../postgres/rewrites.sh"
       . "${0%/*}/../postgres/size.sh"
       . "${0%/*}/../postgres/space.sh"
       . "${0%/*}/../postgres/record.sh"
@@ -798,8 +799,7 @@ spec:
         options+=(--compress=zstd)
         record compression zstd
       fi
-      run_pg_dump "$PGDATABASE" --format=custom --file=dump --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" \
-        "${options[@]}"
+      dump_after_rewrites "$database" --lock-wait-timeout="${LOCK_TIMEOUT_SECONDS:-600}s" "${options[@]}"
       if [ -e "$tmp/unconfirmed" ]; then
         record unchecked "A proxy or a connection limit hid which server the dump of $database is from."
       fi
@@ -2080,6 +2080,63 @@ spec:
       }
 
       run_restore
+    postgres/rewrites.sh: |
+      
+      DUMP_ATTEMPTS=10
+
+      list_table_files() {
+        sql "$PGDATABASE" <<'SQL' | sort
+      SELECT concat_ws(' ', oid, relfilenode, translate(oid::regclass::text, E'\n', ' '))
+      FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't'
+      SQL
+      }
+
+      await_entries() { # PROCESS
+        local process=$1
+        while kill -0 "$process" 2>/dev/null; do
+          if [ -s dump ] && list_entries dump >"$tmp/entries" 2>/dev/null; then return 0; fi
+          sleep 0.05
+        done
+        wait "$process"
+        list_entries dump >"$tmp/entries"
+      }
+
+      list_rewritten_tables() {
+        comm -23 "$tmp/files-before" "$tmp/files-after" | awk '
+          FILENAME != "-" { if ($4 == "ROWS") dumped[$3]; next }
+          $1 in dumped { sub(/^[0-9]+ [0-9]+ /, ""); print }' "$tmp/entries" -
+      }
+
+      dump_after_rewrites() { # NAME of the database, OPTION...
+        local name=$1 attempt process rewritten
+        shift
+        for ((attempt = 1; ; attempt++)); do
+          rm -f dump
+          list_table_files >"$tmp/files-before"
+          run_pg_dump "$PGDATABASE" --format=custom --file=dump "$@" &
+          process=$!
+          await_entries $process
+          if ! list_table_files >"$tmp/files-after" 2>/dev/null; then
+            wait $process
+            list_table_files >"$tmp/files-after"
+          fi
+          rewritten=$(list_rewritten_tables | enumerate)
+          if [ -z "$rewritten" ] || [ $attempt = $DUMP_ATTEMPTS ]; then break; fi
+
+          stop_pg_dump
+          wait $process || true
+          echo "The dump starts again, because another session has rewritten $rewritten." >&2
+          forget_errors
+          sleep "$((attempt / 5)).$((RANDOM % 10))"
+        done
+
+        wait $process
+        if [ -n "$rewritten" ]; then
+          record uncertain "The rows of $rewritten in $name may be missing, because a table was rewritten or truncated at" \
+            "each of $DUMP_ATTEMPTS starts of the dump." \
+            "Take another backup, or name scratch tables in the parameter excludeRows."
+        fi
+      }
     postgres/roles.sh: |
       
       create_roles() {
@@ -2548,6 +2605,18 @@ spec:
           SET tcp_keepalives_idle = 20; SET tcp_keepalives_interval = 3" -f -
       }
 
+      stoppable_pg_dump() { # OPTION...
+        local status=0
+        (
+          echo $BASHPID >"$tmp/dump-process"
+          exec pg_dump -w "$@"
+        ) || status=$?
+        : >"$tmp/dump-process"
+        return $status
+      }
+
+      stop_pg_dump() { kill "$(<"$tmp/dump-process")" 2>/dev/null || true; }
+
       pg_dump_missed() { [[ $2 = *'SET TRANSACTION SNAPSHOT'* ]]; } # STATUS ERRORS
 
       dump_snapshot() ( # DATABASE OPTION...
@@ -2557,7 +2626,7 @@ spec:
         exec 8> >({ echo 'BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_export_snapshot();' && cat; } |
           sql "$database" >"$tmp/snapshot")
         read -r snapshot <"$tmp/snapshot" || exit
-        until_reached pg_dump_missed pg_dump -w --snapshot="$snapshot" -d "$@"
+        until_reached pg_dump_missed stoppable_pg_dump --snapshot="$snapshot" -d "$@"
       )
 
       run_pg_dump() { # DATABASE OPTION...
@@ -2567,7 +2636,7 @@ spec:
           sql "$database" </dev/null || return
           if [ ! -e "$tmp/balanced" ]; then
             touch "$tmp/unconfirmed"
-            pg_dump -w -d "$@"
+            stoppable_pg_dump -d "$@"
             return
           fi
         fi

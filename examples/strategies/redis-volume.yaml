@@ -1556,6 +1556,7 @@ spec:
       }
     redis/source.sh: |
       . "${0%/*}/../shared/contents.sh"
+      . "${0%/*}/../shared/memory.sh"
 
       snapshot_advice() {
         case $(cause) in
@@ -1654,13 +1655,6 @@ spec:
         if [ "$(number number_of_libraries)" -gt 0 ] && ! accepts_functions; then
           warn "A restore into this server would fail. It has functions, but rejects FUNCTION LIST or FUNCTION RESTORE."
         fi
-      }
-
-      pod_memory() {
-        {
-          grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
-          awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
-        } | sort -n | head -n 1
       }
 
       check_modules() { # BYTES
@@ -2150,6 +2144,14 @@ spec:
 
       publish_failure() { # TEXT
         printf "%.${failure_length}s%s\n" "$1" "$failure_ending" | tee "$log" >&2
+      }
+    shared/memory.sh: |
+      
+      pod_memory() {
+        {
+          grep -hs '^[0-9]' /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes || true
+          awk '/^MemAvailable:/ { printf "%.0f\n", $2 * 1024 }' /proc/meminfo
+        } | sort -n | head -n 1
       }
     shared/one-server.sh: |
       

@@ -58,6 +58,21 @@ describe.skipIf(!HELM)('the next run, from the rendered chart and manifests', ()
   });
 
   test.each([
+    ['mongodb', 'mongo:8.0', [], ['warning']],
+    ['mongodb', 'mongo:8.0', ['StatefulSet'], ['warning']],
+    ['postgres', 'postgres:17', [], []],
+  ])(
+    'a verify-check in the class %s for %s, without %j, gets %j from validate',
+    async (className, image, without, expected) => {
+      const planAnnotations = { 'minutehand.dev/verify-check': 'SELECT true' };
+      const app = list(...databaseWithPlan('database', { className, image, without, planAnnotations }));
+      const { stdout } = await run('validate -f .', { 'chart.yaml': chart, 'app.json': app });
+      const found = JSON.parse(stdout).diagnostics.filter(({ fix }) => fix?.includes('verify-check'));
+      expect(found.map(({ severity }) => severity)).toEqual(expected);
+    },
+  );
+
+  test.each([
     ['workloadNamespaces={bare}', "add shop to the chart's value workloadNamespaces"],
     ['handover=null', "add cronJob to the chart's value handover"],
     ['backups.classes.postgres-17=null', 'BackupClass postgres-17 does not exist'],

@@ -10,6 +10,7 @@ export interface SetUp {
   /** The specs of the Service and of a NetworkPolicy for the server. */
   readonly service?: object;
   readonly policy?: object;
+  readonly planAnnotations?: object;
   readonly serverAnnotations?: object;
   /** The kinds to leave out. */
   readonly without?: readonly string[];
@@ -57,7 +58,10 @@ export function databaseWithPlan(name: string, setUp: SetUp = {}) {
     {
       apiVersion: 'backups.cozystack.io/v1alpha1',
       kind: 'Plan',
-      metadata: { ...metadata, annotations: Object.fromEntries(annotations) },
+      metadata: {
+        ...metadata,
+        annotations: { ...Object.fromEntries(annotations), ...setUp.planAnnotations },
+      },
       spec: {
         applicationRef: { apiGroup: 'apps', kind: 'StatefulSet', name, ...setUp.application },
         backupClassName: className,
@@ -177,6 +181,11 @@ export const DOUBTS: Mistakes = [
     { image: 'postgres:latest', className: 'postgres' },
   ],
   ['old-redis', 'only version 6.2 or later', { image: 'redis:6.0', className: 'redis' }],
+  [
+    'mongodb-check',
+    'remove minutehand.dev/verify-check',
+    { image: 'mongo:7.0', className: 'mongodb', planAnnotations: { 'minutehand.dev/verify-check': 'true' } },
+  ],
   ['capacity-words', 'restores will fail', { parameters: { capacity: '20 gigs' } }],
 ];
 

@@ -405,6 +405,7 @@ strategies:
       - postgres/replicas.sh
       - postgres/restore-parts.sh
       - postgres/restore.sh
+      - postgres/rewrites.sh
       - postgres/roles.sh
       - postgres/room.sh
       - postgres/scratch.sh
@@ -811,6 +812,7 @@ strategies:
       - postgres/replicas.sh
       - postgres/restore-parts.sh
       - postgres/restore.sh
+      - postgres/rewrites.sh
       - postgres/roles.sh
       - postgres/room.sh
       - postgres/scratch.sh
@@ -1154,6 +1156,7 @@ strategies:
       - shared/contents.sh
       - shared/drain.sh
       - shared/fail.sh
+      - shared/memory.sh
       - shared/one-server.sh
       - shared/refusals.sh
       - shared/restore-cancel.sh
@@ -1476,6 +1479,7 @@ strategies:
       - shared/contents.sh
       - shared/drain.sh
       - shared/fail.sh
+      - shared/memory.sh
       - shared/one-server.sh
       - shared/refusals.sh
       - shared/restore-cancel.sh
@@ -1913,7 +1917,10 @@ strategies:
       - command/restore.sh
       - command/run.sh
       - command/test.sh
+      - mongodb/definitions.sh
       - mongodb/dump.sh
+      - mongodb/load.sh
+      - mongodb/renames.sh
       - mongodb/restore.sh
       - mongodb/test.sh
       - mongodb/tools.sh
@@ -1924,6 +1931,7 @@ strategies:
       - mysql/connect.sh
       - mysql/constraints.sh
       - mysql/databases.sh
+      - mysql/dropped.sh
       - mysql/dump.sh
       - mysql/export.sh
       - mysql/gaps.sh
@@ -1951,6 +1959,7 @@ strategies:
       - shared/contents.sh
       - shared/drain.sh
       - shared/fail.sh
+      - shared/memory.sh
       - shared/one-server.sh
       - shared/refusals.sh
       - shared/restore-cancel.sh
@@ -2403,7 +2412,10 @@ strategies:
       - command/restore.sh
       - command/run.sh
       - command/test.sh
+      - mongodb/definitions.sh
       - mongodb/dump.sh
+      - mongodb/load.sh
+      - mongodb/renames.sh
       - mongodb/restore.sh
       - mongodb/test.sh
       - mongodb/tools.sh
@@ -2414,6 +2426,7 @@ strategies:
       - mysql/connect.sh
       - mysql/constraints.sh
       - mysql/databases.sh
+      - mysql/dropped.sh
       - mysql/dump.sh
       - mysql/export.sh
       - mysql/gaps.sh
@@ -2441,6 +2454,7 @@ strategies:
       - shared/contents.sh
       - shared/drain.sh
       - shared/fail.sh
+      - shared/memory.sh
       - shared/one-server.sh
       - shared/refusals.sh
       - shared/restore-cancel.sh

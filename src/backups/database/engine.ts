@@ -25,7 +25,7 @@ export interface ClassEngine {
 export function engineOf(
   strategyName: string,
   parameters: Parameters,
-  step: 'dump' | 'restore',
+  step: 'dump' | 'restore' | 'test',
 ): ClassEngine {
   const shipped = shippedFormat(parameters, step) ?? /^(postgres|redis)-(s3|volume)$/.exec(strategyName)?.[1];
   const stated = engineIn(shipped ?? parameters['format'] ?? '');

@@ -59,7 +59,7 @@ const RELEASES: Readonly<Record<string, RegExp>> = {
   valkey: /^(7(\.2)?|[89](\.\d)?)$/,
   mysql: /^(5(\.[5-7])?|8(\.[0-4])?|9(\.[0-7])?|26(\.(7|10))?)$/,
   mariadb: /^(5\.5|1[0-3](\.\d|\.1[01])?)$/,
-  mongodb: /^([4-8](\.0)?|4\.[24]|8\.[23])$/,
+  mongodb: /^([4-9](\.0)?|4\.[24]|8\.[23])$/,
 };
 /** An official image, also in a mirror that keeps its path. */
 const OFFICIAL = /^(docker\.io\/)?[^/]+$|(^|\/)(library\/[^/]+|valkey\/valkey)$/;

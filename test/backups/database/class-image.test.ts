@@ -42,6 +42,7 @@ test.each([
   ['postgres:18', 'tensorchord/pgvecto-rs:pg14-v0.2.0', 'postgres:14'],
   ['postgres:18', 'citusdata/citus:13.0', 'postgres:18'],
   ['mongo:8', 'mongo:7.0.14-jammy', 'mongo:7.0'],
+  ['mongo:8', 'mongodb/mongodb-community-server:9.0.4-ubi9', 'mongo:9.0'],
   ['mongo:8', 'bitnami/mongodb:8.0.13-debian-12-r0', 'mongo:8.0'],
 ])('a class with %s, for a server with %s, runs %s', (image, running, expected) => {
   expect(imageFor(image, server(running))).toBe(expected);

@@ -14,10 +14,11 @@ export const PREFIX = join(
 
 const int32 = (value) => Buffer.from(Int32Array.of(value).buffer).toString('latin1');
 
-/** Encodes ASCII strings, integers, lists and objects. */
+/** Encodes ASCII strings, integers, booleans, lists and objects. */
 function bson(document: object): string {
   const field = ([key, value]) => {
     if (typeof value === 'number') return `\x10${key}\0${int32(value)}`;
+    if (typeof value === 'boolean') return `\x08${key}\0${value ? '\x01' : '\0'}`;
     if (typeof value === 'string') return `\x02${key}\0${int32(value.length + 1)}${value}\0`;
     return `${Array.isArray(value) ? '\x04' : '\x03'}${key}\0${bson(value)}`;
   };
@@ -53,6 +54,17 @@ export async function startMongodb({ directory, start }, ...flags: string[]) {
     port,
     host,
     command,
+    /** Holds each cursor after its first batch. The server needs `enableTestCommands`. */
+    async pauseCursors() {
+      const point = 'waitAfterPinningCursorBeforeGetMoreBatch';
+      // A cursor sees newer writes only after it has yielded.
+      await command({ setParameter: 1, internalQueryExecYieldIterations: 1 });
+      await command({ configureFailPoint: point, mode: 'alwaysOn' });
+      return {
+        reached: () => command({ waitForFailPoint: point, timesEntered: 1, maxTimeMS: 120_000 }),
+        resume: () => command({ configureFailPoint: point, mode: 'off' }),
+      };
+    },
     async initiate(members: object[]) {
       await command({ replSetInitiate: { _id: 'rs0', members, settings: { electionTimeoutMillis: 5000 } } });
       const isPrimary = async () => (await command({ hello: 1 })).includes('isWritablePrimary\0\x01');

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # The restore step for MongoDB. It drops each of the Backup's collections and loads it again.
 #
-# Reads: the inputs of tools.sh and shared/restore-destination.sh
+# Reads: DUMP, and the inputs of tools.sh and shared/restore-destination.sh
 # Leaves: the restored collections. Other collections and the users stay as they are.
 . "${0%/*}/../shared/restore-frame.sh"
-. "${0%/*}/../mongodb/tools.sh"
+. "${0%/*}/../mongodb/load.sh"
 
 RENAME_ADVICE='A MongoDB database cannot be restored under another name.'
 
@@ -25,6 +25,7 @@ check_destination() {
 load_backup() {
   stage partly-changed
   load_archive "${DATABASE:-*}"
+  remark warning "A restore creates no users or roles. On a new server, create the application's users again."
 }
 
 run_steps

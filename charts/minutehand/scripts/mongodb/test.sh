@@ -3,13 +3,17 @@
 #
 # Reads: DUMP and CHECK
 # Leaves: nothing
-. "${0%/*}/../mongodb/tools.sh"
+. "${0%/*}/../mongodb/load.sh"
 
 [ -z "${CHECK:-}" ] || fail "A MongoDB restore test runs no check. Remove the annotation minutehand.dev/verify-check."
 
+# The official image sets glibc.pthread.rseq=0, with which mongod 8 does not start on some kernels from 6.19 on.
+unset GLIBC_TUNABLES
 mkdir data
+# Pods that use the node's network share their ports.
+port=$((20000 + RANDOM % 7000))
 # The cache and the index builds must fit into the pod's default limit of 1 GiB.
-mongod --dbpath=data --bind_ip=127.0.0.1 --port=27099 --nounixsocket --wiredTigerCacheSizeGB=0.25 \
+mongod --dbpath=data --bind_ip=127.0.0.1 --port=$port --nounixsocket --wiredTigerCacheSizeGB=0.25 \
   --setParameter=maxIndexBuildMemoryUsageMegabytes=100 >server.log 2>&1 &
 server=$!
 trap '{ kill -9 $server; wait $server; } 2>/dev/null || true' EXIT
@@ -21,5 +25,5 @@ until grep -qs 'Waiting for connections' server.log; do
   sleep 0.2
 done
 
-uri=mongodb://127.0.0.1:27099/
+uri=mongodb://127.0.0.1:$port/
 load_archive '*'

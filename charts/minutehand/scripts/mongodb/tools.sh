@@ -1,12 +1,14 @@
 # shellcheck shell=bash
 # Runs MongoDB's database tools, and reads their log.
 #
-# Reads: DB_HOST, DB_PORT, DB_USER, DB_PASSWORD, DB_CA_FILE and DUMP
+# Reads: DB_HOST, DB_PORT, DB_USER, DB_PASSWORD and DB_CA_FILE
 # Leaves: `uri` and `login` from connect, and the log of the last tool in ./log
 . "${0%/*}/../shared/fail.sh"
 . "${0%/*}/../shared/connection.sh"
 
 login=()
+# The tools do not know the pod's limit, and would otherwise grow to twice the memory that they use.
+export GOMEMLIMIT=${GOMEMLIMIT:-300MiB}
 
 # The password goes through standard input, because the node's process list shows arguments.
 try_tool() { # PROGRAM ARGUMENT...
@@ -20,7 +22,10 @@ fail_with_log() { # PROGRAM
   cause=${cause#Failed: }
   cause=${cause%.}
   case $cause in
-    *AuthenticationFailed* | *Unauthorized*) fail "$1 was denied: ${cause:0:330}. $(login_advice)" ;;
+    *AuthenticationFailed* | *Unauthorized*)
+      fail "$1 was denied: ${cause:0:230}." \
+        "The user must be in the database admin, with the roles backup, restore and clusterMonitor. $(login_advice)"
+      ;;
     *) fail "$1 failed: ${cause:0:500}" ;;
   esac
 }
@@ -44,19 +49,10 @@ connect() {
   fi
 }
 
+# Filters lines that start with DATABASE.COLLECTION. Percona's backup agent keeps its locks and commands in admin.pbm*.
+without_internal() { sed -E '/^(admin\.system\.|admin\.pbm|config\.|local\.)/d'; }
+
 # Prints the users' databases among the collections that follow these words in ./log. Newer tools quote the names.
 logged_databases() { # WORDS
-  sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+)\..*/\1/p" log | sed -E '/^(admin|config|local)$/d' | sort -u
-}
-
-# The target keeps its users, so that its Secret stays valid. A collection can hold documents that are older than its
-# validator. mongorestore skips a duplicate key, and ends at any other error.
-load_archive() { # DATABASE, or * for all
-  local skipped
-  run_tool mongorestore --archive="$DUMP" --gzip --drop --bypassDocumentValidation \
-    --nsExclude='admin.*' --nsExclude='config.*' --nsInclude="$1.*"
-  skipped=$(sed -nE 's/.* ([1-9][0-9]*) document\(s\) failed to restore.*/\1/p' log)
-  if [ -n "$skipped" ]; then
-    echo "warning: mongorestore skipped $skipped of the Backup's documents, because their keys already existed." >&2
-  fi
+  sed -nE "s/^[^\t]*\t$1 [\`\"]?([^.]+\.)/\1/p" log | without_internal | cut -d . -f 1 | sort -u
 }

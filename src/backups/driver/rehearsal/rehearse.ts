@@ -26,7 +26,13 @@ import { checkJobSpec } from '#kubernetes/api/job-template.ts';
 import { extensionProblems } from './image-rules.ts';
 import { largeDatabaseDoubts } from './large-database.ts';
 import { networkDoubts } from './network.ts';
-import { BAD_PARAMETER, fileOwnerDoubts, scriptNeeds, scriptProblems } from './script-rules.ts';
+import {
+  BAD_PARAMETER,
+  fileOwnerDoubts,
+  scriptNeeds,
+  scriptProblems,
+  verifyCheckDoubts,
+} from './script-rules.ts';
 
 const POD_FIX = "the chart's value backups.pods has the settings of the pod";
 const SAMPLE_UID = '00000000-0000-4000-8000-000000000000';
@@ -118,7 +124,8 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
     ...(isUnknown ? [] : problemsOf(work, application ? {} : absent)),
   ];
   if (job && problems.length === 0) problems.push(...rejectionsOf(job));
-  if (application === undefined) return { job, problems, needs: [] };
+  const checkDoubts = verifyCheckDoubts(start, input);
+  if (application === undefined) return { job, problems, doubts: () => checkDoubts, needs: [] };
   const target = targetSourceOf(start, application, input.live);
   const connection = connectionOf(target);
   const jobDoubts = (): readonly StartProblem[] =>
@@ -133,7 +140,7 @@ function rehearseStart(start: StartableOrder, input: OrderInput): Rehearsal {
   return {
     job,
     problems,
-    doubts: () => [...jobDoubts(), ...fileOwnerDoubts(start, application)],
+    doubts: () => [...checkDoubts, ...jobDoubts(), ...fileOwnerDoubts(start, application)],
     needs: problems.length === 0 ? scriptNeeds(start, application, connection) : [],
   };
 }

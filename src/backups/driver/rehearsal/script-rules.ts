@@ -1,6 +1,9 @@
 /** The conditions that the chart's scripts check in the pod, as far as objects show them beforehand. */
 
 import { JOB_PARAMETER, type Parameters } from '#backups/api/parameters.ts';
+import { planNameOf } from '#backups/api/plan-backups.ts';
+import { planSettings } from '#backups/api/plan-settings.ts';
+import { PLAN } from '#backups/api/resources.ts';
 import { engineOf } from '#backups/database/engine.ts';
 import { fileMountOf } from '#backups/database/file-mount.ts';
 import { needsPassword } from '#backups/database/logins.ts';
@@ -11,6 +14,7 @@ import type { WorkloadLogin } from '#backups/database/variables.ts';
 import { jobSettingsOf } from '#backups/driver/job/pod-settings.ts';
 import type { StartableOrder } from '#backups/driver/order/start.ts';
 import { BUCKET_SYNTAX } from '#backups/storage/bucket.ts';
+import type { DriverInput } from '#core/kind/driver.ts';
 import { ANNOTATION_PREFIX } from '#core/object/annotations.ts';
 import { PARAMETER_KEY } from '#core/object/known-keys.ts';
 import type { Json, KubeObject } from '#core/object/object.ts';
@@ -115,6 +119,20 @@ export function fileOwnerDoubts(start: StartableOrder, application: KubeObject):
   const what = `${application.kind} ${application.metadata.name} sets no runAsUser, so restores fail unless user 999 can write the SQLite file`;
   const fix = `set securityContext.runAsUser to the file's owner (0 if the image runs as root), there or in the chart's value backups.classes.${className}.pods`;
   return [{ effect: 'doubt', path: ['spec', 'applicationRef'], what, fix }];
+}
+
+/** The backups themselves succeed, so this is only a doubt. */
+export function verifyCheckDoubts(
+  start: StartableOrder,
+  { referents, settings }: DriverInput,
+): readonly StartProblem[] {
+  const { engine, isShipped } = engineOf(start.strategyRef.name, start.parameters, 'test');
+  if (engine !== 'mongodb' || !isShipped) return [];
+  const { object, namespace } = start.order;
+  const plan = referents.find(PLAN, namespace, planNameOf(object) ?? '');
+  if (plan.state !== 'found' || !planSettings(plan.object, settings).verifyCheck) return [];
+  const what = 'restore tests will fail: a MongoDB restore test runs no check';
+  return [{ ...BAD_PARAMETER, effect: 'doubt', what, fix: `remove ${ANNOTATION_PREFIX}verify-check` }];
 }
 
 /** An autoscaler may start the server again before the slot, so this is only a doubt. */

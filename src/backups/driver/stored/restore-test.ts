@@ -157,7 +157,10 @@ function recordResult(
   const stored = { ...outcome, requestedAt: formatInstant(test.requestedAt), completedAt: formatInstant(at) };
   const hasPassed = outcome.result === 'Passed';
   const reason = `Verification${outcome.result}`;
-  const detail = hasPassed ? 'the restore test passed' : `the restore test failed: ${outcome.message}`;
+  const warning = outcome.message ? `; warning: ${outcome.message}` : '';
+  const detail = hasPassed
+    ? `the restore test passed${warning}`
+    : `the restore test failed: ${outcome.message}`;
   const change = annotation(BACKUP, test.backup, VERIFICATION_ANNOTATION, canonicalJson(stored));
   const outdated = [CAUSE_ANNOTATION, VERIFY_QUEUE_ANNOTATION].filter(
     (name) => test.backup.metadata.annotations?.[name],

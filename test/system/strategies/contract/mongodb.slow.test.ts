@@ -67,6 +67,78 @@ describeWith(
       expect(await server.ids()).toEqual([1]);
     });
 
+    test('a unique value that a writer moves during the dump restores with every index, a warning and no alert', async () => {
+      // The name is no valid file name, and needs escapes in JSON and in a pattern.
+      const name = 'to/ken*s "a" <b> \\n 100%';
+      const server = await start('--setParameter=enableTestCommands=1');
+      const run = (command: object) => server.command(command, 'shop');
+      await server.insert(1);
+      await run({ createIndexes: 'items', indexes: [{ key: { price: 1 }, name: 'by_price' }] });
+      await run({ create: 'readings', timeseries: { timeField: 'at' } });
+      await run({ insert: 'system.js', documents: [{ _id: 'total', value: 1 }] });
+      const indexes = [
+        { key: { user: 1 }, name: 'one_each', unique: true },
+        { key: { at: 1 }, name: 'by_time' },
+      ];
+      await run({ createIndexes: name, indexes });
+      await run({ insert: name, documents: Array.from({ length: 200 }, (_, user) => ({ user })) });
+      const site = await open(server.port, statefulSet('1Gi', { image: 'mongo:8' }));
+
+      // The dump has read the first 101 documents when it asks for more.
+      const gate = await server.pauseCursors();
+      const backup = site.take();
+      await gate.reached();
+      await run({ delete: name, deletes: [{ q: { user: { $lt: 2 } }, limit: 0 }] });
+      await run({ insert: name, documents: [{ user: 0 }, { user: 1 }] });
+      await gate.resume();
+      expect(await backup).toMatchObject(passes());
+
+      expect(await site.verify()).toMatchObject(passes(`existed: 2 in shop.${name}. A skipped`));
+      await server.insert(2);
+      expect(await site.restoreNewest()).toMatchObject(passes(`2 in shop.${name}`));
+      expect(await server.ids()).toEqual([1]);
+      expect(await run({ count: name })).toContain('n\0\xc8\0\0\0');
+      const restored = (await run({ listIndexes: name })) + (await run({ listIndexes: 'items' }));
+      expect(restored.match(/one_each|by_\w+/g).sort()).toEqual(['by_price', 'by_time', 'one_each']);
+      expect((await site.health()).state).toBe('healthy');
+    });
+
+    test('a collection that is renamed during the dump is recorded as uncertain, and an empty one is not', async () => {
+      const server = await start('--setParameter=enableTestCommands=1');
+      const documents = Array.from({ length: 200 }, (_, _id) => ({ _id }));
+      // mongodump reads four collections at a time, and starts with the largest.
+      for (const name of 'abcd') await server.command({ insert: name, documents }, 'shop');
+      await server.insert(1);
+      await server.command({ create: 'unused' }, 'shop');
+      const site = await open(server.port, statefulSet('1Gi', { image: 'mongo:8' }));
+      const gate = await server.pauseCursors();
+      const backup = site.take();
+      await gate.reached();
+      await server.command({ renameCollection: 'shop.items', to: 'shop.products' });
+      await gate.resume();
+      expect(await backup).toMatchObject(passes());
+      expect(site.newest().contents.uncertain).toEqual([
+        expect.stringContaining(': shop.items to shop.products.'),
+      ]);
+
+      expect(await site.take()).toMatchObject(passes());
+      expect(site.newest().contents).toEqual({ databases: ['shop'] });
+    });
+
+    test("a restore brings back an application's collection in admin, keeps Percona's, and warns about users", async () => {
+      const server = await start();
+      await server.insert(1, 'admin');
+      await server.command({ create: 'pbmLock' });
+      const site = await open(server.port, statefulSet('1Gi', { image: 'mongo:8' }));
+      expect(await site.take()).toMatchObject(passes());
+      expect(site.newest().contents.databases).toEqual(['admin']);
+      await server.command({ drop: 'items' });
+      await server.command({ insert: 'pbmLock', documents: [{ _id: 'running' }] });
+      expect(await site.restoreNewest()).toMatchObject(passes('creates no users'));
+      expect(await server.ids('admin')).toEqual([1]);
+      expect(await server.command({ find: 'pbmLock' })).toContain('running');
+    });
+
     test("with the official image's login, the Backups of a user's own class and of the chart's both restore", async () => {
       const server = await start('--auth');
       await server.createRoot('boss', PASSWORD);
@@ -91,7 +163,7 @@ describeWith(
 
       login.root = 'wrong';
       expect(await site.restoreNewest()).toMatchObject({
-        ...fails('from Secret login'),
+        ...fails('roles backup, restore and clusterMonitor. The login is from Secret login'),
         outcome: 'unchanged',
       });
       login.root = '';
