@@ -49,7 +49,8 @@ function mysqlDump(path: string, client: string): LoadAdvice {
 }
 
 function mongodbArchive(path: string): LoadAdvice {
-  const options = "--gzip --drop --bypassDocumentValidation --nsExclude='admin.*' --nsExclude='config.*'";
+  const options =
+    "--gzip --drop --bypassDocumentValidation --nsExclude='admin.system.*' --nsExclude='admin.pbm*' --nsExclude='config.*'";
   return {
     description:
       'To drop its collections on a server and load them again, set MONGODB_URI, without a database',
