@@ -171,3 +171,11 @@ test('next forecasts a bare expression with LW, and rejects one with H', async (
   const hashed = await runMinutehand(['next', 'H 3 * * *']);
   expect(hashed).toMatchObject({ code: 64, stderr: expect.stringContaining('minutehand.dev/cron') });
 });
+
+test('the status table abbreviates a long calendar', async () => {
+  const keys = { cron: 'H 3 * * 1-5; 0 18 LW * *', except: '2027-12-24; 2027-12-31' };
+  const { stdout } = await runMinutehand(['status', '-f', '-', '--now', now], {
+    stdin: JSON.stringify(calendarSchedule({ keys })),
+  });
+  expect(stdout).toContain('H 3 * * 1-5 and 1 more (2 exclusions)');
+});

@@ -1,5 +1,7 @@
+import { EXCLUDED } from '#core/decide/exclusion-hold.ts';
 import { GROUP_BUSY } from '#core/group/hold.ts';
 import type { Verdict } from '#core/model/verdict.ts';
+import { EXCEPT_ANNOTATION } from '#core/object/annotations.ts';
 import { slotDeadline } from '#core/slot/decide-slot.ts';
 import { listed } from '#core/text/plural.ts';
 import { distanceText, spanText } from '#core/text/span-text.ts';
@@ -79,11 +81,18 @@ export function slotOutcomeText(outcome: DueSlot, explanation: Explanation): str
 
 function heldUntil(verdict: Verdict, { rules, timing }: Explanation): string {
   const { runs = [], slot } = verdict;
-  const what = runs.length === 0 ? 'that is resolved' : `${listed(runs.map(escapeText))} ends`;
+  const withoutRun = verdict.reason === EXCLUDED ? 'the excluded time ends' : 'that is resolved';
+  const what = runs.length === 0 ? withoutRun : `${listed(runs.map(escapeText))} ends`;
   const until = slot === undefined ? undefined : slotDeadline(slot, rules);
   const deadline = until === undefined ? '' : `; it expires after ${momentText(until, timing.zone)}`;
   const turn = verdict.reason === GROUP_BUSY ? ' and no older slot of the group waits' : '';
   return `it fires once ${what}${turn}${deadline}`;
+}
+
+function waitingHint({ next }: Verdict, { now, timing }: Explanation): string {
+  if (next !== undefined) return `wait for its next slot ${distanceText(next - now)}, or edit the schedule`;
+  if (timing.calendar) return `its calendar has ended; to run it again, edit ${EXCEPT_ANNOTATION}`;
+  return 'use an expression that matches a future time';
 }
 
 const RESUMING = {
@@ -96,9 +105,7 @@ const RESUMING = {
 function change(verdict: Verdict, explanation: Explanation): string | undefined {
   switch (verdict.code) {
     case 'waiting':
-      return verdict.next === undefined
-        ? 'use an expression that matches a future time'
-        : `wait for its next slot ${distanceText(verdict.next - explanation.now)}, or edit the schedule`;
+      return waitingHint(verdict, explanation);
     case 'held':
       return explanation.rules.heldSlots === 'consumed' ? undefined : heldUntil(verdict, explanation);
     case 'expired': {
