@@ -15,7 +15,7 @@ type Context = Pick<OpenContext, 'settings' | 'now'>;
 const CRON_PATH = ['metadata', 'annotations', CRON_ANNOTATION];
 
 /** The calendar annotations of an object. An empty list of exclusions, as a chart may render it, does not count. */
-export function calendarKeysOf({ metadata: { annotations } }: KubeObject): readonly string[] {
+function calendarKeysOf({ metadata: { annotations } }: KubeObject): readonly string[] {
   const keys = annotations?.[CRON_ANNOTATION] === undefined ? [] : [CRON_ANNOTATION];
   const except = annotations?.[EXCEPT_ANNOTATION];
   return except !== undefined && hasEntries(except) ? [...keys, EXCEPT_ANNOTATION] : keys;
