@@ -1,8 +1,10 @@
+import { asHandedOver } from '#core/kind/handover.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { controllerReference } from '#core/object/owner.ts';
 import { apiVersionOf, type ResourceType } from '#core/object/resource.ts';
 import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
 import { JOB } from '#kubernetes/api/resources.ts';
+import { cronJob as cronJobKind } from '#schedules/cron-job/index.ts';
 import { CRON_JOB } from '#schedules/cron-job/resources.ts';
 import { DEFRAG, POLICY } from '#schedules/etcd-defrag-policy/resources.ts';
 import { buildRun, runName } from '#schedules/etcd-defrag-policy/runs.ts';
@@ -116,6 +118,20 @@ export function seedHealthyCronJobs(server: ApiServer, count: number): Promise<I
   return seedAll(server, [CRON_JOB, JOB], cronJobs, (owner) =>
     lastSlots(3).map((slot) => succeededJob(owner, slot)),
   );
+}
+
+/** Stores daily CronJobs that Minutehand schedules, without Jobs. @returns a time at which none is due */
+export function seedHandedOverCronJobs(
+  server: ApiServer,
+  count: number,
+  annotationsOf: (index: number) => Readonly<Record<string, string>>,
+): Promise<Instant> {
+  const cronJobs = Array.from({ length: count }, (_, index) => {
+    const native = cronJob(index);
+    const metadata = { ...native.metadata, annotations: annotationsOf(index) };
+    return asHandedOver(cronJobKind, { ...native, metadata });
+  });
+  return seedAll(server, [CRON_JOB, JOB], cronJobs, () => []);
 }
 
 export interface PolicyWorld {

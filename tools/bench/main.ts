@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { actionSection } from './action.section.ts';
 import { backupsSection } from './backups.section.ts';
+import { calendarsSection } from './calendars.section.ts';
 import { cleanupSection } from './cleanup.section.ts';
 import { cronJobsSection } from './cron-jobs.section.ts';
 import { diffSection } from './diff.section.ts';
@@ -29,7 +30,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, the sections of databases, health and the history sections. --rounds applies to action and the last three, and --namespaces
+ * --size scales cron-jobs, the sections of databases, health and the history sections. --rounds applies to action, calendars and the last three, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
@@ -67,6 +68,7 @@ const SECTIONS: readonly Section[] = [
   ...historySections({ size, rounds, namespaces }, baseline),
   backupsSection({ size, rounds, namespaces, baseline }),
   cleanupSection({ size, rounds, namespaces }),
+  calendarsSection(rounds),
   jobsSection,
   startUpSection(baseline),
   inClusterSection(baseline),

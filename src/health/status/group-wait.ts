@@ -9,7 +9,7 @@ import type { Decision } from '#core/kind/kind.ts';
 import { MAX_DURATION_ANNOTATION } from '#core/object/annotations.ts';
 import { excludedSeconds } from '#core/slot/calendar/excluded-time.ts';
 import { parseDuration } from '#core/time/duration.ts';
-import { type Instant, instant } from '#core/time/instant.ts';
+import { type Instant, instant, later } from '#core/time/instant.ts';
 import { latestWarning } from './causes.ts';
 import { busyPeriod, type Turn } from './group-turns.ts';
 import {
@@ -19,12 +19,14 @@ import {
   MAX_HOLD_SECONDS,
   type RunFacts,
   TICKS_STOPPED,
+  WAS_SUSPENDED,
 } from './health.ts';
 import { diagnoseSeries } from './judge.ts';
 import type { RunSeries } from './track.ts';
 
 /** Run histories store these words, and are searched for them. */
 const HAD_GROUP = 'had the concurrency group';
+const TICK_SECONDS = 60;
 
 interface MemberFacts {
   readonly entry: Entry;
@@ -83,12 +85,20 @@ function lostTurn(facts: MemberFacts, slot: Instant): string | undefined {
   return `${kindAndName(first.member)} ${HAD_GROUP} ${group.name}`;
 }
 
+/** One turn lasted from the slot's first tick to its last. */
+function hadNoTurn(facts: MemberFacts, slot: Instant): boolean {
+  const lastTick = lastChance(facts, slot) - TICK_SECONDS;
+  const turns = turnsAhead(facts, slot, slot);
+  return turns.some(({ from, until }) => from < slot + TICK_SECONDS && until > lastTick);
+}
+
 /** Adds to the series of a member what its group explains. */
 export function withLostTurns(entry: Entry, track: RunSeries, context: HealthContext): RunSeries {
   const { group } = entry;
   // Only the entries of observed schedules have this field, and those never wait.
   if (group === undefined || entry.isLeftToOthers !== undefined) return track;
-  return { ...track, lostTurn: (slot) => lostTurn({ entry, group, track, context }, slot) };
+  const facts = { entry, group, track, context };
+  return { ...track, lostTurn: (slot) => lostTurn(facts, slot), hadNoTurn: (slot) => hadNoTurn(facts, slot) };
 }
 
 /**
@@ -100,6 +110,13 @@ function startOfWait(turns: readonly Turn[], since: Instant): Instant {
   if (last === undefined) return since;
   if (last.skipsQueue && earlier.some(({ member }) => member === last.member)) return since;
   return instant(Math.max(since, Math.min(...turns.map(({ from }) => from))));
+}
+
+/** With a deadline, a member starves even in a group that is often free. Slots that a pause has skipped do not count. */
+function startOfLosses({ track, context }: MemberFacts, since: Instant): Instant {
+  const records = context.recordsOf(track.name);
+  const excused = records.findLast(({ cause }) => cause === WAS_SUSPENDED);
+  return later(since, excused && track.next(excused.last));
 }
 
 function allowedSeconds(turns: readonly Turn[]): number {
@@ -135,7 +152,8 @@ function findGroupWait(entry: Entry, track: RunSeries, context: HealthContext): 
   const what = describeHolder(facts, owed.slot, since);
   if (what === undefined || hasHadTurn(facts, since)) return undefined;
   const turns = turnsAhead(facts, owed.slot, since);
-  const start = startOfWait(turns, since);
+  const hasDeadline = entry.schedule.deadlineSeconds !== undefined;
+  const start = hasDeadline ? startOfLosses(facts, since) : startOfWait(turns, since);
   // An exclusion only interrupts the wait if the group has been busy all along.
   if (isHeldByExclusion(decision) && start - since > context.tolerance) return undefined;
   // After a deadline, the schedule cannot run before its next slot.

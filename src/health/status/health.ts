@@ -150,6 +150,9 @@ export interface HealthContext {
 
 /** A restore or a run that holds a slot for longer has probably been forgotten. */
 export const MAX_HOLD_SECONDS = 6 * 3600;
+
+/** Causes in the run history that rules look for. */
+export const WAS_SUSPENDED = 'the schedule was suspended';
 export const TICKS_STOPPED = 'ticks had stopped';
 
 export const SUSPENDED: Diagnosis = { reason: 'Suspended', message: 'the schedule is suspended' };

@@ -10,7 +10,13 @@ import type { NoRun, SeriesView } from '#health/history/record-runs.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { deletedJobWarning, explainRun } from './causes.ts';
-import { type Diagnosis, type HealthContext, isUnhealthyReason, TICKS_STOPPED } from './health.ts';
+import {
+  type Diagnosis,
+  type HealthContext,
+  isUnhealthyReason,
+  TICKS_STOPPED,
+  WAS_SUSPENDED,
+} from './health.ts';
 import { findOverdue } from './judge.ts';
 import { deletedFailureSlots } from './streak.ts';
 import { outcomesOf, type RunSeries } from './track.ts';
@@ -32,7 +38,7 @@ export interface Assessed {
   readonly context: HealthContext;
 }
 
-const SUSPENDED: NoRun = { outcome: 'skipped', cause: 'the schedule was suspended' };
+const SUSPENDED: NoRun = { outcome: 'skipped', cause: WAS_SUSPENDED };
 const BUSY: NoRun = { outcome: 'skipped', cause: 'an earlier run was still active' };
 
 function notStarted(isLatest: boolean, startError: string | undefined): NoRun {
@@ -114,13 +120,15 @@ function whyNoRun(
 
 /** Names the holder, if a slot without another explanation has waited for its concurrency group. */
 function byGroup(
-  { lostTurn, handled }: RunSeries,
+  { lostTurn, hadNoTurn, handled }: RunSeries,
   slot: Instant,
   found: NoRun | undefined,
 ): NoRun | undefined {
   // A handled slot may have had a run that was deleted.
   const isOpen =
-    found === undefined ? slot > (handled ?? 0) : found.outcome === 'missed' && found.cause !== TICKS_STOPPED;
+    found === undefined
+      ? slot > (handled ?? 0) || hadNoTurn?.(slot)
+      : found.outcome === 'missed' && found.cause !== TICKS_STOPPED;
   const cause = isOpen ? lostTurn?.(slot) : undefined;
   return cause === undefined ? undefined : { outcome: 'skipped', cause };
 }

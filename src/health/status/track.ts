@@ -63,6 +63,8 @@ export interface RunSeries {
   readonly deferral?: Deferral | undefined;
   /** Set if its slots wait for a concurrency group. Names the member that kept a slot from starting, if one did. */
   readonly lostTurn?: (slot: Instant) => string | undefined;
+  /** Whether one run of another member proves that the slot never had a chance to start. */
+  readonly hadNoTurn?: (slot: Instant) => boolean;
   readonly podsOf: (run: Run) => PodSelector | undefined;
   readonly messageOf: (run: Run) => string;
 }

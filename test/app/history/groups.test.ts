@@ -137,3 +137,47 @@ test('a member whose creates are rejected stays overdue while another member has
   }
   expect(cluster.runs).toHaveLength(2);
 });
+
+test('slots that a tick superseded without storing the history are still recorded as skipped', async () => {
+  const cluster = clusterOf([IMPORT, { name: 'report', cron: '* 1 * * *' }], { import: 2.5 });
+  await cluster.ticksAt([clock(0, 59), clock(1)]);
+  const pages = cluster.pages();
+  await cluster.ticksAt(every(MINUTE, clock(1, 1), 3));
+  for (const page of pages) cluster.store.put(page);
+  await cluster.tickAt(clock(1, 4));
+  const { history } = await cluster.healthAt(clock(1, 4));
+  const idle = history.slots.filter(({ startedAt }) => startedAt === null);
+  expect(idle).toMatchObject([{ outcome: 'skipped', count: 3, cause: HAD_GROUP }]);
+});
+
+test("a Plan's slot that expires in the queue makes it fail, and the cause names the holder", async () => {
+  const annotations = { 'starting-deadline-seconds': '600' };
+  const cluster = clusterOf([IMPORT, { ...REPORT, plan: true, annotations }], { import: 60 });
+  await cluster.ticksAt([clock(1), clock(1, 10), clock(1, 25)]);
+  expect(await cluster.healthAt(clock(1, 26))).toMatchObject({
+    health: 'failing',
+    cause: expect.stringContaining(HAD_GROUP),
+  });
+});
+
+test("the ticks' metrics count the waits for a group and for an exclusion, but not those for an own run", async () => {
+  const late = { ...REPORT, name: 'late', annotations: { except: '* 2 * * *' } };
+  const cluster = clusterOf([{ ...IMPORT, cron: '0 1,2 * * *' }, REPORT, late], { import: 120 });
+  await cluster.tickAt(clock(1));
+  await cluster.tickAt(clock(2, 5), '--pushgateway', 'http://gateway.example');
+  const { body } = cluster.pushed.find(({ url }) => url.includes('gateway'));
+  expect(body).toContain('minutehand_schedules{kind="CronJob",verdict="held"} 3\n');
+  expect(body).toContain('minutehand_intended_waits{kind="CronJob"} 2\n');
+});
+
+test('an hourly member whose every slot expires behind a short run is overdue within six hours', async () => {
+  const report = { name: 'report', cron: '5 * * * *', spec: { startingDeadlineSeconds: 300 } };
+  const cluster = clusterOf([{ ...IMPORT, cron: '1 * * * *' }, report], { import: 20 });
+  const states: string[] = [];
+  for (let hour = 0; hour < 8; hour++) {
+    await cluster.ticksAt([clock(hour, 1), clock(hour, 15)]);
+    states.push((await cluster.healthAt(clock(hour, 40))).health);
+  }
+  expect(states).toEqual([...Array(6).fill('unknown'), 'overdue', 'overdue']);
+  expect(cluster.notifications()).toEqual(['firing overdue SlotNotStarted']);
+});

@@ -1,0 +1,277 @@
+/** A concurrency group under the chart's roles, policies, Lease and history, with the real CronJob and Job controllers. */
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { BACKUP_JOB, PLAN } from '#backups/api/resources.ts';
+import { NEXT_SLOT_ANNOTATION } from '#core/object/annotations.ts';
+import { apiVersionOf, LEASE } from '#core/object/resource.ts';
+import { shardIndex } from '#core/reconcile/shard.ts';
+import { formatInstant, type Instant, instant } from '#core/time/instant.ts';
+import { JOB, POD } from '#kubernetes/api/resources.ts';
+import { CRON_JOB } from '#schedules/cron-job/resources.ts';
+import { DUMP_CLASS, plannedDatabase } from '#test/backups/driver/support/small-plans.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
+import { type FaultProxy, faultProxy, faults, type ProxiedRequest } from '#test/support/fault-proxy.ts';
+import { memberObjects } from '#test/support/group-members.ts';
+import { HELM, NO_VALIDATION } from '#test/support/helm.ts';
+import { plainKubeconfig } from '#test/support/plain-kubeconfig.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
+import { CURRENT, released } from './chart-life/release.ts';
+import { configMapData } from './readme/pods.ts';
+import type { ApiServer } from './support/api-server.ts';
+import { mustKubectl } from './support/install-policies.ts';
+import { startTick, type Ticker } from './support/tick-process.ts';
+import { until } from './support/until.ts';
+import { describeOnServer, sharedServer } from './support/with-server.ts';
+import { APPLY, listAll, MERGE, mustRequest, patchStatus, pathOf, read } from './world/api.ts';
+import { runInProcess } from './world/command-line.ts';
+
+const NAMESPACE = 'shop';
+const OWN = 'minutehand';
+const VALUES = {
+  suspend: true,
+  shards: 3,
+  handover: ['cronJob'],
+  health: { enabled: true },
+  backups: { bucket: 'backups' },
+};
+/** Every member is due in every round, and one of them runs. */
+const ROUND_SECONDS = 900;
+const CRON = '*/15 * * * *';
+const MEMBERS = [
+  { name: 'import', cron: CRON, spec: { successfulJobsHistoryLimit: 0 } },
+  { name: 'mail', cron: CRON, hidden: true, spec: { concurrencyPolicy: 'Replace' } },
+  { name: 'report', cron: CRON, annotations: { cron: '0,30 * * * *; 15,45 * * * *' } },
+  { name: 'dump', cron: CRON, plan: true, annotations: { except: '2020-01-01' } },
+];
+
+const SHARDS = [0, 1, 2].map((index) => ['--shard', `${index}/3`]);
+const GROUP_SHARD = shardIndex(memberObjects(MEMBERS, NAMESPACE)[0], SHARDS.length);
+
+let server: ApiServer;
+let proxy: FaultProxy;
+let ticker: Ticker;
+
+const list = (type, namespace = NAMESPACE) => listAll(server, type, namespace);
+
+function helm(command: string, ...args: string[]) {
+  const place = ['-n', OWN, '--kubeconfig', server.kubeconfig];
+  const env = { KUBECACHEDIR: server.folder, HELM_QPS: '500' };
+  return execa(HELM, [command, OWN, ...args, ...place], { env, input: JSON.stringify(VALUES) });
+}
+
+async function install(): Promise<void> {
+  const flags = [NO_VALIDATION, '--set=image.repository=registry.example/minutehand', '--values=-'];
+  await helm('install', released('0.7.0'), '--create-namespace', ...flags);
+  await helm('upgrade', CURRENT, ...flags);
+  await server.controllerManager(['cronjob', 'job'], ['--kube-api-qps=200']);
+  const headers = { authorization: `Bearer ${await server.tokenFor(OWN, 'minutehand-reconcile')}` };
+  proxy = await faultProxy({ upstream: server.url, tls: { ca: server.ca }, headers });
+  ticker = {
+    bundle: sharedBundle(),
+    kubeconfig: join(server.folder, 'proxy.yaml'),
+    config: join(server.folder, 'config.yaml'),
+  };
+  await writeFile(ticker.kubeconfig, plainKubeconfig(proxy.url));
+  await writeFile(ticker.config, (await configMapData(server, OWN, 'minutehand'))['config.yaml']);
+}
+
+async function createMembers(): Promise<void> {
+  const [database] = plannedDatabase(NAMESPACE, CRON);
+  const items = [
+    { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE } },
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { namespace: NAMESPACE, name: 'default' } },
+    ...DUMP_CLASS,
+    database,
+    ...memberObjects(MEMBERS, NAMESPACE),
+  ];
+  await mustKubectl(server, ['create', '-f', '-'], { apiVersion: 'v1', kind: 'List', items });
+}
+
+async function command(now: number, ...argv: string[]): Promise<string> {
+  const flags = [
+    '--kubeconfig',
+    ticker.kubeconfig,
+    '--config',
+    ticker.config,
+    '--now',
+    formatInstant(instant(now)),
+  ];
+  const { code, stdout, stderr } = await runInProcess([...argv, ...flags]);
+  expect(code, stderr).toBe(0);
+  return stdout;
+}
+
+const createsRun = ({ method, path }: ProxiedRequest) => method === 'POST' && /\/(backup)?jobs$/.test(path);
+const writesHistory = ({ method, path }: ProxiedRequest) => method !== 'GET' && path.includes('-history-');
+
+/** Kills a tick at a request, and lets its Lease expire. */
+async function killedTick(now: Instant, when: typeof createsRun, fault): Promise<void> {
+  proxy.set([{ when, fault, repeat: 'all' }]);
+  const tick = startTick(ticker, now, SHARDS[GROUP_SHARD]);
+  await until('the tick sends the request', () => proxy.met() > 0 || undefined, 60_000);
+  tick.kill();
+  await tick.ended;
+  await proxy.idle();
+  proxy.set([]);
+  const spec = { renewTime: '2020-01-01T00:00:00.000000Z' };
+  await mustRequest(
+    server,
+    'PATCH',
+    pathOf({ type: LEASE, namespace: OWN, name: `minutehand-${GROUP_SHARD}` }),
+    { spec },
+    MERGE,
+  );
+}
+
+async function simultaneousTicks(now: Instant, flags: readonly string[][]): Promise<void> {
+  const ends = await Promise.all(flags.map((own) => startTick(ticker, now, own).ended));
+  for (const { code, stderr } of ends) if (code !== 0) expect(stderr).toContain('is held by');
+}
+
+const DISRUPTIONS: readonly ((now: Instant) => Promise<void>)[] = [
+  (now) => killedTick(now, createsRun, faults.hangAfter),
+  // Without the Lease, the two selectors would start different members.
+  (now) =>
+    simultaneousTicks(
+      now,
+      ['shown=yes', 'shown=no'].map((selector) => [...SHARDS[GROUP_SHARD], '-l', selector]),
+    ),
+  (now) => killedTick(now, createsRun, faults.hang),
+  (now) => simultaneousTicks(now, [...SHARDS, SHARDS[GROUP_SHARD]]),
+  (now) => killedTick(now, writesHistory, faults.hang),
+];
+/** In a long run, every member meets every disruption. */
+const ROUNDS = DISRUPTIONS.length * (IS_LONG ? MEMBERS.length : 2);
+
+/** A BackupJob and its Job count as one run. */
+async function unfinishedRuns(): Promise<string[]> {
+  const jobs = (await list(JOB)).filter(({ status }) => !status.completionTime);
+  const backups = (await list(BACKUP_JOB)).filter(({ status }) => status?.phase !== 'Succeeded');
+  return [...new Set([...jobs, ...backups].map(({ metadata }) => metadata.name.replace(/-backup$/, '')))];
+}
+
+/** The server has no kubelet, so runs end only here. */
+function finishJobs() {
+  return until(
+    'the Job controller has completed every Job',
+    async () => {
+      for (const { metadata, status } of await list(POD))
+        if (status.phase === 'Pending')
+          await patchStatus(server, { type: POD, ...metadata }, { phase: 'Succeeded' });
+      return (await list(JOB)).every(({ status }) => status.completionTime) || undefined;
+    },
+    60_000,
+  );
+}
+
+/** Returns the name of the run that has had the turn. */
+async function playRound(slot: number, disrupt: (now: Instant) => Promise<void>): Promise<string> {
+  await disrupt(instant(slot + 5));
+  await Promise.all(SHARDS.map((shard) => command(slot + 30, 'reconcile', ...shard)));
+  await command(slot + 360, 'reconcile', ...SHARDS[GROUP_SHARD]);
+  const runs = await unfinishedRuns();
+  expect(runs).toHaveLength(1);
+  await finishJobs();
+  // This tick still finds the BackupJob unfinished, and ends it.
+  if (runs[0].startsWith('dump')) await command(slot + 420, 'reconcile', ...SHARDS[GROUP_SHARD]);
+  return runs[0];
+}
+
+async function expectRecords(slots: readonly number[], runs: readonly string[]): Promise<void> {
+  const status = await command(slots.at(-1) + 480, 'status', '--history', '-n', NAMESPACE, '-o', 'json');
+  const { schedules } = JSON.parse(status);
+  expect(schedules).toHaveLength(MEMBERS.length);
+  for (const { name, history } of schedules)
+    for (const slot of slots) {
+      const time = formatInstant(instant(slot));
+      const record = history.slots.find((one) => one.slot <= time && time <= (one.lastSlot ?? one.slot));
+      const expected = runs.includes(`${name}-${slot / 60}`)
+        ? { startedAt: expect.any(String) }
+        : { outcome: 'skipped', cause: expect.stringContaining('had the concurrency group db') };
+      expect(record, `${name} at ${time}`).toMatchObject(expected);
+    }
+}
+
+/** Applies these fields to the status subresource with the ticks' account. */
+function applyAsTick(
+  type,
+  name: string,
+  query: string,
+  { annotations, status }: { annotations?: object; status?: object },
+) {
+  const path = pathOf({ type, namespace: NAMESPACE, name }, 'status');
+  const body = JSON.stringify({
+    apiVersion: apiVersionOf(type),
+    kind: type.kind,
+    metadata: { name, annotations },
+    status,
+  });
+  return fetch(`${proxy.url}${path}?force=true&${query}`, {
+    method: 'PATCH',
+    headers: { 'content-type': APPLY },
+    body,
+  });
+}
+
+/** The API server needs a moment to load a policy. That of 0.7.0 denies the record of the next slot. */
+async function isEarlierPolicyInForce(): Promise<true | undefined> {
+  const annotations = { [NEXT_SLOT_ANNOTATION]: 'none' };
+  const response = await applyAsTick(CRON_JOB, 'report', 'fieldManager=minutehand-calendar&dryRun=All', {
+    annotations,
+  });
+  return (await response.text()).includes('ValidatingAdmissionPolicy') || undefined;
+}
+
+function define() {
+  beforeAll(async () => {
+    server = await sharedServer();
+    await install();
+    await createMembers();
+  }, 300_000);
+  afterAll(() => proxy?.close());
+
+  test('three CronJobs and a Plan take turns through killed, overlapping and sharded ticks, and every slot has a record', async () => {
+    const first = (Math.floor(Date.now() / 1000 / ROUND_SECONDS) + 1) * ROUND_SECONDS;
+    const slots = Array.from({ length: ROUNDS }, (_, round) => first + round * ROUND_SECONDS);
+    const audit = server.auditTail();
+    await audit.next();
+    const runs: string[] = [];
+    for (const [round, slot] of slots.entries())
+      runs.push(await playRound(slot, DISRUPTIONS[round % DISRUPTIONS.length]));
+
+    const creates = (await audit.next()).filter(
+      ({ verb, responseStatus }) => verb === 'create' && responseStatus?.code === 201,
+    );
+    const names = creates.flatMap(({ objectRef }) =>
+      /^(backup)?jobs$/.test(objectRef.resource) ? objectRef.name : [],
+    );
+    expect(names.filter((name) => !name.endsWith('-backup'))).toEqual(runs);
+    expect(new Set(names).size).toBe(names.length);
+    expect(new Set(runs.map((run) => run.split('-')[0])).size).toBe(MEMBERS.length);
+    await expectRecords(slots, runs);
+  }, 900_000);
+
+  test("after a rollback to 0.7.0, its policies accept its ticks' status writes on schedules with a recorded next slot", async () => {
+    await helm('rollback', '1');
+    await until('the earlier policy is in force', isEarlierPolicyInForce);
+    for (const [type, name] of [
+      [CRON_JOB, 'report'],
+      [PLAN, 'dump'],
+    ] as const) {
+      const { metadata } = await read(server, { type, namespace: NAMESPACE, name });
+      const slot = metadata.annotations[NEXT_SLOT_ANNOTATION];
+      expect(slot).toMatch(/^\d{4}-/);
+      const response = await applyAsTick(type, name, 'fieldManager=minutehand', {
+        status: { lastScheduleTime: slot },
+      });
+      expect(response.status, await response.text()).toBe(200);
+    }
+  }, 300_000);
+}
+
+describe.skipIf(!HELM)('with helm', () => {
+  describeOnServer('a concurrency group', define, { also: ['kube-controller-manager'] });
+});
