@@ -3,7 +3,7 @@ import { CRON_ANNOTATION, EXCEPT_ANNOTATION, NEXT_SLOT_ANNOTATION } from '#core/
 import type { KubeObject } from '#core/object/object.ts';
 import { calendarText, hasEntries } from '#core/slot/calendar/compile-calendar.ts';
 import { zoneInPrefix } from '#core/slot/prefix.ts';
-import { handoverAdvice } from './handover.ts';
+import { handoverAdvice, isNativelySuspended } from './handover.ts';
 import type { Finding, OpenContext, Opened, Schedule, ScheduleKind } from './kind.ts';
 import { findNearMiss } from './near-miss.ts';
 import { lowerBoundOf } from './next-slot-record.ts';
@@ -55,6 +55,15 @@ export function unsupportedCalendarFindings(object: KubeObject): readonly Findin
   return ignoredKeyFindings(object, 'only CronJobs and Plans have calendars', 'remove it');
 }
 
+function observedCalendarFindings(kind: ScheduleKind, object: KubeObject, actor: string): readonly Finding[] {
+  const fix = `${handoverAdvice(kind) ?? 'let Minutehand schedule it'}, or remove the calendar`;
+  if (!isNativelySuspended(kind, object))
+    return ignoredKeyFindings(object, `${actor} runs the schedule`, fix);
+  // Half a handover looks like a pause. With this code, health reports it although the schedule is suspended.
+  const reason = 'the schedule is suspended but not handed over, so nothing runs it';
+  return ignoredKeyFindings(object, reason, fix).map((finding) => ({ ...finding, code: 'InvalidHandover' }));
+}
+
 function withMisconfiguration(schedule: Schedule, { what, fix }: Finding): Schedule {
   return { ...schedule, misconfiguration: () => `${what}; ${fix}` };
 }
@@ -70,10 +79,8 @@ function applyCalendar(kind: ScheduleKind, schedule: Schedule, { settings, now }
   if (!hasCalendar && object.metadata.annotations?.[NEXT_SLOT_ANNOTATION] === undefined) return schedule;
   if (!kind.rules.hasCalendars) return withIgnoredKeys(schedule, unsupportedCalendarFindings(object));
   const writer = writerOf(kind, object, settings);
-  if (writer.state === 'observed') {
-    const fix = `${handoverAdvice(kind) ?? 'let Minutehand schedule it'}, or remove the calendar`;
-    return withIgnoredKeys(schedule, ignoredKeyFindings(object, `${writer.actor} runs the schedule`, fix));
-  }
+  if (writer.state === 'observed')
+    return withIgnoredKeys(schedule, observedCalendarFindings(kind, object, writer.actor));
   const basesAfter = lowerBoundOf(schedule, now, settingsFor(settings, object).graceSeconds);
   const bounded = { ...schedule.timing, basesAfter };
   return { ...schedule, timing: hasCalendar ? calendarTiming(kind, object, bounded) : bounded };

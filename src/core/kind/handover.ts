@@ -13,7 +13,7 @@ function nativeSuspendField({ rules, suspension }: ScheduleKind): readonly strin
   return rules.handover === undefined ? undefined : suspension.field;
 }
 
-function isNativelySuspended(kind: ScheduleKind, { spec }: KubeObject): boolean {
+export function isNativelySuspended(kind: ScheduleKind, { spec }: KubeObject): boolean {
   const field = nativeSuspendField(kind);
   return field !== undefined && valueAt(spec ?? {}, field) === true;
 }

@@ -5,7 +5,7 @@ import type { BaseSchedule, Finding } from './kind.ts';
 /** The keys that decide when a run may start, each with the other words that users try for it. */
 const OTHER_WORDS: Readonly<Record<string, readonly string[]>> = {
   cron: ['schedule', 'schedules', 'crontab', 'calendar'],
-  except: ['exclude', 'excludes', 'exclusion', 'exclusions', 'exception', 'exceptions'],
+  except: ['exclude', 'excludes', 'exclusion', 'exclusions', 'exception', 'exceptions', 'blackout'],
   'concurrency-group': ['group'],
 };
 

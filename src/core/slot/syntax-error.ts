@@ -121,7 +121,10 @@ function foreignSyntax(element: string, spec: FieldSpec, dialect: Dialect): Reas
 function extendedReason(spec: FieldSpec): Reason {
   switch (spec.name) {
     case 'day of month':
-      return ['this field supports only a plain `L`, the last day of the month', 'use `L`'];
+      return [
+        'this field supports only a plain `L`, the last day of the month',
+        'for any other day, use its number',
+      ];
     case 'day of week':
       return [
         'a weekday of the month is `n#k` with k from 1 to 5, or `nL` for the last one',

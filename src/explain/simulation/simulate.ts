@@ -79,10 +79,10 @@ function initialSchedule(
   return { changes, recorder, schedule: entry?.schedule, duration, queued: new Map(), zone: undefined };
 }
 
-function initialState(input: SimulationInput): SimState {
+function initialState(input: SimulationInput, realSettings: Settings): SimState {
   const { tickOffsetSeconds: offset, settings, played } = input;
   const tickAt = (at: number): Instant => instant(Math.ceil((at - offset) / 60) * 60 + offset);
-  const cluster = newSimulatedCluster(input.observed, input.kinds, played?.driver.orders);
+  const cluster = newSimulatedCluster(input.observed, input.kinds, realSettings, played?.driver.orders);
   const first = reconcile({ ...cluster.read(), settings, now: tickAt(input.from) });
   const schedules = new Map(
     first.changeSet.schedules.map((changes) => [
@@ -143,7 +143,7 @@ function decideDue(
 export function* simulateStepwise(given: SimulationInput): Generator<Instant, Simulation> {
   const { from, until, kinds } = given;
   const input = { ...given, settings: simulatedSettings(given.settings, kinds) };
-  const sim = initialState(input);
+  const sim = initialState(input, given.settings);
   const observedMembers = findObservedMembers(given);
   for (const id of observedMembers) sim.cluster.exemptFromGroup(id);
   const beginning = sim.tickAt(from);

@@ -5,6 +5,7 @@ import type { Verdict } from '#core/model/verdict.ts';
 import type { ObjectKey, Place } from '#core/object/object.ts';
 import type { ResourceType } from '#core/object/resource.ts';
 import type { Instant } from '#core/time/instant.ts';
+import type { Zone } from '#core/time/zone.ts';
 import type { CoverageChange } from '#review/coverage/changes.ts';
 import type { DeletedObject } from '#review/diff/compare/deleted-objects.ts';
 import type { DayCount, FiringChanges } from '#review/diff/compare/firing-changes.ts';
@@ -29,6 +30,7 @@ export interface ClockChange {
 /** The first slot after the window that only one side has. */
 export interface LaterChange {
   readonly slot: Instant;
+  readonly zone: Zone;
   readonly change: 'added' | 'removed';
   /** The number of slots in the 365 days from that slot. */
   readonly before: number;

@@ -156,6 +156,27 @@ test.each<[string, object]>([
 });
 
 test.each([
+  ['without the scheduler annotation', {}, 'Misconfigured'],
+  ['that the configuration manages', { cronJob: 'manage' }, 'Suspended'],
+])('a suspended CronJob with a calendar %s (%j) is %s', async (_, config, reason) => {
+  const object = calendarSchedule({ keys: { scheduler: undefined, except: '2027-03-02' } });
+  const { json } = await runOnObjects(['status'], [object], { now, config });
+  expect(json.schedules).toMatchObject([{ reason }]);
+});
+
+test.each([
+  ['with a handover', {}, {}, 1],
+  ['without a handover', { suspend: false }, { scheduler: undefined }, 2],
+])(
+  'over two days with one holiday, a daily CronJob $0 has $3 simulated runs',
+  async (_, spec, keys, runs) => {
+    const object = calendarSchedule({ spec, keys: { ...keys, except: '2027-03-02' } });
+    const { json } = await runOnObjects(['simulate', '--for', '2d'], [object], { now });
+    expect(json.totals.runs).toBe(runs);
+  },
+);
+
+test.each([
   [{ cron: '0 * * * *; 30 2 * * *' }, ['ClockChange']],
   [{ cron: '0 * * * *; 30 4 * * *' }, []],
   [{ cron: '30 2 * * *', except: '* * * * SUN' }, []],

@@ -55,5 +55,10 @@ export function laterChange(
   if (first === undefined) return undefined;
   const from = instant(first.slot - 1);
   const to = instant(from + YEAR);
-  return { ...first, before: countBetween(old, from, to), after: countBetween(fresh, from, to) };
+  return {
+    ...first,
+    zone: fresh.zone,
+    before: countBetween(old, from, to),
+    after: countBetween(fresh, from, to),
+  };
 }

@@ -78,7 +78,12 @@ function toSchedule({
       removed: firings.removed.map(toFiring),
       moved: firings.moved.map(({ from, to }) => ({ from: toFiring(from), to: toFiring(to) })),
     },
-    later: later && { ...later, slot: formatInstant(later.slot) },
+    later: later && {
+      slot: formatInstant(later.slot),
+      change: later.change,
+      before: later.before,
+      after: later.after,
+    },
     concurrencyGroup: group && { ...group, members: group.members.map(toKeyDocument) },
     merge: toMerge(one.merge),
     clockChanges: one.clockChanges.map(({ at, ...rest }) =>

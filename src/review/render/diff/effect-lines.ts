@@ -10,7 +10,7 @@ import { grouped, listed, plural } from '#core/text/plural.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { maskedText } from '#render/text/masked-text.ts';
-import { utcText } from '#render/text/moment-text.ts';
+import { shortMomentText, utcText } from '#render/text/moment-text.ts';
 import { objectText } from '#render/text/object-text.ts';
 import type { FiresNow, FiresNowCause } from '#review/diff/compare/fires-now.ts';
 import type { DayCount, MovedFiring } from '#review/diff/compare/firing-changes.ts';
@@ -208,11 +208,11 @@ function firingLines(one: ScheduleDiff): readonly EffectLine[] {
 /** Leaves out a move that the window or the next slot already shows. */
 function laterLines(one: ScheduleDiff): readonly EffectLine[] {
   if (one.later === undefined) return [];
-  const { slot, change, before, after } = one.later;
+  const { slot, zone, change, before, after } = one.later;
   if (before === after && firingLines(one).length + nextLines(one).length > 0) return [];
-  const effect = before === after ? 'the first that differs' : change;
   const counts = `${grouped(before)} → ${plural(after, 'firing')} in the year from then`;
-  return [{ label: 'later', text: `slot ${utcText(slot)} is ${effect}; ${counts}` }];
+  // A holiday is a local date, which may differ from the date in UTC.
+  return [{ label: 'later', text: `slot ${shortMomentText(slot, zone)} is ${change}; ${counts}` }];
 }
 
 function groupLines({ concurrencyGroup }: ScheduleDiff): readonly EffectLine[] {
