@@ -31,6 +31,9 @@ export function nextSlotChange(entry: Entry, status: ApplyChange | undefined): A
   const timing = timingOf(decision);
   if (!keepsNextSlot(entry) || timing === undefined || decision.state === 'never') return undefined;
   const { object } = schedule;
+  // An idle tick needs no second search.
+  const next = decision.state === 'waiting' && status === undefined ? decision.next : undefined;
+  if (next !== undefined && next === recordedNextSlot(object)) return undefined;
   const record = wantedRecord(entry, timing, status);
   if (record === object.metadata.annotations?.[NEXT_SLOT_ANNOTATION]) return undefined;
   return {

@@ -1,3 +1,4 @@
+import { memoized } from '#core/object/memoized.ts';
 import { splitWords } from '#core/slot/blanks.ts';
 import { DIALECTS, type Dialect, type DstRule } from '#core/slot/dialect.ts';
 import { DAY_MINUTES } from '#core/slot/local-time.ts';
@@ -64,13 +65,23 @@ const PROBLEMS = {
 
 export const INTERVAL_PROBLEM: EntryProblem = PROBLEMS.interval;
 
-function compilePattern(expression: string, zone: string, dst: DstRule): Timing | EntryProblem {
+function compileUncached(expression: string, zone: string, dst: DstRule): Timing | EntryProblem {
   if (expression.startsWith('@every')) return PROBLEMS.interval;
   if (expression.includes('TZ=')) return PROBLEMS.zone;
   const compiled = compileTiming({ expression, dialect: DIALECT, zone, dst });
   if (!compiled.ok) return splitWords(expression).length >= 10 ? PROBLEMS.joined : compiled.problem;
   if (compiled.timing.never) return PROBLEMS.noDate;
   return compiled.timing.fields.either ? PROBLEMS.bothDays : compiled.timing;
+}
+
+const MAX_CACHED_PATTERNS = 1024;
+
+/** Most lines repeat across schedules, even after `H` is resolved. */
+const patterns = new Map<string, Timing | EntryProblem>();
+
+function compilePattern(expression: string, zone: string, dst: DstRule): Timing | EntryProblem {
+  if (patterns.size > MAX_CACHED_PATTERNS) patterns.clear();
+  return memoized(patterns, `${dst} ${zone} ${expression}`, () => compileUncached(expression, zone, dst));
 }
 
 const HASHED_HOUR = /^\S+\s+H/;
