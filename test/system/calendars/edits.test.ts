@@ -73,8 +73,8 @@ test.each(['CronJob', 'Plan'])(
         const keys = keysOf(edit);
         const [unedited] = (await world.json(timeOf(now), 'plan')).schedules;
         const [changed] = (await world.diff(timeOf(now), { keys })).schedules;
-        const { firesNow, noLongerFires } = changed?.merge ?? {};
-        const stillFires = unedited.verdict.code === 'fired' && !noLongerFires;
+        const { firesNow, noLongerFires, holds } = changed?.merge ?? {};
+        const stillFires = unedited.verdict.code === 'fired' && !noLongerFires && !holds;
         const predicted = firesNow?.slot ?? (stillFires ? unedited.verdict.slot : undefined);
 
         world.apply({ keys });
