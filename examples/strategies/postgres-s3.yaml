@@ -2085,7 +2085,7 @@ spec:
       DUMP_ATTEMPTS=10
 
       list_table_files() {
-        sql "$PGDATABASE" <<'SQL' | sort
+        sql "$PGDATABASE" <<'SQL'
       SELECT concat_ws(' ', oid, relfilenode, translate(oid::regclass::text, E'\n', ' '))
       FROM pg_class WHERE oid >= 16384 AND relkind = 'r' AND relpersistence <> 't'
       SQL
@@ -2102,7 +2102,7 @@ spec:
       }
 
       list_rewritten_tables() {
-        comm -23 "$tmp/files-before" "$tmp/files-after" | awk '
+        without_lines "$tmp/files-after" <"$tmp/files-before" | awk '
           FILENAME != "-" { if ($4 == "ROWS") dumped[$3]; next }
           $1 in dumped { sub(/^[0-9]+ [0-9]+ /, ""); print }' "$tmp/entries" -
       }
