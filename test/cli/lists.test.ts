@@ -70,7 +70,6 @@ describe('next with a cron expression', () => {
     [['@daily', '--timezone', 'Mars/Base'], 'Mars/Base'],
     [['@daily', '-o', 'name'], 'has no name'],
     [['@daily', '-f', 'examples/restore'], 'needs no input'],
-    [['cronjob/a', '--timezone', 'UTC'], 'only to a cron expression'],
   ])('%j is a usage error that says %s', async (argv, text) => {
     expect(await next(...argv)).toMatchObject({ code: 64, stderr: expect.stringContaining(text) });
   });

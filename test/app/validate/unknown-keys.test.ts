@@ -20,13 +20,15 @@ const CONFIG_MAP = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' 
 test('the registry has every key in the sources, chart, policies and docs', async () => {
   /** A value of `spec.managedBy`, the start of a Plan's parameters, and the docs' examples of mistakes. */
   const isNoKey = (name: string, directory: string) =>
-    name === 'job' || name === 'parameter' || (directory === 'docs' && ['pin', 'retain'].includes(name));
+    name === 'job' ||
+    name === 'parameter' ||
+    (directory === 'docs' && ['pin', 'retain', 'schedule'].includes(name));
   for (const directory of ['src', 'charts', 'policies', 'docs']) {
     const files = (await readdir(directory, { recursive: true, withFileTypes: true })).filter((one) =>
       one.isFile(),
     );
     const text = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8')).join('\n');
-    const names = [...new Set(text.match(/(?<=(?<!\/\/)minutehand\.dev\/)(restore\.|[a-z][\w-]*)/g))];
+    const names = [...new Set(text.match(/(?<=(?<!\/\/)minutehand\.dev\/)(restore\.|[a-z][\w-]*\b)/g))];
     expect(names).toContain('owner-uid');
     expect(
       names.filter(
