@@ -17,6 +17,8 @@ const LIMITS = { timeoutMs: 600_000, mostBytes: 256 * 1024 * 1024 };
 const PROCESS = { extendEnv: false, cleanup: false };
 const FLAGS = ['--retries=1', '--low-level-retries=3', '--contimeout=10s', '--use-server-modtime', '--quiet'];
 
+const DENIED = /StatusCode: 40[13]|AuthorizationFailure|unable to authenticate/;
+
 class RcloneError extends Error {}
 
 /** Azure's errors have several lines. */
@@ -64,7 +66,10 @@ export async function withRclone<T>(
     const { env, hints, portForward } = await rcloneEnvironment(access, temporary);
     return await use({ cwd: access.cwd, env }, temporary).catch((error: Error) => {
       if (!(error instanceof RcloneError)) throw error;
-      const advice = portForward && isUnreachable(error.message) ? [...hints, portForward] : hints;
+      const advice = [...hints];
+      if (access.secret && DENIED.test(error.message))
+        advice.unshift("check the login in the storage's Secret");
+      if (portForward && isUnreachable(error.message)) advice.push(portForward);
       throw new Error([error.message, ...advice].join('; '));
     });
   } finally {

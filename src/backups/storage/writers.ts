@@ -1,5 +1,7 @@
 /** A writer is a cluster that stores Backups. Its ID is in each record and on each Backup. */
 
+import type { RestorePoint } from '#backups/restore/restore-point.ts';
+import { withoutUndo } from '#backups/restore/undo-backup.ts';
 import { fnv1a64 } from '#core/object/hash.ts';
 import { compareText } from '#core/object/key.ts';
 import type { KubeObject } from '#core/object/object.ts';
@@ -58,10 +60,11 @@ export function clashingBackups<Point extends Written>(points: readonly Point[])
 
 /**
  * Returns the writers whose periods overlap another's, or that have stored the same slot as another. A rebuilt cluster
- * merely follows its predecessor.
+ * merely follows its predecessor. An undo Backup does not count: the rehearsal of a move takes one while the old cluster
+ * still runs.
  */
-export function concurrentWriters(points: readonly Written[]): ReadonlySet<string> {
-  const periods = [...periodsOf(points)];
+export function concurrentWriters(points: readonly RestorePoint[]): ReadonlySet<string> {
+  const periods = [...periodsOf(withoutUndo(points))];
   const overlapping = periods.filter(([writer, own]) =>
     periods.some(([other, { from, to }]) => other !== writer && from <= own.to && own.from <= to),
   );

@@ -119,7 +119,7 @@ function survivalText({ application, plan }: ImportRow, rows: readonly ImportRow
  */
 function restoreCommands(rows: readonly ImportRow[], flags: CommonFlags, writer?: string): readonly string[] {
   const command = (words: readonly string[]): string =>
-    followUp(['restore', ...words], { ...flags, namespace: rows[0]?.namespace ?? '' });
+    `${followUp(['restore', ...words], { ...flags, namespace: rows[0]?.namespace ?? '' })} --wait=1h`;
   const backupCommands = (row: ImportRow): readonly string[] => {
     const larger = muchLargerRow(row, rows);
     if (larger === undefined) return [command([`backup/${row.name}`])];
@@ -183,7 +183,9 @@ function advice(
   const canOwn = !flags.own && artifacts.some(({ imported, plan }) => imported && plan);
   return [
     ...(canOwn ? ['Retention ignores the imported Backups until you run this command with --own.'] : []),
-    ...(commands.length > 0 ? ['To restore the applications that are still lost:'] : []),
+    ...(commands.length > 0
+      ? ['To restore the applications that are still lost, stop their writers and run:']
+      : []),
     ...commands.map((line) => (line.startsWith('#') ? `  ${line}` : fitCommand('  ', line, style))),
   ];
 }

@@ -82,6 +82,17 @@ test.each([
     (s) => s.nights(2).rebuild().wait(7).nights(1),
   ],
   ['a rebuild with a Backup nine days later', 'offers 2 11', (s) => s.nights(2).rebuild().wait(8).nights(1)],
+  [
+    'the loss of a cluster whose move was rehearsed',
+    'takes 3',
+    (s) =>
+      s
+        .nights(1, { writer: 'old' })
+        .undo({ writer: 'new' })
+        .nights(1, { writer: 'old' })
+        .nights(1, { writer: 'new' })
+        .rebuild(),
+  ],
   ['a rebuild and --own', 'takes 2, not 3', (s) => s.nights(2).rebuild().own().nights(1, EMPTY)],
   [
     'a rebuild whose data has survived',

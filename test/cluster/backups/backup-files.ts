@@ -177,7 +177,7 @@ export function defineFileTests(setUp: () => { site: Site; bin: string }): void 
       const { url, received } = await startReceiver({ status: 403 });
       const logins = () => new Set(received.map(({ headers }) => headers.authorization?.match(/=(\w+)/)[1]));
       const { stdout, stderr } = await runWithEndpoint(line, url, OWN_LOGIN);
-      expect(stdout + stderr).toContain('set RCLONE_S3_ENDPOINT in your environment');
+      expect(stdout + stderr).toMatch(/check the login .* set RCLONE_S3_ENDPOINT in your environment/);
       expect(logins()).toEqual(new Set([undefined]));
       await runWithEndpoint(line, url, { ...OWN_LOGIN, RCLONE_S3_ENDPOINT: url });
       expect(logins()).toContain('administrator');

@@ -176,6 +176,7 @@ async function define() {
     expect(await databases.inSurvivors('TABLE entries')).toEqual(grown);
     const { restores } = await target.json(`${RESTORE} --yes`);
     expect(restores.filter(({ state }) => state !== 'skipped')).toMatchObject([{ plan: 'visits' }]);
+    await target.complete('import backups --own');
   }, 1_800_000);
 }
 

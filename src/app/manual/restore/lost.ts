@@ -58,7 +58,7 @@ function whyNotLost(plan: KubeObject, input: Omit<DriverInput, 'observed'>): Ski
   const isLost = unresolvedLosses(plan, input).some(
     ({ kind, last }) => kind === 'rebuild' && isRecovered(last),
   );
-  if (!isLost) return { reason: 'it was already restored, or its loss was accepted' };
+  if (!isLost) return { reason: 'it was already restored, or its current data was accepted' };
   if (hasRestoredOwnBackup(plan, input))
     return { reason: `it was restored from a Backup of this cluster; to go back, ${byName}` };
   return runningRestore(plan, input);
