@@ -820,7 +820,24 @@ mysql/dropped.sh: |
 
   lines_only_in() { awk 'FILENAME == "-" { seen[$0]; next } !($0 in seen)' - "$1"; }
 
-  remember_columns() { list_columns "$@" >columns; }
+  list_definition_times() {
+    local db
+    [ "$FORMAT" = mariadb ] || return 0
+    for db in "$@"; do
+      echo "USE $(identifier "$db");"
+      echo "SELECT concat(table_schema, '.', table_name), create_time $TABLES AND engine = 'InnoDB';"
+    done | sql
+  }
+
+  remember_columns() {
+    list_definition_times "$@" >definition-times
+    list_columns "$@" >columns
+  }
+
+  find_altered_tables() {
+    list_definition_times "$@" |
+      awk -F '\t' 'FILENAME != "-" { old[$1] = $2; next } $1 in old && old[$1] != $2 { print $1 }' definition-times -
+  }
 
   find_dropped_column() {
     list_columns "$@" | lines_only_in columns >dropped
@@ -915,7 +932,7 @@ mysql/export.sh: |
   dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
   print_dump() {
-    local dropped options=("${server[@]}" "${COMMON_OPTIONS[@]}")
+    local dropped altered options=("${server[@]}" "${COMMON_OPTIONS[@]}")
     options+=(--where="$(server_check)")
     options+=(--single-transaction --routines --events --no-tablespaces)
     if [ "$FORMAT" != mariadb ]; then options+=(--set-gtid-purged=OFF --column-statistics=0); fi
@@ -924,11 +941,14 @@ mysql/export.sh: |
       remember_columns "$@"
       until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
       dropped=$(find_dropped_column "$@")
-      if [ -z "$dropped" ]; then break; fi
+      altered=$(find_altered_tables "$@")
+      if [ -z "$dropped$altered" ]; then break; fi
     done
     if [ -n "$dropped" ]; then
       record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
         'Take another backup.'
+    elif [ -n "$altered" ]; then
+      record unchecked "The table ${altered%%$'\n'*} was altered during the dump, so a new column may have only its default."
     fi
     drain dump.gz
   }

@@ -2,8 +2,8 @@
 # Finds the columns that a migration has dropped before the dump could read them. MariaDB gives the dump the rows of its
 # snapshot, but the current definitions. Data that a migration moves to another column or table is then in neither.
 #
-# Reads: the connection, and ./dump.gz
-# Leaves: ./columns
+# Reads: FORMAT, the connection, and ./dump.gz
+# Leaves: ./columns and ./definition-times
 
 # Prints "POSITION TYPE `DATABASE`.`TABLE`.`COLUMN`" for the tables of these databases. The position and the type
 # distinguish a column from a new one that has taken its name.
@@ -34,7 +34,26 @@ list_dumped_columns() {
 # Prints the lines of a file that standard input lacks.
 lines_only_in() { awk 'FILENAME == "-" { seen[$0]; next } !($0 in seen)' - "$1"; }
 
-remember_columns() { list_columns "$@" >columns; }
+# Prints "DATABASE.TABLE", a tab, and the time of the table's last ALTER TABLE, which MariaDB reports as its creation.
+list_definition_times() {
+  local db
+  [ "$FORMAT" = mariadb ] || return 0
+  for db in "$@"; do
+    echo "USE $(identifier "$db");"
+    echo "SELECT concat(table_schema, '.', table_name), create_time $TABLES AND engine = 'InnoDB';"
+  done | sql
+}
+
+remember_columns() {
+  list_definition_times "$@" >definition-times
+  list_columns "$@" >columns
+}
+
+# Prints the tables that were altered since. Only this shows a new column with an old one's name, type and position.
+find_altered_tables() {
+  list_definition_times "$@" |
+    awk -F '\t' 'FILENAME != "-" { old[$1] = $2; next } $1 in old && old[$1] != $2 { print $1 }' definition-times -
+}
 
 # Prints one remembered column that neither these databases nor the dump have.
 find_dropped_column() {

@@ -59,7 +59,7 @@ dump_to_file() { { cat facts && "$DUMP_PROGRAM" "$@"; } | gzip -1 >dump.gz; }
 
 # Prints the artifact for these databases.
 print_dump() {
-  local dropped options=("${server[@]}" "${COMMON_OPTIONS[@]}")
+  local dropped altered options=("${server[@]}" "${COMMON_OPTIONS[@]}")
   # mariadb-dump cannot run a statement when it connects, so the query of each table checks the server.
   options+=(--where="$(server_check)")
   # --hex-blob is not among these. It would double a value, and take it over the server's max_allowed_packet.
@@ -71,11 +71,14 @@ print_dump() {
     remember_columns "$@"
     until_reached dump_missed dump_to_file "${options[@]}" --databases -- "$@"
     dropped=$(find_dropped_column "$@")
-    if [ -z "$dropped" ]; then break; fi
+    altered=$(find_altered_tables "$@")
+    if [ -z "$dropped$altered" ]; then break; fi
   done
   if [ -n "$dropped" ]; then
     record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
       'Take another backup.'
+  elif [ -n "$altered" ]; then
+    record unchecked "The table ${altered%%$'\n'*} was altered during the dump, so a new column may have only its default."
   fi
   drain dump.gz
 }

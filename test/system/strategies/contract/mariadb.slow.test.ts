@@ -84,9 +84,21 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
     expect((await site.health()).state).toBe('healthy');
   });
 
-  test('values that a migration moves to a new column during the dump are in the Backup', async () => {
+  const MOVE =
+    'ALTER TABLE people ADD label text; UPDATE people SET label = name; ALTER TABLE people DROP name';
+
+  test.each([
+    ['a move to a new column', 'label', MOVE],
+    [
+      'a move to a new column of the same name',
+      'name',
+      `${MOVE}; ALTER TABLE people RENAME COLUMN label TO name`,
+    ],
+    // A needless second dump would have the new value.
+    ['an ordinary write', 'name', "UPDATE people SET name = 'later'; ANALYZE TABLE people"],
+  ])('after %s during the dump, the Backup has the original value in %s', async (_, column, change) => {
     const { site, sql } = await given(
-      "CREATE TABLE gate (id int); CREATE TABLE people AS SELECT 1 AS id, 'kept' AS name",
+      "CREATE TABLE gate (id int); CREATE TABLE people (id int, name text) AS SELECT 1 AS id, 'kept' AS name; DO sleep(1)",
     );
     const session = (condition: string) =>
       until(
@@ -99,13 +111,11 @@ describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
     const holder = await session("state = 'User sleep'");
     const backup = site.take();
     await session("state = 'Waiting for table metadata lock'");
-    await sql(
-      `ALTER TABLE people ADD label text; UPDATE people SET label = name; ALTER TABLE people DROP name; KILL ${holder}`,
-    );
+    await sql(`${change}; KILL ${holder}`);
     await lock;
     succeeds(await backup);
     expect((await site.health()).state).toBe('healthy');
-    succeeds(await site.verify("SELECT label = 'kept' FROM shop.people"));
+    succeeds(await site.verify(`SELECT ${column} = 'kept' FROM shop.people`));
   });
 
   test('a FLOAT column, which the dump rounds, is named in the record', async () => {
