@@ -948,7 +948,8 @@ mysql/export.sh: |
       record uncertain "The data of $dropped may be missing, because it was dropped or changed during the dump." \
         'Take another backup.'
     elif [ -n "$altered" ]; then
-      record unchecked "The table ${altered%%$'\n'*} was altered during the dump, so a new column may have only its default."
+      record unchecked "The table ${altered%%$'\n'*} was altered during the dump," \
+        'so a new column may have only its default.'
     fi
     drain dump.gz
   }
