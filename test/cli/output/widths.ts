@@ -18,6 +18,9 @@ export function testWidths(line, run, wanted) {
 
   test('with -o wide prints on a terminal what it prints to a pipe', async () => {
     const wide = await run(`${line} -o wide --no-color`, { stdout: true, columns: 100 });
-    expect(wide.stdout).toBe((await run(line, {})).stdout);
+    const piped = await run(line, {});
+    // Each run has its own server, and delete names it.
+    const withoutPort = (text: string) => text.replace(/(?<=127\.0\.0\.1):\d+/, '');
+    expect(withoutPort(wide.stdout)).toBe(withoutPort(piped.stdout));
   });
 }
