@@ -11,7 +11,7 @@ import type { Instant } from '#core/time/instant.ts';
 import { excerpt, isLivePod, isStarting, type PodCause, reasonText } from '#kubernetes/pods/pod-cause.ts';
 import { explainRun, type InspectedCause, inspectRun, latestWarning, nearestWarning } from './causes.ts';
 import { type Diagnosis, type HealthContext, isUnhealthyReason } from './health.ts';
-import type { RunOutcomes, RunSeries } from './track.ts';
+import type { RunOutcomes, RunSeries } from './run-series.ts';
 
 const HOUR = 3600;
 /** A younger run is not inspected, because most pods start within this time. */
@@ -50,41 +50,41 @@ function isUnstarted({ phase, unstarted }: Run): boolean {
 }
 
 /** How long a successful run takes. If the runs are gone, the time of the last success gives an estimate. */
-function usualSeconds(track: RunSeries, { lastSuccess, active }: RunOutcomes): number | undefined {
-  const measured = longestSuccessSeconds(track.runs) ?? track.recordedSeconds;
+function usualSeconds(series: RunSeries, { lastSuccess, active }: RunOutcomes): number | undefined {
+  const measured = longestSuccessSeconds(series.runs) ?? series.recordedSeconds;
   // If the active run's slot passed during the last successful run, runs outlast the interval, so it is no estimate.
   if (measured !== undefined || lastSuccess === undefined || (active[0]?.slot ?? Infinity) <= lastSuccess)
     return measured;
-  const slot = track.previous(lastSuccess) ?? lastSuccess;
-  const interval = (track.next(slot) ?? slot) - slot;
+  const slot = series.previous(lastSuccess) ?? lastSuccess;
+  const interval = (series.next(slot) ?? slot) - slot;
   return interval >= SPARSE_SECONDS ? lastSuccess - slot : interval;
 }
 
 function tooLong(
-  track: RunSeries,
+  series: RunSeries,
   outcomes: RunOutcomes,
   { now, evidence }: HealthContext,
 ): Diagnosis | undefined {
-  const usual = usualSeconds(track, outcomes);
+  const usual = usualSeconds(series, outcomes);
   const isWorking = (run: Run): boolean =>
     run.phase === 'running' && !run.terminating && (!isJob(run) || countOf(run.object, 'ready') > 0);
-  const candidates = [...outcomes.active, ...(track.holders ?? [])].filter(
+  const candidates = [...outcomes.active, ...(series.holders ?? [])].filter(
     (run) =>
       usual !== undefined ||
-      hasDeclaredLimit(track) ||
+      hasDeclaredLimit(series) ||
       !isWorking(run) ||
       now - (startOfWork(run) ?? now) > FIRST_RUN_SECONDS,
   );
-  const stuck = findStuckRun(candidates, { ...track, usual }, now);
+  const stuck = findStuckRun(candidates, { ...series, usual }, now);
   if (stuck === undefined) return undefined;
   const { run, ...diagnosis } = stuck;
-  return { ...diagnosis, ...explainRun(track, run, evidence) };
+  return { ...diagnosis, ...explainRun(series, run, evidence) };
 }
 
 /** An active run that is being inspected. */
 interface Suspect extends HealthContext {
   readonly name: string;
-  readonly track: RunSeries;
+  readonly series: RunSeries;
   readonly run: Run;
   readonly started: Instant;
   readonly usual: number | undefined;
@@ -103,19 +103,19 @@ function withoutPods({ run: { object }, name, started, now }: Suspect): Diagnosi
     : { reason: 'RunNotReady', message: `${name} has no ready pod, and its pods were not found` };
 }
 
-function byOwnStatus({ name, track, run, started: since, now }: Suspect): Diagnosis | undefined {
-  const cause = (run.obstructed || (isUnstarted(run) && !run.parked)) && track.messageOf(run);
+function byOwnStatus({ name, series, run, started: since, now }: Suspect): Diagnosis | undefined {
+  const cause = (run.obstructed || (isUnstarted(run) && !run.parked)) && series.messageOf(run);
   if (!cause) return undefined;
   const reason = now - since >= PENDING_ERROR_SECONDS ? 'RunPending' : 'RunNotReady';
   return { reason, message: `${name} has been waiting for ${spanText(now - since)}`, since, cause };
 }
 
 /** The run's pods say nothing about a rejected create: there are none yet, or they have succeeded. */
-function byRejection(track: RunSeries, run: Run, since: Instant, now: Instant): Diagnosis {
+function byRejection(series: RunSeries, run: Run, since: Instant, now: Instant): Diagnosis {
   const { kind, metadata } = run.object;
   const reason = now - since >= REJECTED_SECONDS ? 'RunPending' : 'RunNotReady';
   const message = `${kind} ${metadata.name} has been waiting for ${spanText(now - since)}`;
-  return { reason, message, since, cause: track.messageOf(run) };
+  return { reason, message, since, cause: series.messageOf(run) };
 }
 
 function byQueue(run: Run, wait: QueueWait, { now, tolerance }: HealthContext): Diagnosis {
@@ -135,24 +135,24 @@ function byQueue(run: Run, wait: QueueWait, { now, tolerance }: HealthContext): 
 }
 
 /** Diagnoses a run whose driver has stored why it waits. */
-function byDriver(track: RunSeries, run: Run, context: HealthContext): Diagnosis | undefined {
+function byDriver(series: RunSeries, run: Run, context: HealthContext): Diagnosis | undefined {
   if (run.terminating) return undefined;
   if (run.queued !== undefined) return byQueue(run, run.queued, context);
-  return run.rejectedSince && byRejection(track, run, run.rejectedSince, context.now);
+  return run.rejectedSince && byRejection(series, run, run.rejectedSince, context.now);
 }
 
 /** Diagnoses a run to which no controller has written anything. */
-function notPickedUp({ name, track, run, started: since, now, startError }: Suspect): Diagnosis | undefined {
+function notPickedUp({ name, series, run, started: since, now, startError }: Suspect): Diagnosis | undefined {
   const { spec, status } = run.object;
-  const isUntouched = run.object !== track.object && Object.keys(status ?? {}).length === 0;
+  const isUntouched = run.object !== series.object && Object.keys(status ?? {}).length === 0;
   if (!isUntouched || now - since < PICK_UP_SECONDS) return undefined;
-  const executor = textMember(spec, 'managedBy') ?? track.executor;
+  const executor = textMember(spec, 'managedBy') ?? series.executor;
   const message = `no controller has picked up ${name} for ${spanText(now - since)}`;
   const cause =
     startError === undefined
       ? `it has no status; check that ${executor} is installed and running`
       : excerpt(startError);
-  if (track.reportsQueuedRuns) return { reason: 'RunPending', message, since, cause };
+  if (series.reportsQueuedRuns) return { reason: 'RunPending', message, since, cause };
   return { reason: 'RunNotReady', message, since, cause: `${cause}, and not busy with another run` };
 }
 
@@ -176,7 +176,7 @@ function unacceptedCause(pod: KubeObject): readonly PodCause[] {
 
 /** Inspects the pods of an active run, unless its Job reports them as ready. */
 function notProgressing(
-  track: RunSeries,
+  series: RunSeries,
   run: Run,
   usual: number | undefined,
   context: HealthContext,
@@ -186,11 +186,11 @@ function notProgressing(
   const started = startOfWork(run) ?? now;
   const isReady = isJob(run) && countOf(object, 'ready') >= Math.max(1, countOf(object, 'active'));
   if (now - started < START_SECONDS || run.terminating || isReady) return undefined;
-  const name = object === track.object ? 'the run' : `${object.kind} ${object.metadata.name}`;
+  const name = object === series.object ? 'the run' : `${object.kind} ${object.metadata.name}`;
   if (memberAt(object.spec, 'suspend') === true)
     return { reason: 'RunNotReady', message: `${name} is suspended` };
-  const { pods, cause } = inspectRun(track, run, evidence);
-  const suspect = { ...context, name, track, run, started, usual };
+  const { pods, cause } = inspectRun(series, run, evidence);
+  const suspect = { ...context, name, series, run, started, usual };
   if (cause !== undefined)
     return cause.state === 'lingering' ? withSidecar(suspect, cause) : byCause(suspect, cause);
   if (pods?.length) return withQuietPods(suspect, pods);
@@ -234,18 +234,18 @@ function withQuietPods(suspect: Suspect, pods: readonly KubeObject[]): Diagnosis
 }
 
 function stillWithoutPod(suspect: Suspect): Diagnosis | undefined {
-  const { name, track, run, started, usual, now, evidence } = suspect;
-  const isRequired = track.podsOf(run)?.isRequired;
-  const cause = nearestWarning(track, run, evidence) ?? ((isRequired && track.messageOf(run)) || undefined);
+  const { name, series, run, started, usual, now, evidence } = suspect;
+  const isRequired = series.podsOf(run)?.isRequired;
+  const cause = nearestWarning(series, run, evidence) ?? ((isRequired && series.messageOf(run)) || undefined);
   const podless: Diagnosis = {
     ...cannotStart(`${name} has been active without a pod`, started, now),
     ...(isUnstarted(run) && { reason: 'RunPending' }),
   };
   if (cause !== undefined) return { ...podless, cause };
   // The operator may be waiting for a snapshot or a lock.
-  const patience = Math.min(SILENT_WAIT_SECONDS, (track.next(started) ?? Infinity) - started);
+  const patience = Math.min(SILENT_WAIT_SECONDS, (series.next(started) ?? Infinity) - started);
   const isLate = now - started >= Math.max(patience, 2 * (usual ?? 0));
-  if (isRequired && isLate && !hasDeclaredLimit(track)) return podless;
+  if (isRequired && isLate && !hasDeclaredLimit(series)) return podless;
   return usual === undefined && !isRequired ? undefined : { ...podless, reason: 'RunNotReady' };
 }
 
@@ -270,31 +270,31 @@ function byCause({ name, started, now }: Suspect, cause: InspectedCause): Diagno
   return { reason: 'RunNotReady', message, ...details };
 }
 
-function judgeRuns(track: RunSeries, outcomes: RunOutcomes, context: HealthContext): Diagnosis | undefined {
-  if (outcomes.active.length === 0 && track.holders === undefined) return undefined;
-  const usual = usualSeconds(track, outcomes);
+function judgeRuns(series: RunSeries, outcomes: RunOutcomes, context: HealthContext): Diagnosis | undefined {
+  if (outcomes.active.length === 0 && series.holders === undefined) return undefined;
+  const usual = usualSeconds(series, outcomes);
   const found = outcomes.active.flatMap(
-    (run) => byDriver(track, run, context) ?? notProgressing(track, run, usual, context) ?? [],
+    (run) => byDriver(series, run, context) ?? notProgressing(series, run, usual, context) ?? [],
   );
   const stuck = found.find(isUnhealthyReason);
   if (stuck !== undefined) return stuck;
-  const late = tooLong(track, outcomes, context);
+  const late = tooLong(series, outcomes, context);
   return late ? { ...late, cause: late.cause ?? found[0]?.cause } : found[0];
 }
 
 /** Returns a stuck diagnosis, or an unknown one if an active run may not be progressing. */
 export function judgeActiveRuns(
-  track: RunSeries,
+  series: RunSeries,
   outcomes: RunOutcomes,
   context: HealthContext,
 ): Diagnosis | undefined {
-  const current = judgeRuns(track, outcomes, context);
+  const current = judgeRuns(series, outcomes, context);
   const since = outcomes.activeRun?.since ?? Infinity;
-  if (current?.reason === 'PodCannotStart' && since < (editedAt(track.object, context.now) ?? 0)) {
+  if (current?.reason === 'PodCannotStart' && since < (editedAt(series.object, context.now) ?? 0)) {
     const message = `${current.message}; it predates the last edit, so delete it if that was the fix`;
     return { ...current, message };
   }
-  const left = current ? undefined : judgeRuns(track, { ...outcomes, active: outcomes.leftovers }, context);
+  const left = current ? undefined : judgeRuns(series, { ...outcomes, active: outcomes.leftovers }, context);
   if (left === undefined || !isUnhealthyReason(left)) return current;
   const message = `${left.message}; a later run has succeeded, so delete this one`;
   return { ...left, reason: 'RunNotReady', message };

@@ -17,7 +17,7 @@ import {
   warningsAbout,
 } from '#kubernetes/pods/pod-cause.ts';
 import type { Diagnosis, Evidence } from './health.ts';
-import type { RunSeries } from './track.ts';
+import type { RunSeries } from './run-series.ts';
 
 export type CauseAndLogs = Pick<Diagnosis, 'cause' | 'logs' | 'logTail'>;
 export type InspectedCause = PodCause & Pick<Diagnosis, 'logTail'>;
@@ -59,11 +59,11 @@ function logTailOf({ failedLog }: PodCause, { recordedLog }: Run, evidence: Evid
 
 /** Finds a run's pods and diagnoses them. `pods` is undefined if the kind has none or they could not be read. */
 export function inspectRun(
-  track: RunSeries,
+  series: RunSeries,
   run: Run,
   evidence: Evidence,
 ): { readonly pods?: readonly KubeObject[] | undefined; readonly cause?: InspectedCause | undefined } {
-  const selector = track.podsOf(run);
+  const selector = series.podsOf(run);
   if (selector === undefined) return {};
   const namespace = namespaceOf(run.object);
   const { kind } = run.object;
@@ -81,27 +81,27 @@ export function inspectRun(
 }
 
 /** Whether a driver has copied the cause of a recorded failure from its pods. They are large, and add only the log. */
-function isExplainedByStatus(track: RunSeries, run: Run, evidence: Evidence): boolean {
+function isExplainedByStatus(series: RunSeries, run: Run, evidence: Evidence): boolean {
   const needsLog = evidence.logTail !== undefined && run.recordedLog === undefined;
-  return run.recorded !== undefined && !needsLog && splitLogs(track.messageOf(run)).logs !== undefined;
+  return run.recorded !== undefined && !needsLog && splitLogs(series.messageOf(run)).logs !== undefined;
 }
 
 /** Combines the run's status message with its pods' cause. Falls back to its latest Warning event. */
-export function explainRun(track: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
+export function explainRun(series: RunSeries, run: Run, evidence: Evidence): CauseAndLogs {
   if (run.recorded?.isGone) return { cause: run.recorded.cause, logTail: run.recordedLog };
-  if (isExplainedByStatus(track, run, evidence))
-    return { cause: track.messageOf(run), logTail: run.recordedLog };
-  const inspected = inspectRun(track, run, evidence);
+  if (isExplainedByStatus(series, run, evidence))
+    return { cause: series.messageOf(run), logTail: run.recordedLog };
+  const inspected = inspectRun(series, run, evidence);
   // The recorded exit of a container says more than the events of its deleted pod.
   const hasExit = run.recordedLog !== undefined || namesExit(run.recorded?.cause);
   const prefersRecord = inspected.pods?.length === 0 && hasExit;
   const cause = prefersRecord ? undefined : inspected.cause;
   // The history has the cause from the time when the pods existed.
   const ofPods = cause?.text ?? run.recorded?.cause;
-  const own = track.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');
+  const own = series.messageOf(run).replace(ofPods ? /: Job (has reached|was active longer).*/ : /$/, '');
   // An operator's message may only count the failed Jobs, whose events have the reason.
   const warning = () =>
-    own && run.object.kind === 'Job' ? undefined : nearestWarning(track, run, evidence, !own);
+    own && run.object.kind === 'Job' ? undefined : nearestWarning(series, run, evidence, !own);
   const text = ofPods ?? warning() ?? '';
   const isInRecord = cause === undefined && run.recorded?.cause?.startsWith(own.slice(0, 100));
   const parts = own.includes(text) ? [own] : isInRecord ? [text] : [own, text];
@@ -111,15 +111,15 @@ export function explainRun(track: RunSeries, run: Run, evidence: Evidence): Caus
 
 /** The latest Warning event of the run's Jobs, or else of the run itself. */
 export function nearestWarning(
-  track: RunSeries,
+  series: RunSeries,
   run: Run,
   evidence: Evidence,
   includesRun = true,
 ): string | undefined {
   const { object } = run;
-  const jobs = track.podsOf(run)?.values ?? [];
+  const jobs = series.podsOf(run)?.values ?? [];
   // A run without an object shares its names with earlier runs.
-  const after = object === track.object ? (run.slot ?? 0) - 1 : 0;
+  const after = object === series.object ? (run.slot ?? 0) - 1 : 0;
   const isOfJob = (name: string, kind: string): boolean => kind === 'Job' && jobs.includes(name);
   const ofJobs = jobs.length === 0 ? undefined : latestWarning(object, evidence, after, isOfJob);
   return ofJobs ?? (includesRun ? latestWarning(object, evidence, after) : undefined);

@@ -12,7 +12,7 @@ import { controllerOf } from '#core/object/owner.ts';
 import { spanText } from '#core/text/span-text.ts';
 import { type Instant, parseInstant } from '#core/time/instant.ts';
 import type { HealthContext } from './health.ts';
-import type { Deferral } from './track.ts';
+import type { Deferral } from './run-series.ts';
 
 interface CreatedRun {
   readonly object: KubeObject;

@@ -7,10 +7,10 @@ import { formatInstant } from '#core/time/instant.ts';
 import type { ScheduleHistory } from '#health/history/records.ts';
 import { lastSuccessOf } from '#health/history/summary.ts';
 import { type Diagnosis, STATE_BY_REASON, withProblem } from './health.ts';
-import { outcomesOf, type RunSeries } from './track.ts';
+import { outcomesOf, type RunSeries } from './run-series.ts';
 
 interface DelayFacts {
-  readonly track: RunSeries;
+  readonly series: RunSeries;
   readonly stored: ScheduleHistory | undefined;
   readonly tolerance: number;
   /** A limit on running backups is set, so a long wait can be normal. */
@@ -22,11 +22,11 @@ function nameOf({ object }: Run): string {
 }
 
 /** Diagnoses a run that was stuck before it started, and has cost a later slot its own Backup. */
-function findLostSlots(run: Run, { track, hasQueue }: DelayFacts): Diagnosis | undefined {
+function findLostSlots(run: Run, { series, hasQueue }: DelayFacts): Diagnosis | undefined {
   const { slot, admittedAt } = run;
   if (hasQueue || slot === undefined || admittedAt === undefined) return undefined;
   const waited = admittedAt - (startOfRun(run) ?? admittedAt);
-  if (waited <= STUCK_SECONDS || admittedAt < (track.next(slot) ?? Infinity)) return undefined;
+  if (waited <= STUCK_SECONDS || admittedAt < (series.next(slot) ?? Infinity)) return undefined;
   const message = `no run has succeeded from the slot ${formatInstant(slot)} on; ${nameOf(run)} waited ${spanText(waited)}, and is now running`;
   return { reason: 'NoRecentSuccess', message, since: slot };
 }
@@ -40,7 +40,7 @@ function isStillWaiting(stored: ScheduleHistory | undefined, lastSuccess: number
 export function withDelayedBackup(health: Diagnosis, facts: DelayFacts): Diagnosis {
   const state = STATE_BY_REASON[health.reason];
   if (state !== 'healthy' && state !== 'unknown') return health;
-  const { active, lastSuccess = 0 } = outcomesOf(facts.track);
+  const { active, lastSuccess = 0 } = outcomesOf(facts.series);
   const run = active.find(({ slot = 0 }) => slot > lastSuccess);
   if (run?.slot === undefined) return health;
   const isLate = (startOfWork(run) ?? run.slot) - run.slot >= facts.tolerance;

@@ -15,7 +15,7 @@ import {
   type RunFacts,
 } from './health.ts';
 import { diagnoseSeries } from './judge.ts';
-import type { RunSeries } from './track.ts';
+import type { RunSeries } from './run-series.ts';
 
 interface Wait {
   readonly what: string;
@@ -49,14 +49,14 @@ function findExclusionWait(
 export function diagnoseExclusionWait(
   decision: Decision,
   timing: Timing,
-  track: RunSeries,
+  series: RunSeries,
   context: HealthContext,
 ): (Diagnosis & RunFacts) | undefined {
-  const wait = findExclusionWait(decision, timing, track, context);
+  const wait = findExclusionWait(decision, timing, series, context);
   if (wait === undefined) return undefined;
   const { what, since, seconds } = wait;
-  if (seconds > MAX_HOLD_SECONDS) return diagnoseSeries({ ...track, obstacle: () => what }, context);
-  const health = diagnoseSeries({ ...track, missed: undefined }, context);
+  if (seconds > MAX_HOLD_SECONDS) return diagnoseSeries({ ...series, obstacle: () => what }, context);
+  const health = diagnoseSeries({ ...series, missed: undefined }, context);
   if (isUnhealthyReason(health)) return health;
   return { ...health, reason: 'Held', message: what, since, cause: undefined, logTail: undefined };
 }

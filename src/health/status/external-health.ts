@@ -6,7 +6,7 @@ import { isFinished, type Run } from '#core/run/phase.ts';
 import { formatInstant } from '#core/time/instant.ts';
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { entryHealth } from './entry-health.ts';
-import { forecastOnlySeries, type TriggerGroup } from './external-track.ts';
+import { forecastOnlySeries, type TriggerGroup } from './external-series.ts';
 import {
   type Diagnosis,
   futureAnchor,
@@ -22,7 +22,7 @@ import {
 } from './health.ts';
 import { diagnoseSeries, runFactsOf } from './judge.ts';
 import { type NextRunFacts, withBlockedStart, withUncertainStart } from './next-run-health.ts';
-import type { RunSeries } from './track.ts';
+import type { RunSeries } from './run-series.ts';
 
 type Health = Diagnosis & RunFacts;
 type Listed = ReturnType<RunSource['read']> | undefined;
@@ -62,8 +62,8 @@ function judgeTriggers(entry: ForecastEntry, triggers: TriggerGroup, context: He
   const listed = source?.read(entry.schedule.object, context.referents);
   const read =
     listed?.state === 'read' ? listed.runs.filter((run) => isStartedBy(run, triggers, entry)) : undefined;
-  const track = forecastOnlySeries(entry, triggers, read, context);
-  const counted = runFactsOf(track, context);
+  const series = forecastOnlySeries(entry, triggers, read, context);
+  const counted = runFactsOf(series, context);
   const facts =
     read || counted.consecutiveFailures ? counted : { ...counted, consecutiveFailures: undefined };
   // A schedule that its operator stopped after a failure is failing, not suspended.
@@ -72,15 +72,15 @@ function judgeTriggers(entry: ForecastEntry, triggers: TriggerGroup, context: He
   if (range !== undefined) return { ...facts, ...notRecorded(entry.kind) };
   const anchor = progress?.anchor ?? context.now;
   if (anchor > context.now + context.tolerance) return { ...facts, ...futureAnchor(anchor) };
-  const health = { ...diagnoseSeries(track, context), ...facts };
+  const health = { ...diagnoseSeries(series, context), ...facts };
   const isVague = ['Succeeded', 'NoOutcome', 'NoRecentSuccess'].includes(health.reason);
   const gap =
     read && isVague
-      ? (findLoss(entry, triggers[0], read, context) ?? findGap(entry, track, context))
+      ? (findLoss(entry, triggers[0], read, context) ?? findGap(entry, series, context))
       : undefined;
   return {
     ...health,
-    ...(gap ?? (health.reason === 'NoOutcome' && explainNoOutcome(entry, triggers[0], track, listed))),
+    ...(gap ?? (health.reason === 'NoOutcome' && explainNoOutcome(entry, triggers[0], series, listed))),
   };
 }
 

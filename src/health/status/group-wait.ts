@@ -22,7 +22,7 @@ import {
   WAS_SUSPENDED,
 } from './health.ts';
 import { diagnoseSeries } from './judge.ts';
-import type { RunSeries } from './track.ts';
+import type { RunSeries } from './run-series.ts';
 
 /** Run histories store these words, and are searched for them. */
 const HAD_GROUP = 'had the concurrency group';
@@ -31,7 +31,7 @@ const TICK_SECONDS = 60;
 interface MemberFacts {
   readonly entry: Entry;
   readonly group: ConcurrencyGroup;
-  readonly track: RunSeries;
+  readonly series: RunSeries;
   readonly context: HealthContext;
 }
 
@@ -43,8 +43,8 @@ interface GroupWait {
 }
 
 /** The time at which the slot expires or is superseded. */
-function lastChance({ entry, track }: MemberFacts, slot: Instant): number {
-  return Math.min(track.next(slot) ?? Infinity, slot + (entry.schedule.deadlineSeconds ?? Infinity));
+function lastChance({ entry, series }: MemberFacts, slot: Instant): number {
+  return Math.min(series.next(slot) ?? Infinity, slot + (entry.schedule.deadlineSeconds ?? Infinity));
 }
 
 /** The turns from `since` on that kept the slot from starting. */
@@ -61,25 +61,25 @@ function turnsAhead(facts: MemberFacts, slot: Instant, since: Instant): readonly
 }
 
 /** A failed create shows that the slot has had its turn. The group must not hide that whenever it is busy. */
-function hasHadTurn({ track, context }: MemberFacts, since: Instant): boolean {
-  if ((track.createError ?? context.startError) !== undefined) return true;
-  const latest = context.recordsOf(track.name).at(-1);
+function hasHadTurn({ series, context }: MemberFacts, since: Instant): boolean {
+  if ((series.createError ?? context.startError) !== undefined) return true;
+  const latest = context.recordsOf(series.name).at(-1);
   if (latest?.outcome === 'missed' && latest.last >= since && latest.cause !== TICKS_STOPPED) return true;
-  return latestWarning(track.object, context.evidence, since - 1)?.startsWith('FailedCreate') === true;
+  return latestWarning(series.object, context.evidence, since - 1)?.startsWith('FailedCreate') === true;
 }
 
 /** Names the member that kept a slot from starting, if one did. */
 function lostTurn(facts: MemberFacts, slot: Instant): string | undefined {
-  const { group, track, context } = facts;
+  const { group, series, context } = facts;
   const end = lastChance(facts, slot);
   const record = context
-    .recordsOf(track.name)
+    .recordsOf(series.name)
     .find((one) => one.slot <= slot && slot <= one.last && !one.isManual);
   if (end <= context.now && record?.outcome === 'skipped' && record.cause?.includes(HAD_GROUP))
     return record.cause;
   // The member's own later run did not hold this slot.
   const isOwnLater = ({ member, from }: Turn): boolean =>
-    member.metadata.uid === track.object.metadata.uid && from >= slot;
+    member.metadata.uid === series.object.metadata.uid && from >= slot;
   const first = turnsAhead(facts, slot, slot).findLast((turn) => !isOwnLater(turn));
   if (first === undefined || hasHadTurn(facts, slot)) return undefined;
   return `${kindAndName(first.member)} ${HAD_GROUP} ${group.name}`;
@@ -93,12 +93,16 @@ function hadNoTurn(facts: MemberFacts, slot: Instant): boolean {
 }
 
 /** Adds to the series of a member what its group explains. */
-export function withLostTurns(entry: Entry, track: RunSeries, context: HealthContext): RunSeries {
+export function withLostTurns(entry: Entry, series: RunSeries, context: HealthContext): RunSeries {
   const { group } = entry;
   // Only the entries of observed schedules have this field, and those never wait.
-  if (group === undefined || entry.isLeftToOthers !== undefined) return track;
-  const facts = { entry, group, track, context };
-  return { ...track, lostTurn: (slot) => lostTurn(facts, slot), hadNoTurn: (slot) => hadNoTurn(facts, slot) };
+  if (group === undefined || entry.isLeftToOthers !== undefined) return series;
+  const facts = { entry, group, series, context };
+  return {
+    ...series,
+    lostTurn: (slot) => lostTurn(facts, slot),
+    hadNoTurn: (slot) => hadNoTurn(facts, slot),
+  };
 }
 
 /**
@@ -113,10 +117,10 @@ function startOfWait(turns: readonly Turn[], since: Instant): Instant {
 }
 
 /** With a deadline, a member starves even in a group that is often free. Slots that a pause has skipped do not count. */
-function startOfLosses({ track, context }: MemberFacts, since: Instant): Instant {
-  const records = context.recordsOf(track.name);
+function startOfLosses({ series, context }: MemberFacts, since: Instant): Instant {
+  const records = context.recordsOf(series.name);
   const excused = records.findLast(({ cause }) => cause === WAS_SUSPENDED);
-  return later(since, excused && track.next(excused.last));
+  return later(since, excused && series.next(excused.last));
 }
 
 function allowedSeconds(turns: readonly Turn[]): number {
@@ -128,11 +132,11 @@ function allowedSeconds(turns: readonly Turn[]): number {
 
 /** The holder may have ended since the last tick, or a slot may have become due since the one that it cost. */
 function describeHolder(facts: MemberFacts, slot: Instant, since: Instant): string | undefined {
-  const { entry, group, track, context } = facts;
+  const { entry, group, series, context } = facts;
   const hold = entry.decision.state === 'expired' ? undefined : currentHold(group);
   if (hold !== undefined) return hold.code === 'held' ? hold.what : undefined;
   const isFresh = since < slot && context.now - slot <= context.tolerance;
-  const previous = isFresh ? track.previous(instant(slot - 1)) : undefined;
+  const previous = isFresh ? series.previous(instant(slot - 1)) : undefined;
   return lostTurn(facts, slot) ?? (previous && lostTurn(facts, previous));
 }
 
@@ -141,14 +145,14 @@ function hasOtherObstacle(decision: Decision): boolean {
   return groupHoldOf(decision) === undefined && !isHeldByExclusion(decision);
 }
 
-function findGroupWait(entry: Entry, track: RunSeries, context: HealthContext): GroupWait | undefined {
+function findGroupWait(entry: Entry, series: RunSeries, context: HealthContext): GroupWait | undefined {
   const { group, decision } = entry;
-  const { missed: since } = track;
+  const { missed: since } = series;
   const timing = timingOf(decision);
   const owed = dueSlotsOf(decision);
-  if (!(group && track.lostTurn && since && timing && owed)) return undefined;
+  if (!(group && series.lostTurn && since && timing && owed)) return undefined;
   if (hasOtherObstacle(decision)) return undefined;
-  const facts = { entry, group, track, context };
+  const facts = { entry, group, series, context };
   const what = describeHolder(facts, owed.slot, since);
   if (what === undefined || hasHadTurn(facts, since)) return undefined;
   const turns = turnsAhead(facts, owed.slot, since);
@@ -165,14 +169,14 @@ function findGroupWait(entry: Entry, track: RunSeries, context: HealthContext): 
 /** Returns undefined unless the group is the reason why a due slot has no run. */
 export function diagnoseGroupWait(
   entry: Entry,
-  track: RunSeries,
+  series: RunSeries,
   context: HealthContext,
 ): (Diagnosis & RunFacts) | undefined {
-  const wait = findGroupWait(entry, track, context);
+  const wait = findGroupWait(entry, series, context);
   if (wait === undefined) return undefined;
   const { what, since, isTooLong } = wait;
-  if (isTooLong) return diagnoseSeries({ ...track, obstacle: () => what }, context);
-  const health = diagnoseSeries({ ...track, missed: undefined }, context);
+  if (isTooLong) return diagnoseSeries({ ...series, obstacle: () => what }, context);
+  const health = diagnoseSeries({ ...series, missed: undefined }, context);
   if (isUnhealthyReason(health)) return health;
   const message = `the due slot ${entry.decision.state === 'expired' ? 'has expired' : 'is held'}: ${what}`;
   return { ...health, reason: 'Held', message, since, cause: undefined, logTail: undefined };

@@ -9,7 +9,7 @@ import type { ResourceType } from '#core/object/resource.ts';
 import type { PodSelector, Run } from '#core/run/phase.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { ScheduleHistory, SlotRecord } from '#health/history/records.ts';
-import type { RunSeries } from './track.ts';
+import type { RunSeries } from './run-series.ts';
 
 const UNHEALTHY = ['invalid', 'stuck', 'overdue', 'failing'] as const;
 
@@ -145,7 +145,7 @@ export interface HealthContext {
   /** The stored history of a series. */
   readonly recordsOf: (series: string) => readonly SlotRecord[];
   /** Receives each series that is judged. */
-  readonly onSeries: (track: RunSeries) => void;
+  readonly onSeries: (series: RunSeries) => void;
 }
 
 /** A restore or a run that holds a slot for longer has probably been forgotten. */

@@ -15,8 +15,8 @@ import {
   withProblem,
 } from './health.ts';
 import { withJobAdvice } from './job-advice.ts';
+import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './run-series.ts';
 import { type Streak, streakOf, streakText } from './streak.ts';
-import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './track.ts';
 
 /** Every time zone differs from UTC by a multiple of this. */
 const ZONE_STEP = 900;
@@ -43,7 +43,7 @@ function expectedSlots({ next, previous, handled, zone }: RunSeries): SlotSearch
 }
 
 interface Judged extends RunOutcomes {
-  readonly track: RunSeries;
+  readonly series: RunSeries;
   readonly next: SlotSearch;
   readonly edited: Instant | undefined;
   readonly context: HealthContext;
@@ -51,44 +51,44 @@ interface Judged extends RunOutcomes {
 
 /** A webhook that blocks a create may block its event and the status too. The run history is in another namespace. */
 function unreportedCause(
-  track: RunSeries,
+  series: RunSeries,
   { startError, recordsOf }: HealthContext,
   due: Instant,
 ): string | undefined {
   if (startError !== undefined) return excerpt(startError);
-  const latest = recordsOf(track.name).at(-1);
-  const isOfSlot = latest?.outcome === 'missed' && latest.last >= due && !track.deferral?.isMoving;
-  return track.createError ?? (isOfSlot ? latest.cause : undefined);
+  const latest = recordsOf(series.name).at(-1);
+  const isOfSlot = latest?.outcome === 'missed' && latest.last >= due && !series.deferral?.isMoving;
+  return series.createError ?? (isOfSlot ? latest.cause : undefined);
 }
 
 export function findOverdue(
-  track: RunSeries,
+  series: RunSeries,
   context: HealthContext,
-  next = expectedSlots(track),
+  next = expectedSlots(series),
 ): Diagnosis | undefined {
   const { now, tolerance, evidence } = context;
-  const { missed, handled, object } = track;
-  const due = missed && (next === track.next ? missed : later(missed, handled && next(handled)));
+  const { missed, handled, object } = series;
+  const due = missed && (next === series.next ? missed : later(missed, handled && next(handled)));
   if (due === undefined || now - due <= tolerance) return undefined;
-  const edited = editedAt(object, now, track.timingFields);
-  const expected = edited && (track.catchesUp ? edited : next(edited));
+  const edited = editedAt(object, now, series.timingFields);
+  const expected = edited && (series.catchesUp ? edited : next(edited));
   const isForgiven = edited !== undefined && due <= edited && now - (expected ?? now) <= tolerance;
   const reported =
-    track.obstacle?.() ?? latestWarning(object, evidence, isForgiven ? edited + tolerance : due - 1);
+    series.obstacle?.() ?? latestWarning(object, evidence, isForgiven ? edited + tolerance : due - 1);
   // A controller need not catch up on a slot from before an edit or a resume.
   if (isForgiven && reported === undefined) return undefined;
-  return overdueUnlessQueued(track, due, now, reported ?? unreportedCause(track, context, due));
+  return overdueUnlessQueued(series, due, now, reported ?? unreportedCause(series, context, due));
 }
 
 function overdueUnlessQueued(
-  track: RunSeries,
+  series: RunSeries,
   due: Instant,
   now: Instant,
   cause: string | undefined,
 ): Diagnosis | undefined {
-  if (track.deferral?.isMoving && cause === undefined) return undefined;
+  if (series.deferral?.isMoving && cause === undefined) return undefined;
   const message = `the slot was due ${spanText(now - due)} ago and has no run`;
-  return { reason: 'SlotNotStarted', message, since: due, cause: cause ?? track.deferral?.cause };
+  return { reason: 'SlotNotStarted', message, since: due, cause: cause ?? series.deferral?.cause };
 }
 
 /** Explains a due slot that is not overdue. */
@@ -107,31 +107,31 @@ function findDelayedSlot({ missed, deferral, createError }: RunSeries): Diagnosi
 }
 
 /** Explains a failure whose run no longer exists. */
-function explainAbsence({ track, active: [run], lastSuccess, context: { evidence } }: Judged): CauseAndLogs {
-  const ofRun = run && explainRun(track, run, evidence);
+function explainAbsence({ series, active: [run], lastSuccess, context: { evidence } }: Judged): CauseAndLogs {
+  const ofRun = run && explainRun(series, run, evidence);
   if (ofRun?.cause !== undefined) return ofRun;
   return {
     cause:
-      track.obstacle?.() ??
-      deletedJobWarning(track.object, evidence, lastSuccess) ??
-      latestWarning(track.object, evidence, lastSuccess),
+      series.obstacle?.() ??
+      deletedJobWarning(series.object, evidence, lastSuccess) ??
+      latestWarning(series.object, evidence, lastSuccess),
   };
 }
 
 function explainLostSlot(judged: Judged, slot: Instant): CauseAndLogs {
-  const holder = judged.track.lostTurn?.(slot);
+  const holder = judged.series.lostTurn?.(slot);
   return holder === undefined ? explainAbsence(judged) : { cause: holder };
 }
 
 /** The slot that the oldest active run serves, if it is not a manual run. */
-function activeSlot({ track, active }: Judged): Instant | undefined {
+function activeSlot({ series, active }: Judged): Instant | undefined {
   const slot = active.find((run) => run.slot !== undefined)?.slot;
-  return slot && (track.previous(slot) ?? slot);
+  return slot && (series.previous(slot) ?? slot);
 }
 
 /** The last success, if the slots between it and this one have passed in the wait for a concurrency group. */
-function successBeforeWait({ track, lastSuccess }: Judged, slot: Instant): Instant | undefined {
-  const { lostTurn, next, previous } = track;
+function successBeforeWait({ series, lastSuccess }: Judged, slot: Instant): Instant | undefined {
+  const { lostTurn, next, previous } = series;
   if (lostTurn === undefined || lastSuccess === undefined) return undefined;
   const first = next(lastSuccess);
   const last = previous(instant(slot - 1));
@@ -142,25 +142,26 @@ function successBeforeWait({ track, lastSuccess }: Judged, slot: Instant): Insta
 /** The time up to which every slot should have an outcome. */
 function settledUpTo(judged: Judged): Instant {
   const slot = activeSlot(judged);
-  if (slot === undefined) return judged.track.handled ?? instant(0);
+  if (slot === undefined) return judged.series.handled ?? instant(0);
   return successBeforeWait(judged, slot) ?? instant(slot - 1);
 }
 
 function findFailure(judged: Judged): Diagnosis | undefined {
-  const { track, next, failures, consecutiveFailures: count, context } = judged;
+  const { series, next, failures, consecutiveFailures: count, context } = judged;
   const last = failures.at(-1);
   const isOutdated = last && (next(last.at) ?? Infinity) <= settledUpTo(judged);
-  if (count === 0 || (isOutdated && track.absence === 'nothing' && !track.recordedFailures)) return undefined;
+  if (count === 0 || (isOutdated && series.absence === 'nothing' && !series.recordedFailures))
+    return undefined;
   const message = `the last ${count > 1 ? `${count} runs` : 'run'} failed`;
   if (last?.failed === undefined) return { reason: 'RunFailed', message, ...explainAbsence(judged) };
-  const cause = explainRun(track, last.failed, context.evidence);
-  return { reason: 'RunFailed', message, ...withJobAdvice(cause, track.object, last.failed) };
+  const cause = explainRun(series, last.failed, context.evidence);
+  return { reason: 'RunFailed', message, ...withJobAdvice(cause, series.object, last.failed) };
 }
 
 /** Detects slots that ended without a success and whose failed runs no longer exist. */
 function findSilentFailure(judged: Judged): Diagnosis | undefined {
-  const { track, next, edited, lastSuccess, activeRun, context } = judged;
-  const { absence, object } = track;
+  const { series, next, edited, lastSuccess, activeRun, context } = judged;
+  const { absence, object } = series;
   const [upTo, current] = [settledUpTo(judged), activeSlot(judged)];
   if (absence === 'failure' && current === undefined && upTo > (lastSuccess ?? 0)) {
     const message = 'the last run was deleted without a recorded success';
@@ -174,8 +175,8 @@ function findSilentFailure(judged: Judged): Diagnosis | undefined {
   // Without any success, an active run may simply be the first, after the scheduler was installed.
   const mayBeFirst = lastSuccess === undefined && current !== undefined;
   const isStreak =
-    (track.replaces || !(absence === 'warning' || mayBeFirst)) && (next(first) ?? Infinity) <= upTo;
-  if (!(isStreak || track.obstacle?.() || latestWarning(object, context.evidence, first - 1)))
+    (series.replaces || !(absence === 'warning' || mayBeFirst)) && (next(first) ?? Infinity) <= upTo;
+  if (!(isStreak || series.obstacle?.() || latestWarning(object, context.evidence, first - 1)))
     return undefined;
   const message = `no run has succeeded from the slot ${formatInstant(first)} on`;
   return { reason: 'NoRecentSuccess', message, since: first, ...explainLostSlot(judged, first) };
@@ -183,38 +184,38 @@ function findSilentFailure(judged: Judged): Diagnosis | undefined {
 
 /** Reports a schedule as healthy only if a success covers its last completed slot. */
 function judgeCoverage(judged: Judged): Diagnosis {
-  const { track, next, edited = 0, lastSuccess } = judged;
+  const { series, next, edited = 0, lastSuccess } = judged;
   if (lastSuccess === undefined) return NO_OUTCOME;
   const upTo = settledUpTo(judged);
   if ((next(lastSuccess) ?? Infinity) <= upTo) {
-    const slot = formatInstant(track.previous(upTo) ?? upTo);
+    const slot = formatInstant(series.previous(upTo) ?? upTo);
     return { reason: 'NoOutcome', message: `the slot ${slot} was skipped, or its run was deleted` };
   }
-  const warning = track.runs.toSorted(byStart).findLast(({ phase }) => phase === 'succeeded')?.warning;
+  const warning = series.runs.toSorted(byStart).findLast(({ phase }) => phase === 'succeeded')?.warning;
   if (warning !== undefined) {
     const message = 'the last run succeeded with a warning';
     return { reason: 'BackupWarning', message, cause: excerpt(warning) };
   }
-  return ((track.missed && next(track.missed)) ?? Infinity) <= edited
+  return ((series.missed && next(series.missed)) ?? Infinity) <= edited
     ? { reason: 'NoOutcome', message: 'no run has started since the schedule was edited or resumed' }
     : SUCCEEDED;
 }
 
 /** @param isUnhealthy also counts the failures if no failed run is left */
 export function runFactsOf(
-  track: RunSeries,
+  series: RunSeries,
   context: HealthContext,
-  outcomes = outcomesOf(track),
+  outcomes = outcomesOf(series),
   isUnhealthy = false,
 ): RunFacts {
-  context.onSeries(track);
+  context.onSeries(series);
   const { lastSuccess, consecutiveFailures, activeRun } = outcomes;
   const hasStreak = isUnhealthy || consecutiveFailures > 0;
   return {
     lastSuccess,
     consecutiveFailures,
     activeRun,
-    ...(hasStreak && streakOf(track, outcomes, context)),
+    ...(hasStreak && streakOf(series, outcomes, context)),
   };
 }
 
@@ -230,19 +231,19 @@ function withStreak(diagnosis: Diagnosis, streak: Streak, { consecutiveFailures 
 }
 
 /** Judges a valid schedule that is not suspended. */
-export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagnosis & RunFacts {
-  const outcomes = outcomesOf(track);
-  const edited = editedAt(track.object, context.now);
-  const judged = { ...outcomes, track, next: expectedSlots(track), edited, context };
-  const running = judgeActiveRuns(track, outcomes, context);
+export function diagnoseSeries(series: RunSeries, context: HealthContext): Diagnosis & RunFacts {
+  const outcomes = outcomesOf(series);
+  const edited = editedAt(series.object, context.now);
+  const judged = { ...outcomes, series, next: expectedSlots(series), edited, context };
+  const running = judgeActiveRuns(series, outcomes, context);
   const diagnosis =
     running && isUnhealthyReason(running)
       ? running
       : withProblem(
-          findOverdue(track, context, judged.next) ??
+          findOverdue(series, context, judged.next) ??
             findFailure(judged) ??
             findSilentFailure(judged) ??
-            findDelayedSlot(track) ??
+            findDelayedSlot(series) ??
             judgeCoverage(judged),
           running,
         );
@@ -251,8 +252,8 @@ export function diagnoseSeries(track: RunSeries, context: HealthContext): Diagno
     diagnosis.cause || diagnosis.reason === 'RunFailed' || !isUnhealthyReason(diagnosis)
       ? undefined
       : outcomes.failures.at(-1)?.failed;
-  const last = failed && explainRun(track, failed, context.evidence);
-  const facts = runFactsOf(track, context, outcomes, isUnhealthyReason(diagnosis));
+  const last = failed && explainRun(series, failed, context.evidence);
+  const facts = runFactsOf(series, context, outcomes, isUnhealthyReason(diagnosis));
   return {
     ...facts,
     ...withStreak(diagnosis, facts, outcomes),

@@ -18,8 +18,8 @@ import {
   WAS_SUSPENDED,
 } from './health.ts';
 import { findOverdue } from './judge.ts';
+import { outcomesOf, type RunSeries } from './run-series.ts';
 import { deletedFailureSlots } from './streak.ts';
-import { outcomesOf, type RunSeries } from './track.ts';
 
 /** What a tick did with a schedule, and the slots of the runs that it found before it deleted any. */
 export interface AppliedVerdict extends Verdict {
@@ -101,18 +101,18 @@ function byExclusion({ decision }: AnyEntry): NoRun | undefined {
 }
 
 function whyNoRun(
-  track: RunSeries,
+  series: RunSeries,
   { entry, diagnosis, applied, context }: Assessed,
   slot: Instant,
   records: readonly SlotRecord[],
 ): NoRun | undefined {
-  const wasBusy = isHeld(track, entry, slot, records);
-  const isBeforeSuspension = entry.schedule.suspended && slot <= (editedAt(track.object, context.now) ?? 0);
+  const wasBusy = isHeld(series, entry, slot, records);
+  const isBeforeSuspension = entry.schedule.suspended && slot <= (editedAt(series.object, context.now) ?? 0);
   const passed = isBeforeSuspension ? undefined : byVerdict(slot, applied, wasBusy, context.startError);
-  if (passed !== undefined || slot <= (track.handled ?? 0))
-    return passed ?? heldThroughout(track, entry, slot, records);
+  if (passed !== undefined || slot <= (series.handled ?? 0))
+    return passed ?? heldThroughout(series, entry, slot, records);
   if (entry.schedule.suspended) return isBeforeSuspension ? undefined : SUSPENDED;
-  const overdue = isUnhealthyReason(diagnosis) ? findOverdue(track, context) : undefined;
+  const overdue = isUnhealthyReason(diagnosis) ? findOverdue(series, context) : undefined;
   if (overdue?.since !== undefined && slot >= overdue.since)
     return { outcome: 'missed', cause: overdue.cause ?? diagnosis.cause };
   return wasBusy ? BUSY : byExclusion(entry);
@@ -134,34 +134,34 @@ function byGroup(
 }
 
 /** Presents a judged series to the run history. */
-export function viewOf(track: RunSeries, assessed: Assessed): SeriesView {
+export function viewOf(series: RunSeries, assessed: Assessed): SeriesView {
   const { context, diagnosis } = assessed;
   const { now, tolerance, evidence } = context;
   return {
-    name: track.name,
+    name: series.name,
     now,
     tolerance,
-    runs: track.runs.filter(({ recorded }) => !recorded?.isGone),
-    next: track.next,
-    previous: track.previous,
-    handled: track.handled ?? createdAt(track.object) ?? now,
-    success: track.recordedSuccess,
-    successSeconds: track.recordedSeconds,
-    totals: track.totals,
+    runs: series.runs.filter(({ recorded }) => !recorded?.isGone),
+    next: series.next,
+    previous: series.previous,
+    handled: series.handled ?? createdAt(series.object) ?? now,
+    success: series.recordedSuccess,
+    successSeconds: series.recordedSeconds,
+    totals: series.totals,
     // Ticks miss a run that a TTL deletes between two of them.
-    recordsEverySuccess: track.absence === 'failure' && assessed.isObserved,
+    recordsEverySuccess: series.absence === 'failure' && assessed.isObserved,
     whyNoRun: (slot, records) => {
-      const found = bySupersededRun(track, slot) ?? whyNoRun(track, assessed, slot, records);
-      return byGroup(track, slot, found) ?? found;
+      const found = bySupersededRun(series, slot) ?? whyNoRun(series, assessed, slot, records);
+      return byGroup(series, slot, found) ?? found;
     },
     causeOf: (run) =>
       run.phase === 'failed'
-        ? explainRun(track, run, evidence)
-        : judgeActiveRuns(track, { ...outcomesOf(track), active: [run], leftovers: [] }, context),
+        ? explainRun(series, run, evidence)
+        : judgeActiveRuns(series, { ...outcomesOf(series), active: [run], leftovers: [] }, context),
     readsLogs: evidence.logTail !== undefined,
-    deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(track, context) : []),
+    deletedFailures: () => (isUnhealthyReason(diagnosis) ? deletedFailureSlots(series, context) : []),
     causeOfDeleted: (slot) =>
-      deletedJobWarning(track.object, evidence, instant(slot - 1)) ??
+      deletedJobWarning(series.object, evidence, instant(slot - 1)) ??
       (isUnhealthyReason(diagnosis) ? diagnosis.cause : undefined),
   };
 }

@@ -6,7 +6,7 @@ import { type Instant, instant } from '#core/time/instant.ts';
 import type { SlotRecord } from '#health/history/records.ts';
 import { failedJobsIn, slotInJobName } from '#health/past/failed-jobs.ts';
 import type { HealthContext, RunFacts } from './health.ts';
-import { outcomesOf, type RunOutcomes, type RunSeries } from './track.ts';
+import { outcomesOf, type RunOutcomes, type RunSeries } from './run-series.ts';
 
 const MAX_SLOTS = 1000;
 
@@ -75,57 +75,57 @@ type Fate = 'failed' | 'idle' | 'unknown';
 /** Says what happened in each of the slots since the last success that have no run. */
 function fatesOf(
   slots: readonly Instant[],
-  track: RunSeries,
+  series: RunSeries,
   outcomes: RunOutcomes,
   context: HealthContext,
 ): readonly Fate[] {
   if (slots.length === 0) return [];
-  const records = context.recordsOf(track.name);
-  const withEvent = minutesWithFailureEvent(track, context);
+  const records = context.recordsOf(series.name);
+  const withEvent = minutesWithFailureEvent(series, context);
   // Before an edit, the schedule may have been suspended, or have had other slots.
-  const edited = editedAt(track.object, context.now, track.timingFields) ?? 0;
-  const mayBeHeld = mayHoldSlots(track, outcomes);
+  const edited = editedAt(series.object, context.now, series.timingFields) ?? 0;
+  const mayBeHeld = mayHoldSlots(series, outcomes);
   return slots.map((slot): Fate => {
-    const recorded = recordedOutcome(track, records, slot);
+    const recorded = recordedOutcome(series, records, slot);
     if (recorded === 'skipped' || recorded === 'missed') return 'idle';
     if (recorded === 'failed' || withEvent.has(Math.floor(slot / 60))) return 'failed';
-    if (track.absence !== 'failure') return 'unknown';
-    const hasStarted = slot === track.handled || (slot > edited && !mayBeHeld);
+    if (series.absence !== 'failure') return 'unknown';
+    const hasStarted = slot === series.handled || (slot > edited && !mayBeHeld);
     return hasStarted ? 'failed' : 'unknown';
   });
 }
 
 /** The number of `slots` that the schedule certainly had, and in which it certainly did not succeed. */
-function certainCount(slots: readonly Instant[], track: RunSeries, now: Instant): number {
-  if (track.absence === 'nothing') return 0;
-  if (hasSameExpression(track)) return slots.length;
-  const edited = editedAt(track.object, now, track.timingFields) ?? 0;
+function certainCount(slots: readonly Instant[], series: RunSeries, now: Instant): number {
+  if (series.absence === 'nothing') return 0;
+  if (hasSameExpression(series)) return slots.length;
+  const edited = editedAt(series.object, now, series.timingFields) ?? 0;
   return slots.filter((slot) => slot > edited).length;
 }
 
-function slotsSinceSuccess(track: RunSeries, { lastSuccess }: RunOutcomes): readonly Instant[] {
-  const from = lastSuccess ?? createdAt(track.object);
-  if (from === undefined || track.handled === undefined) return [];
-  return slotsBetween(track, from, track.handled);
+function slotsSinceSuccess(series: RunSeries, { lastSuccess }: RunOutcomes): readonly Instant[] {
+  const from = lastSuccess ?? createdAt(series.object);
+  if (from === undefined || series.handled === undefined) return [];
+  return slotsBetween(series, from, series.handled);
 }
 
 /** The slots of an unhealthy series whose runs have failed and are gone, newest first. */
-export function deletedFailureSlots(track: RunSeries, context: HealthContext): readonly Instant[] {
-  const outcomes = outcomesOf(track);
-  const slots = slotsWithoutRun(track, outcomes, slotsSinceSuccess(track, outcomes));
-  const fates = fatesOf(slots, track, outcomes, context);
+export function deletedFailureSlots(series: RunSeries, context: HealthContext): readonly Instant[] {
+  const outcomes = outcomesOf(series);
+  const slots = slotsWithoutRun(series, outcomes, slotsSinceSuccess(series, outcomes));
+  const fates = fatesOf(slots, series, outcomes, context);
   return slots.filter((_, index) => fates[index] === 'failed');
 }
 
 /** Counts the streak of a series that has a failed run or is unhealthy. */
-export function streakOf(track: RunSeries, outcomes: RunOutcomes, context: HealthContext): Streak {
+export function streakOf(series: RunSeries, outcomes: RunOutcomes, context: HealthContext): Streak {
   // Some kinds count their failures in the status.
-  if (track.recordedFailures) return {};
-  const slots = slotsSinceSuccess(track, outcomes);
-  const fates = fatesOf(slotsWithoutRun(track, outcomes, slots), track, outcomes, context);
+  if (series.recordedFailures) return {};
+  const slots = slotsSinceSuccess(series, outcomes);
+  const fates = fatesOf(slotsWithoutRun(series, outcomes, slots), series, outcomes, context);
   const failures = outcomes.consecutiveFailures + fates.filter((fate) => fate === 'failed').length;
   const isLowerBound = fates.includes('unknown') || slots.length === MAX_SLOTS;
-  const slotsWithoutSuccess = certainCount(slots, track, context.now);
+  const slotsWithoutSuccess = certainCount(slots, series, context.now);
   return {
     consecutiveFailures: failures,
     ...(isLowerBound && failures > 0 && { isFailureCountLowerBound: true }),

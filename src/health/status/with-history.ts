@@ -18,8 +18,8 @@ import {
   STATE_BY_REASON,
   TICKS_STOPPED,
 } from './health.ts';
+import type { RunSeries, SlotSearch } from './run-series.ts';
 import { type Assessed, viewOf } from './series-view.ts';
-import type { RunSeries, SlotSearch } from './track.ts';
 
 /** A second failure within this many slots of a recovery already counts as a pattern. */
 const SHORT_GAP = 2;
@@ -30,8 +30,8 @@ const UNKNOWN_SECONDS = 1800;
 const NEEDS_NO_FIX: readonly Diagnosis['reason'][] = ['NotRecorded', 'Queued', 'AwaitingBackup'];
 
 /** A wait for a concurrency group has its own limit, after which the schedule is overdue. */
-function needsNoFix(reason: Diagnosis['reason'], tracks: readonly RunSeries[]): boolean {
-  const takesTurns = tracks.some(({ lostTurn }) => lostTurn !== undefined);
+function needsNoFix(reason: Diagnosis['reason'], allSeries: readonly RunSeries[]): boolean {
+  const takesTurns = allSeries.some(({ lostTurn }) => lostTurn !== undefined);
   return NEEDS_NO_FIX.includes(reason) || (reason === 'Held' && takesTurns);
 }
 
@@ -92,13 +92,13 @@ const STALE_TOLERANCES = 3;
 /** The first slot that ticks should have recorded by now, and have not. */
 function staleSince(
   stored: ScheduleHistory,
-  tracks: readonly RunSeries[],
+  allSeries: readonly RunSeries[],
   { context }: Assessed,
 ): Instant | undefined {
   const limit = context.now - STALE_TOLERANCES * context.tolerance;
   return stored.series.find(
     ({ name, through, next = Infinity }) =>
-      next < limit && tracks.find((track) => track.name === name)?.next(through) === next,
+      next < limit && allSeries.find((series) => series.name === name)?.next(through) === next,
   )?.next;
 }
 
@@ -144,16 +144,20 @@ export function withHistory(
 ): Partial<Diagnosis> & HistoryFacts {
   const { entry, context } = assessed;
   const isMain = ({ name }: RunSeries): number => Number(name === entry.kind.backups?.trigger);
-  const tracks = seen.toSorted((a, b) => isMain(b) - isMain(a));
-  const series = tracks.map((track) => recordSlots(seriesNamed(stored, track.name), viewOf(track, assessed)));
-  const judged = afterEdit(assessed.diagnosis, series[0]);
-  const diagnosis = afterOutage(judged, series[0]?.records ?? []);
+  const allSeries = seen.toSorted((a, b) => isMain(b) - isMain(a));
+  const recorded = allSeries.map((series) =>
+    recordSlots(seriesNamed(stored, series.name), viewOf(series, assessed)),
+  );
+  const judged = afterEdit(assessed.diagnosis, recorded[0]);
+  const diagnosis = afterOutage(judged, recorded[0]?.records ?? []);
   const isJudged = stored && !isUnhealthyReason(diagnosis) && !entry.schedule.suspended;
   const [problem] = isJudged
-    ? tracks.flatMap(({ next }, index) => findIntermittentFailures(series[index]?.records ?? [], next) ?? [])
+    ? allSeries.flatMap(
+        ({ next }, index) => findIntermittentFailures(recorded[index]?.records ?? [], next) ?? [],
+      )
     : [];
   const { reason } = problem ?? diagnosis;
-  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && !needsNoFix(reason, tracks);
+  const isUnknown = STATE_BY_REASON[reason] === 'unknown' && !needsNoFix(reason, allSeries);
   const unknownSince = isUnknown ? (stored?.unknownSince ?? context.now) : undefined;
   const { uid, resourceVersion = '' } = entry.schedule.object.metadata;
   const version = reason === 'Succeeded' || reason === 'Suspended' ? resourceVersion : '';
@@ -163,8 +167,8 @@ export function withHistory(
     stored.unknownSince === unknownSince &&
     stored.doubts === doubts &&
     stored.tests === tests &&
-    stored.series.length === series.length &&
-    series.every((one, index) => one === stored.series[index]);
+    stored.series.length === recorded.length &&
+    recorded.every((one, index) => one === stored.series[index]);
   return {
     ...diagnosis,
     ...(problem && { ...problem, logs: undefined }),
@@ -174,12 +178,13 @@ export function withHistory(
           uid: shortUid(uid),
           version,
           unknownSince,
-          series,
+          series: recorded,
           ...(doubts && { doubts }),
           tests,
         },
     isHistoryNew: !isSame,
-    historyStaleSince: stored && staleSince(stored, tracks, assessed),
-    isLongUnknown: unknownSince && tracks.some(({ next }) => isLongUnknown(unknownSince, next, context.now)),
+    historyStaleSince: stored && staleSince(stored, allSeries, assessed),
+    isLongUnknown:
+      unknownSince && allSeries.some(({ next }) => isLongUnknown(unknownSince, next, context.now)),
   };
 }

@@ -11,7 +11,7 @@ import { inferredRun, isFinished, type Run } from '#core/run/phase.ts';
 import { type Instant, instant, latestOf } from '#core/time/instant.ts';
 import { eventTime, excerpt, warningsAbout } from '#kubernetes/pods/pod-cause.ts';
 import type { Evidence, HealthContext } from './health.ts';
-import { hasLaterSuccess, type RunSeries, START_FIELDS } from './track.ts';
+import { hasLaterSuccess, type RunSeries, START_FIELDS } from './run-series.ts';
 
 /** The time between an operator's record of a start and the creation of the run. */
 const CREATION_SECONDS = 300;
