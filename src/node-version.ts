@@ -14,6 +14,6 @@ function isRecent(version: string): boolean {
 export function nodeProblem(version: string): string | undefined {
   if (isRecent(version)) return undefined;
   const needed = [...FIRST].map(([major, minor]) => `${major}.${minor}`).join(', ');
-  const fix = 'upgrade Node, or run `npm ci` in a clone to get a supported version for `npm run` and `npx`';
+  const fix = 'upgrade Node, or run this in a clone: npm ci && export PATH="$PWD/bin:$PATH"';
   return `minutehand needs Node ${needed} or later, but found ${version}; ${fix}`;
 }

@@ -55,6 +55,7 @@ async function tour(cwd: string): Promise<void> {
     'next -f month-end.yaml --count 3 --now 2026-10-24T21:05:00Z',
   );
   console.log('For a whole night with a clock change and an outage: npm run demo -- --night');
+  console.log('To use minutehand in any directory, run this in the clone: export PATH="$PWD/bin:$PATH"');
 }
 
 const args = process.argv.slice(2);

@@ -171,7 +171,7 @@ function exampleSection(examples: CommandHelp['examples'], program: string): str
       .map((one) => `  ${one}`)
       .join('\n'),
   );
-  return `Examples (in a clone of the repository: npx ${program} …):\n${shown.join('\n\n')}`;
+  return `Examples:\n${shown.join('\n\n')}`;
 }
 
 function section(title: string, rows: readonly HelpRow[], width: number): readonly string[] {

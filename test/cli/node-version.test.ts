@@ -12,7 +12,7 @@ describe('the Node version check', () => {
     'rejects %s and says how to upgrade',
     (version) =>
       expect(nodeProblem(version)).toBe(
-        `minutehand needs Node 22.15, 23.8 or later, but found ${version}; upgrade Node, or run \`npm ci\` in a clone to get a supported version for \`npm run\` and \`npx\``,
+        `minutehand needs Node 22.15, 23.8 or later, but found ${version}; upgrade Node, or run this in a clone: npm ci && export PATH="$PWD/bin:$PATH"`,
       ),
   );
 

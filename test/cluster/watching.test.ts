@@ -84,7 +84,6 @@ function define(): void {
       expect(said).toContain('EtcdDefragPolicy watched/february');
       expect(said).toContain('SnapshotSchedule watched/nightly');
     },
-    // The first npx in a clone builds the bundle and its type declarations.
     3 * PATIENCE,
   );
 

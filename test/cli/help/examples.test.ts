@@ -36,16 +36,14 @@ describe('help examples', () => {
 
   test.each(Object.keys(COMMANDS))('appear verbatim before the flags in the help of %s', async (verb) => {
     const { stdout } = await runMinutehand([verb, '--help']);
-    const [, shown = ''] =
-      /\n\nExamples \(in a clone of the repository: npx minutehand …\):\n([\s\S]*?)\n\n(?=\S)/.exec(stdout) ??
-      [];
+    const [, shown = ''] = /\n\nExamples:\n([\s\S]*?)\n\n(?=\S)/.exec(stdout) ?? [];
     const wanted = Object.entries(COMMANDS[verb].examples).map(([about, line]) => {
       return [`# ${about}`, ...(Array.isArray(line) ? line : [`minutehand ${line}`])]
         .map((one) => `  ${one}\n`)
         .join('');
     });
     expect(`${shown}\n`).toBe(wanted.join('\n'));
-    expect(stdout.indexOf('\nExamples ')).toBeLessThan(stdout.search(/\n(?:.* f|F)lags:\n/));
+    expect(stdout.indexOf('\nExamples:')).toBeLessThan(stdout.search(/\n(?:.* f|F)lags:\n/));
   });
 
   test.each([...new Set(LINES)])('parse without an error: %s', async (line) => {

@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { chmod, cp, mkdir, mkdtemp, symlink } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { ApiServer } from '#test/cluster/support/api-server.ts';
 import { type Binary, readAssets } from '#test/cluster/support/assets.ts';
 import type { StartedProcess } from '#test/cluster/support/started-process.ts';
+import { sharedBundle } from '#test/support/build-bundle.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..', '..');
 /** As much of a clone as the commands touch. */
@@ -12,6 +13,7 @@ const CLONED = [
   'package.json',
   'package-lock.json',
   'tsconfig.json',
+  'bin',
   'src',
   'charts',
   'tools',
@@ -39,6 +41,7 @@ export async function newcomerAt(server: ApiServer, programs: readonly Binary[] 
   for (const made of [clone, join(home, '.kube'), tools, images]) await mkdir(made, { recursive: true });
   for (const name of CLONED) await cp(join(ROOT, name), join(clone, name), { recursive: true });
   await symlink(join(ROOT, 'node_modules'), join(clone, 'node_modules'));
+  await cp(dirname(sharedBundle()), join(clone, 'dist'), { recursive: true });
   await cp(server.kubeconfig, join(home, '.kube', 'config'));
   for (const name of ['kubectl', ...programs] as const)
     await symlink(readAssets().path(name), join(tools, name));
@@ -46,7 +49,7 @@ export async function newcomerAt(server: ApiServer, programs: readonly Binary[] 
   await chmod(join(tools, 'docker'), 0o755);
   const env = {
     HOME: home,
-    PATH: `${tools}:${process.env['PATH']}`,
+    PATH: `${clone}/bin:${tools}:${process.env['PATH']}`,
     IMAGES: images,
     TMPDIR: folder,
     KUBECTL_KUBERC: 'false',

@@ -40,7 +40,7 @@ describe.each(PAGES)('%s', (page) => {
   // The examples in the generated CLI reference are run by the tests of the help.
   const commands = tokensOf(page, 'code')
     .filter(({ lang }) => lang === 'sh' && page !== 'docs/reference/cli.md')
-    .flatMap(({ text }) => text.replaceAll('\\\n', '').match(/(?<=^(?:npx )?minutehand )[^#|>\n]+/gm) ?? []);
+    .flatMap(({ text }) => text.replaceAll('\\\n', '').match(/(?<=^minutehand )[^#|>\n]+/gm) ?? []);
   if (commands.length === 0) return;
 
   test('uses existing flags, and its commands on the examples succeed', async () => {
@@ -82,8 +82,13 @@ test('every page that the program, chart, policies and examples name exists, wit
   expect(named.filter((href) => !resolves('README.md', href))).toEqual([]);
 });
 
+test("nothing advises npx for minutehand, which outside a clone would run a stranger's package", () => {
+  const files = [...PAGES, ...globSync('{src,charts,examples}/**/*.{ts,yaml,txt,tpl,sh}')];
+  expect(files.filter((file) => /\bnpx\s+(-\S+\s+)*minutehand/.test(read(file)))).toEqual([]);
+});
+
 /** A command on the examples, and the excerpt of its output that follows it. */
-const SAMPLE = /^(?:npx )?minutehand (.* -f examples\/.*)\n```\n\n```text\n(.*(?:\n(?!```).*)*)/gm;
+const SAMPLE = /^minutehand (.* -f examples\/.*)\n```\n\n```text\n(.*(?:\n(?!```).*)*)/gm;
 
 test.each([
   'README.md',
