@@ -5,6 +5,7 @@ import { formatInstant, type Instant, instant, later, latestOf } from '#core/tim
 import { excerpt } from '#kubernetes/pods/pod-cause.ts';
 import { judgeActiveRuns } from './active-runs.ts';
 import { type CauseAndLogs, deletedJobWarning, explainRun, latestWarning } from './causes.ts';
+import { explainFailure } from './failure-cause.ts';
 import {
   type Diagnosis,
   type HealthContext,
@@ -14,7 +15,6 @@ import {
   SUCCEEDED,
   withProblem,
 } from './health.ts';
-import { withJobAdvice } from './job-advice.ts';
 import { byStart, outcomesOf, type RunOutcomes, type RunSeries, type SlotSearch } from './run-series.ts';
 import { type Streak, streakOf, streakText } from './streak.ts';
 
@@ -154,8 +154,8 @@ function findFailure(judged: Judged): Diagnosis | undefined {
     return undefined;
   const message = `the last ${count > 1 ? `${count} runs` : 'run'} failed`;
   if (last?.failed === undefined) return { reason: 'RunFailed', message, ...explainAbsence(judged) };
-  const cause = explainRun(series, last.failed, context.evidence);
-  return { reason: 'RunFailed', message, ...withJobAdvice(cause, series.object, last.failed) };
+  const cause = explainFailure(series, last.failed, judged.active, context.evidence);
+  return { reason: 'RunFailed', message, ...cause };
 }
 
 /** Detects slots that ended without a success and whose failed runs no longer exist. */

@@ -196,11 +196,35 @@ export function isStarting(pod: KubeObject): boolean {
   );
 }
 
+/** The kubelet's short `Error: ErrImagePull` follows its event with the details. */
+function firstDetailed(events: readonly KubeObject[]): KubeObject | undefined {
+  return events.find(({ note }) => !/^Error: \w+$/.test(String(note))) ?? events[0];
+}
+
+/** Says why a pod has reached its own deadline without starting. The kubelet may have replaced the waiting state by then. */
+function obstacleBeforeDeadline(pod: KubeObject, events: readonly KubeObject[]): string | undefined {
+  if (textMember(pod.status, 'reason') !== 'DeadlineExceeded') return undefined;
+  const ofContainer = containerCause(pod);
+  if (ofContainer?.state === 'blocked') return ofContainer.text;
+  const containers = containersOf(pod, 'containerStatuses', 'initContainerStatuses');
+  if (containers.some(({ isRunning, end }) => isRunning || textMember(end, 'startedAt'))) return undefined;
+  const warnings = warningsAbout(events, (name, kind) => kind === 'Pod' && name === pod.metadata.name);
+  // This deadline starts once the pod has a node.
+  const onNode = warnings.filter(
+    ({ reason }) => reason !== 'DeadlineExceeded' && reason !== 'FailedScheduling',
+  );
+  const event = firstDetailed(onNode);
+  return event && `it had not started: ${eventText(event)}`;
+}
+
 function observedCause(pod: KubeObject, events: readonly KubeObject[]): PodCause | undefined {
   const phase = textMember(pod.status, 'phase') ?? 'Pending';
   if (phase === 'Succeeded') return undefined;
   // An eviction also kills the containers.
-  const cause = stopCause(pod, phase) ?? containerCause(pod);
+  const stopped = stopCause(pod, phase);
+  const obstacle = obstacleBeforeDeadline(pod, events);
+  if (stopped && obstacle) return { ...stopped, text: `${stopped.text}; ${obstacle}` };
+  const cause = stopped ?? containerCause(pod);
   if (cause !== undefined) return cause;
   const scheduled = conditionOf(pod.status, 'PodScheduled');
   if (scheduled?.['status'] === 'False' && scheduled['reason'] !== 'SchedulingGated')
@@ -256,9 +280,8 @@ export function jobCause(
   );
   const rejected = warnings.find(({ reason }) => reason === 'FailedCreate');
   if (rejected !== undefined && pods.length === 0) return { state: 'blocked', text: eventText(rejected) };
-  // The kubelet's short `Error: ErrImagePull` follows its event with the details.
   const ofPods = warnings.filter(({ regarding }) => textMember(regarding as Json, 'kind') === 'Pod');
-  const event = ofPods.find(({ note }) => !/^Error: \w+$/.test(String(note))) ?? ofPods[0];
+  const event = firstDetailed(ofPods);
   return event && { state: 'failed', text: `a deleted pod reported ${eventText(event)}` };
 }
 

@@ -4,6 +4,7 @@ import { defineCancelledRestore } from './scenarios/cancelled-restore.ts';
 import { createBrokenSchedules, defineFailures } from './scenarios/failures.ts';
 import { defineHandover } from './scenarios/handover.ts';
 import { defineManagedJobs } from './scenarios/managed-jobs.ts';
+import { defineMissingTickImage } from './scenarios/missing-tick-image.ts';
 import { defineTickPods } from './scenarios/tick-pods.ts';
 import { describeCluster } from './support/cluster.ts';
 import { MARIADB, POSTGRESQL, REDIS, SQLITE } from './support/databases.ts';
@@ -30,3 +31,5 @@ describe('while other schedules are broken', () => {
   describe('SQLite', () => defineBackups(SQLITE));
   describe('notifications', defineFailures);
 });
+// This comes last, because it leaves failed ticks behind.
+describe('a tick image that cannot be pulled', defineMissingTickImage);

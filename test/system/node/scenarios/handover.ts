@@ -15,7 +15,9 @@ import { cronJob, shell } from '#test/system/node/support/manifests.ts';
 function applyReport(isHandedOver: boolean): Promise<void> {
   const annotations = isHandedOver ? { 'minutehand.dev/scheduler': 'minutehand' } : {};
   const spec = { schedule: '* * * * *', suspend: isHandedOver, successfulJobsHistoryLimit: 20 };
-  return apply(cronJob({ name: 'report', annotations }, spec, shell('echo reported')));
+  const fieldRef = { fieldPath: "metadata.annotations['minutehand.dev/slot']" };
+  const container = { ...shell('echo "reported $SLOT"'), env: [{ name: 'SLOT', valueFrom: { fieldRef } }] };
+  return apply(cronJob({ name: 'report', annotations }, spec, container));
 }
 
 /** Returns the finished Jobs, oldest first. The name of each ends with its slot in minutes. */
@@ -35,7 +37,7 @@ export function defineHandover(): void {
     await suspendTicks(true);
   });
 
-  test('runs each slot from the scheduled tick pods', async () => {
+  test('runs each slot from the scheduled tick pods, and each pod reads its slot', async () => {
     await applyReport(true);
     await suspendTicks(false);
     await eventually('two slots have run', async () => (await runs()).length >= 2);
@@ -45,7 +47,8 @@ export function defineHandover(): void {
     const first = all[0]?.minute ?? 0;
     for (const [index, { name, ...run }] of all.entries()) {
       expect(run).toEqual({ minute: first + index, creator: 'minutehand', end: 'Complete' });
-      expect(await kubectl(`logs job/${name}`)).toBe('reported');
+      const slot = new Date(run.minute * 60_000).toISOString().replace('.000', '');
+      expect(await kubectl(`logs job/${name}`)).toBe(`reported ${slot}`);
     }
     const { status } = await get('cronjob/report');
     expect(status.lastSuccessfulTime).toBeDefined();

@@ -1,0 +1,25 @@
+/** Explains a failed run. If its pod has left no error, the pod of the current run usually shows the same problem. */
+
+import type { Run } from '#core/run/phase.ts';
+import { namesDeadline, namesOnlyLimits } from '#kubernetes/pods/limit-causes.ts';
+import { type CauseAndLogs, explainRun, inspectRun } from './causes.ts';
+import type { Evidence } from './health.ts';
+import { withJobAdvice } from './job-advice.ts';
+import type { RunSeries } from './run-series.ts';
+
+export function explainFailure(
+  series: RunSeries,
+  failed: Run,
+  active: readonly Run[],
+  evidence: Evidence,
+): CauseAndLogs {
+  const found = explainRun(series, failed, evidence);
+  const own = withJobAdvice(found, series.object, failed);
+  if (found.logTail?.lines.length || !namesOnlyLimits(found.cause)) return own;
+  const causes = active.flatMap((run) => inspectRun(series, run, evidence).cause ?? []);
+  const live = causes.findLast(({ state }) => state !== 'lingering');
+  if (live === undefined) return own;
+  // The deadline may be too short, and the current pod may have a passing problem.
+  const earlier = namesDeadline(own.cause) ? `; in the failed run, ${own.cause}` : '';
+  return { cause: `in the current run, ${live.text}${earlier}`, logs: live.logs, logTail: live.logTail };
+}
