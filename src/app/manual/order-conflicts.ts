@@ -54,9 +54,9 @@ const RESTORES: Operation = {
 const BACKUPS: Operation = { type: BACKUP_JOB, worksOn: backupTargetOf, does: ['backs up', 'back up'] };
 
 /** Concurrent restores corrupt an application, and a backup taken during a restore is inconsistent. */
-const CONFLICTS: readonly { readonly of: Operation; readonly rivals: readonly Operation[] }[] = [
-  { of: RESTORES, rivals: [RESTORES, BACKUPS] },
-  { of: BACKUPS, rivals: [RESTORES] },
+const CONFLICTS: readonly { readonly of: Operation; readonly conflictsWith: readonly Operation[] }[] = [
+  { of: RESTORES, conflictsWith: [RESTORES, BACKUPS] },
+  { of: BACKUPS, conflictsWith: [RESTORES] },
 ];
 
 interface Unfinished {
@@ -84,7 +84,7 @@ export async function assertNoConflictingOrder(
     return objectsIn(listing);
   };
   const candidates: Unfinished[] = [];
-  for (const work of found.rivals) {
+  for (const work of found.conflictsWith) {
     const all = await list(work.type, { without: SUCCEEDED, reduce: (page) => page.filter(isOpenOrder) });
     const objects = all.filter(
       (one) => one.metadata.namespace === wanted.metadata.namespace && isOpenOrder(one),
@@ -98,13 +98,13 @@ export async function assertNoConflictingOrder(
   const application = found.of.worksOn(wanted, points);
   if (application === undefined) return;
   const conflicts = candidates.flatMap(({ work, objects }) => {
-    const rivals = objects
+    const conflicting = objects
       .filter((one) => sameValue(work.worksOn(one, points), application))
       .filter((one) => !isHeldRepeat(one, sourceOf(one, points)?.object))
       // The driver holds a queued BackupJob until the restore has finished.
       .filter((one) => !isQueueReason(readyReasonOf(one)))
       .sort((a, b) => compareText(a.metadata.name, b.metadata.name));
-    return rivals.length > 0 ? { work, objects: rivals } : [];
+    return conflicting.length > 0 ? { work, objects: conflicting } : [];
   });
   const reasons = [...unreadable, ...conflicts.map((one) => conflictText(one, application))];
   if (reasons.length > 0)

@@ -100,9 +100,9 @@ function laterAlternative(best: ReadyBackup, later: readonly BackupVerdict[]): J
     return [{ backup: newest.backup, reason: `is newer and larger, but ${newest.objection}` }];
   // An application that has run for over a week since its rebuild has probably survived, or has new data by now.
   const doubted = later.filter((one) => rebuildBefore(one) === undefined || isMuchNewer(one, best));
-  const rival = doubted.find(isReadable);
-  if (rival === undefined || isOneSafeStep(best, doubted)) return [];
-  return [{ backup: rival.backup, reason: `is newer, but ${rival.objection}` }];
+  const newerDoubted = doubted.find(isReadable);
+  if (newerDoubted === undefined || isOneSafeStep(best, doubted)) return [];
+  return [{ backup: newerDoubted.backup, reason: `is newer, but ${newerDoubted.objection}` }];
 }
 
 /** Describes the newest good Backup without recommending it, because it may be months old. */
@@ -146,8 +146,8 @@ function writerAlternatives(
   const named = [...byWriter.values()].flatMap((backups) => backups.slice(0, 1));
   // Records without a writer show a second cluster only by two Backups of one slot.
   const unnamed = best.writer === undefined ? clashingBackups(fit).slice(0, 2) : [];
-  const rivals = [...named, ...unnamed].filter((one) => one !== best);
-  return rivals.map((backup) => ({
+  const alternatives = [...named, ...unnamed].filter((one) => one !== best);
+  return alternatives.map((backup) => ({
     backup,
     reason: 'may be from another cluster that used the same storage',
   }));

@@ -14,7 +14,7 @@ import { isBeingChecked } from '#backups/storage/artifact-state.ts';
 import { type GfsRule, keptByGfs } from '#core/run/gfs.ts';
 import { isPinnedBackup, isUnderRetention, isUsableBackup, replacementsOf } from './protected-backups.ts';
 import { safeDeletions } from './thinning.ts';
-import { type KeepReason, VERDICTS, type Verdict } from './verdict-codes.ts';
+import { type BackupTrust, type KeepReason, VERDICTS } from './verdict-codes.ts';
 
 const WEEK = 7 * 86_400;
 
@@ -28,31 +28,34 @@ export interface KeepContext extends LossContext {
   readonly uriUses: ReadonlyMap<string | undefined, number> | undefined;
 }
 
-/** All lists of Backups in this file are newest first. */
+/** All groups of Backups in this file are newest first. */
 type Backups = readonly ReadyBackup[];
-type Claim = readonly [reason: KeepReason, backups: readonly (ReadyBackup | undefined)[]];
+type KeptBackups = readonly [reason: KeepReason, backups: readonly (ReadyBackup | undefined)[]];
 
 /**
- * A Backup competes only with those that are at least as good: their verdict is no worse, and they are scheduled if it
- * is. Returns one list for each such standard. A healthy Plan has one.
+ * Returns the groups to which the rule applies separately, so that a worse Backup never displaces a better one. For
+ * example, a week of failed restore tests must not expire the last good Backups.
+ *
+ * Each Backup's group has those that are at least as good: their verdict is no worse, and they are scheduled if it is.
+ * A Plan with only good, scheduled Backups has one group.
  */
-function competitions(verdicts: ReadonlyMap<ReadyBackup, Verdict>): readonly Backups[] {
+function retentionGroups(verdicts: ReadonlyMap<ReadyBackup, BackupTrust>): readonly Backups[] {
   const ranked = Array.from(verdicts, ([backup, verdict]) => ({
     backup,
     rank: VERDICTS.indexOf(verdict),
     isScheduled: isScheduledBackup(backup),
   }));
-  const standards = new Map(ranked.map((one) => [`${one.rank} ${one.isScheduled}`, one]));
-  return Array.from(standards.values(), ({ rank, isScheduled }) =>
+  const levels = new Map(ranked.map((one) => [`${one.rank} ${one.isScheduled}`, one]));
+  return Array.from(levels.values(), ({ rank, isScheduled }) =>
     ranked.filter((one) => one.rank >= rank && (one.isScheduled || !isScheduled)).map(({ backup }) => backup),
   );
 }
 
-function ruleClaims(rivals: Backups, rule: GfsRule): readonly Claim[] {
+function keptByRule(group: Backups, rule: GfsRule): readonly KeptBackups[] {
   // A tie goes to the lowest ID.
-  const items = rivals.map(({ takenAt }, rank) => ({ id: String(rank).padStart(9, '0'), endedAt: takenAt }));
+  const items = group.map(({ takenAt }, rank) => ({ id: String(rank).padStart(9, '0'), endedAt: takenAt }));
   return [...keptByGfs(rule, items)].flatMap(([id, buckets]) =>
-    buckets.map((bucket): Claim => [bucket === 'annual' ? 'yearly' : bucket, [rivals[Number(id)]]]),
+    buckets.map((bucket): KeptBackups => [bucket === 'annual' ? 'yearly' : bucket, [group[Number(id)]]]),
   );
 }
 
@@ -60,42 +63,42 @@ function ruleClaims(rivals: Backups, rule: GfsRule): readonly Claim[] {
  * A backup of damaged data must not replace the one from before that day's release. So the recent manual Backups
  * expire by the rule's largest count, and not by its periods.
  */
-function manualClaim(rivals: Backups, rule: GfsRule, { now }: KeepContext): Claim {
+function keptAsManual(group: Backups, rule: GfsRule, { now }: KeepContext): KeptBackups {
   const count = Math.max(...Object.values(rule).map((one) => one ?? 0));
-  const recent = rivals.filter((one) => now - one.takenAt < WEEK);
+  const recent = group.filter((one) => now - one.takenAt < WEEK);
   const manual = recent.filter((one) => !isScheduledBackup(one) && !isUndoBackup(one));
   return ['manual', manual.slice(0, count)];
 }
 
 /** The Backup of each recent restore, and those that can undo it. */
-function restoreClaim(rivals: Backups, { restores, now }: KeepContext): Claim {
+function keptForRestores(group: Backups, { restores, now }: KeepContext): KeptBackups {
   const recent = restores.filter(({ startedAt }) => now - startedAt < WEEK);
-  const used = recent.map(({ backup }) => rivals.find(({ key }) => key.name === backup));
-  const overwritten = recent.map(({ startedAt }) => rivals.find(({ takenAt }) => takenAt <= startedAt));
-  const undo = rivals.filter((one) => now - one.takenAt < WEEK && isUndoBackup(one));
+  const used = recent.map(({ backup }) => group.find(({ key }) => key.name === backup));
+  const overwritten = recent.map(({ startedAt }) => group.find(({ takenAt }) => takenAt <= startedAt));
+  const undo = group.filter((one) => now - one.takenAt < WEEK && isUndoBackup(one));
   return ['restore', [...used, ...overwritten, ...undo]];
 }
 
 /** The newest Backup with each quality that later ones may lack. */
-function newestClaims(rivals: Backups, { hasScheduledTests }: KeepContext): readonly Claim[] {
-  const passed = rivals.find(({ verification }) => verification?.result === 'Passed');
+function keptAsNewest(group: Backups, { hasScheduledTests }: KeepContext): readonly KeptBackups[] {
+  const passed = group.find(({ verification }) => verification?.result === 'Passed');
   // The next test is scheduled from the latest result.
-  const tested = hasScheduledTests ? rivals.find(({ verification }) => verification) : undefined;
+  const tested = hasScheduledTests ? group.find(({ verification }) => verification) : undefined;
   return [
     ['tested', [passed, tested]],
     // Later Backups with a warning, such as those from a stale standby, may have older or less data.
-    ['no-warning', [rivals.find(({ warnings }) => !warnings)]],
-    ['comparison', COMPARISONS.map(({ appliesTo }) => rivals.find(appliesTo))],
+    ['no-warning', [group.find(({ warnings }) => !warnings)]],
+    ['comparison', COMPARISONS.map(({ appliesTo }) => group.find(appliesTo))],
   ];
 }
 
 /** The newest of these Backups, and the newest without a defect. */
-function newestIntact(backups: Backups, verdicts: ReadonlyMap<ReadyBackup, Verdict>): Claim[1] {
+function newestIntact(backups: Backups, verdicts: ReadonlyMap<ReadyBackup, BackupTrust>): KeptBackups[1] {
   const usable = backups.filter(isUsableBackup);
   return [backups[0], usable[0], usable.find((one) => verdicts.get(one) !== 'half-restored')];
 }
 
-function lossClaim(loss: DataLoss, verdicts: ReadonlyMap<ReadyBackup, Verdict>): Claim {
+function keptForLoss(loss: DataLoss, verdicts: ReadonlyMap<ReadyBackup, BackupTrust>): KeptBackups {
   const { kind, last, first, affected, isSevere } = loss;
   const earlier = [...verdicts.keys()].filter((one) => one.takenAt < last.takenAt && !isUndoBackup(one));
   const withData = newestIntact([last, ...earlier], verdicts);
@@ -112,12 +115,12 @@ function isInUse(backup: ReadyBackup, { inUse }: KeepContext): boolean {
 }
 
 /** A strategy with a fixed key gives several Backups the same artifact. */
-function sharingFiles(going: Backups, { uriUses }: KeepContext): Backups {
-  const byUri = Map.groupBy(going, ({ uri }) => uri);
-  return going.filter(({ uri }) => uri !== undefined && byUri.get(uri)?.length !== uriUses?.get(uri));
+function sharingFiles(expiring: Backups, { uriUses }: KeepContext): Backups {
+  const byUri = Map.groupBy(expiring, ({ uri }) => uri);
+  return expiring.filter(({ uri }) => uri !== undefined && byUri.get(uri)?.length !== uriUses?.get(uri));
 }
 
-export interface Keeping {
+export interface RetentionResult {
   readonly reasons: ReadonlyMap<ReadyBackup, ReadonlySet<KeepReason>>;
   /** The Backups without a reason, in the order in which to delete them. */
   readonly expired: Backups;
@@ -125,21 +128,21 @@ export interface Keeping {
 
 /** @param verdicts newest first */
 export function reasonsToKeep(
-  verdicts: ReadonlyMap<ReadyBackup, Verdict>,
+  verdicts: ReadonlyMap<ReadyBackup, BackupTrust>,
   losses: readonly DataLoss[],
   context: KeepContext,
-): Keeping {
+): RetentionResult {
   const { rule, now } = context;
   const backups = [...verdicts.keys()];
   const reasons = new Map<ReadyBackup, Set<KeepReason>>();
-  const isUnclaimed = (backup: ReadyBackup | undefined): boolean =>
+  const hasNoReason = (backup: ReadyBackup | undefined): boolean =>
     backup !== undefined && !reasons.has(backup);
-  function keep(...[reason, claimed]: Claim): void {
-    for (const one of claimed) if (one) reasons.set(one, new Set(reasons.get(one)).add(reason));
+  function keep(...[reason, kept]: KeptBackups): void {
+    for (const one of kept) if (one) reasons.set(one, new Set(reasons.get(one)).add(reason));
   }
   /** Gives a reason only to Backups that have none, because it would say nothing new about the others. */
-  function keepOthers(...[reason, claimed]: Claim): void {
-    keep(reason, claimed.filter(isUnclaimed));
+  function keepOthers(...[reason, kept]: KeptBackups): void {
+    keep(reason, kept.filter(hasNoReason));
   }
 
   const pinned = backups.filter(({ object }) => isPinnedBackup(object));
@@ -151,28 +154,28 @@ export function reasonsToKeep(
     return { reasons, expired: [] };
   }
 
-  const lists = competitions(new Map([...verdicts].filter(([one]) => isUnderRetention(one))));
-  const claims = [
-    ...lists.flatMap((rivals) => ruleClaims(rivals, rule)),
-    ...lists.map((rivals) => manualClaim(rivals, rule, context)),
-    ...lists.map((rivals) => restoreClaim(rivals, context)),
-    ...losses.filter((loss) => isProtecting(loss, now)).map((loss) => lossClaim(loss, verdicts)),
+  const groups = retentionGroups(new Map([...verdicts].filter(([one]) => isUnderRetention(one))));
+  const selections = [
+    ...groups.flatMap((group) => keptByRule(group, rule)),
+    ...groups.map((group) => keptAsManual(group, rule, context)),
+    ...groups.map((group) => keptForRestores(group, context)),
+    ...losses.filter((loss) => isProtecting(loss, now)).map((loss) => keptForLoss(loss, verdicts)),
   ];
-  for (const claim of claims) keep(...claim);
-  for (const claim of lists.flatMap((rivals) => newestClaims(rivals, context))) keepOthers(...claim);
+  for (const selection of selections) keep(...selection);
+  for (const selection of groups.flatMap((group) => keptAsNewest(group, context))) keepOthers(...selection);
   keepOthers('comparison', markersOfOrigin(backups, context));
   const busy = backups.filter((one) => isInUse(one, context));
   keepOthers('in-use', busy);
 
   const staying = backups.filter((one) => reasons.has(one));
-  const defective = backups.filter((one) => isUnclaimed(one) && !isUsableBackup(one));
+  const defective = backups.filter((one) => hasNoReason(one) && !isUsableBackup(one));
   const irreplaceable = defective.filter((one) => replacementsOf(one, staying).length === 0);
   keep('no-replacement', irreplaceable);
 
-  const going = new Set(safeDeletions(backups.filter(isUnclaimed), backups, losses, context));
-  const heldBack = backups.filter((one) => !going.has(one));
+  const expiring = new Set(safeDeletions(backups.filter(hasNoReason), backups, losses, context));
+  const heldBack = backups.filter((one) => !expiring.has(one));
   keepOthers('comparison', heldBack);
-  keep('shared-files', sharingFiles([...going], context));
+  keep('shared-files', sharingFiles([...expiring], context));
   if (context.isPaused) keepOthers('paused', backups);
-  return { reasons, expired: [...going].filter(isUnclaimed) };
+  return { reasons, expired: [...expiring].filter(hasNoReason) };
 }

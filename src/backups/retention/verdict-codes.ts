@@ -10,7 +10,7 @@ export const VERDICTS = [
   'after-rebuild',
   'good',
 ] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type BackupTrust = (typeof VERDICTS)[number];
 
 const RULE_REASONS = {
   latest: 'it is one of the latest',

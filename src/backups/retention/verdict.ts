@@ -15,11 +15,11 @@ import { memoized } from '#core/object/memoized.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { type KeepContext, reasonsToKeep } from './keep-reasons.ts';
 import { backupsInUse } from './protected-backups.ts';
-import type { KeepReason, Verdict } from './verdict-codes.ts';
+import type { BackupTrust, KeepReason } from './verdict-codes.ts';
 
 export interface BackupVerdict {
   readonly backup: ReadyBackup;
-  readonly verdict: Verdict;
+  readonly verdict: BackupTrust;
   /** Why the Backup is not good, as in "the Backup failed its restore test". */
   readonly objection: string | undefined;
   /** The losses whose data the Backup may lack. */

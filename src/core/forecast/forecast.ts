@@ -45,8 +45,8 @@ export function forecast(
 }
 
 /** The slot before jitter, if Minutehand adds the jitter and the slot is exact. */
-function baseOf({ compiled, debt, range }: CompiledTrigger, slot: Instant): Instant | undefined {
-  return debt && compiled.spread && !range ? baseSlotOf(compiled, slot)?.base : undefined;
+function baseOf({ compiled, slotProgress, range }: CompiledTrigger, slot: Instant): Instant | undefined {
+  return slotProgress && compiled.spread && !range ? baseSlotOf(compiled, slot)?.base : undefined;
 }
 
 /** Adds the local time, jitter and DST notes to slots that are in order. */
@@ -80,7 +80,7 @@ function notesBySlot(
 ): ReadonlyMap<Instant, string> {
   const found = new Map<Instant, string>();
   const last = slots.at(-1);
-  if (last === undefined || (trigger.debt && trigger.range)) return found;
+  if (last === undefined || (trigger.slotProgress && trigger.range)) return found;
   // Search a day beyond the list, so that both occurrences of a repeated hour get the note.
   const notes = triggerDstNotes([trigger], instant(after - DAY), instant(last + DAY));
   const bases = new Map(slots.map((slot) => [baseOf(trigger, slot) ?? slot, slot]));

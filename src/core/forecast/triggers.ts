@@ -12,7 +12,7 @@ export interface CompiledTrigger extends Trigger {
   /** Set while the slots depend on a uid that is not known. */
   readonly range: SlotRange | undefined;
   /** The anchor and pin, if Minutehand decides the slots. */
-  readonly debt?: SlotProgress;
+  readonly slotProgress?: SlotProgress;
 }
 
 export interface TriggerSlot {
@@ -55,8 +55,10 @@ export function previousSlot(trigger: CompiledTrigger, at: Instant): Instant | u
 function exactSlots(trigger: CompiledTrigger, after: Instant, upTo: number, count: number): TriggerSlot[] {
   const slots: TriggerSlot[] = [];
   const triggers = [trigger];
-  const { compiled, debt } = trigger;
-  const next = debt ? dueWindowOf(compiled, debt).next : (at: Instant) => nextSlot(trigger, at);
+  const { compiled, slotProgress } = trigger;
+  const next = slotProgress
+    ? dueWindowOf(compiled, slotProgress).next
+    : (at: Instant) => nextSlot(trigger, at);
   for (let slot = next(after); slot !== undefined && slot <= upTo && slots.length < count; slot = next(slot))
     slots.push({ slot, triggers });
   return slots;

@@ -88,9 +88,9 @@ export function handledUpTo({ anchor, proved }: SlotProgress): Instant {
   return proved === undefined ? anchor : instant(proved - 1);
 }
 
-export function dueWindowOf(timing: Timing, debt: SlotProgress): DueWindow {
-  const { anchor, pin, proved } = debt;
-  if (pin === undefined) return fromAnchor(timing, handledUpTo(debt));
+export function dueWindowOf(timing: Timing, progress: SlotProgress): DueWindow {
+  const { anchor, pin, proved } = progress;
+  if (pin === undefined) return fromAnchor(timing, handledUpTo(progress));
   // A slot that already has a run is treated as a pin, because the timing may have changed since it ran.
   if (proved !== undefined) return fromPin(timing, { at: proved, alone: pin.at === proved && pin.alone });
   if (anchor < pin.at) return fromPin(timing, pin);
@@ -110,11 +110,11 @@ export function dueWindowOf(timing: Timing, debt: SlotProgress): DueWindow {
  */
 export function baseCutoff(
   timing: Timing | undefined,
-  debt: SlotProgress,
+  progress: SlotProgress,
   pin: Instant | undefined,
 ): Instant | undefined {
   if (timing?.spread === undefined || pin === undefined) return undefined;
-  const { basesAfter } = dueWindowOf(timing, debt);
+  const { basesAfter } = dueWindowOf(timing, progress);
   const all = withoutLowerBound(timing);
   for (let from = pin - timing.spread.window + 1; from <= basesAfter; ) {
     const base = firstBase(all, from, basesAfter + 1);

@@ -45,7 +45,7 @@ const WORST_FIRST: readonly SlotOutcome[] = [
 export function pastTriggers(entry: AnyEntry): readonly CompiledTrigger[] {
   if (entry.decision === undefined) return entry.triggers;
   // An object without a uid has no past slots.
-  return triggersOf(entry).flatMap(({ debt: _, ...trigger }) =>
+  return triggersOf(entry).flatMap(({ slotProgress: _, ...trigger }) =>
     trigger.range ? [] : { ...trigger, compiled: withoutLowerBound(trigger.compiled) },
   );
 }

@@ -3,14 +3,14 @@ import { countPods, type PodCountResult } from './pods/count-pods.ts';
 import { managePods, type PodAdjustments } from './pods/manage-pods.ts';
 import type { Pod } from './pods/pod.ts';
 import { tallyOf } from './pods/tally.ts';
-import { completion, type Verdict, verdictOf } from './verdict.ts';
+import { completion, type JobOutcome, verdictOf } from './verdict.ts';
 
 /** The decisions of one pass for a Job and its pods. */
 export interface PassDecisions {
   readonly managed: PodAdjustments;
   /** Pods deleted because the Job's outcome is decided. They keep the finalizer until they are counted. */
   readonly stopped: readonly Pod[];
-  readonly verdict: Verdict | undefined;
+  readonly verdict: JobOutcome | undefined;
   readonly count: PodCountResult;
   /** Pod counts after this pass. */
   readonly active: number;
@@ -30,9 +30,9 @@ function countReady(pods: readonly Pod[]): number {
  */
 function withCause(
   { spec }: JobPass,
-  verdict: Verdict | undefined,
+  verdict: JobOutcome | undefined,
   findCause: (() => string | undefined) | undefined,
-): Verdict | undefined {
+): JobOutcome | undefined {
   const isLost = verdict?.reason === 'DeadlineExceeded' || spec.restartPolicy === 'OnFailure';
   if (verdict?.ending !== 'failure' || verdict.recorded || !isLost) return verdict;
   const cause = findCause?.();

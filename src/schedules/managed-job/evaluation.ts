@@ -1,7 +1,7 @@
 import type { EventDraft, Finding } from '#core/kind/kind.ts';
 import type { JsonObject, KubeObject } from '#core/object/object.ts';
 import type { Instant } from '#core/time/instant.ts';
-import type { Verdict } from './verdict.ts';
+import type { JobOutcome } from './verdict.ts';
 
 export interface EvaluationInput {
   readonly job: KubeObject;
@@ -55,7 +55,7 @@ export interface JobEvaluation {
   /** The whole status once every step is done. */
   readonly status: JsonObject;
   readonly backoff: string | undefined;
-  readonly verdict?: Verdict | undefined;
+  readonly verdict?: JobOutcome | undefined;
   /** The writes, in the order in which they must be applied. */
   readonly steps: readonly JobStep[];
   /** Emitted after all steps succeed. */

@@ -18,7 +18,7 @@ import { causeFacts, jobFacts, recordedFacts } from './facts.ts';
 import { orderSteps } from './order-steps.ts';
 import { combinePodEvents } from './status/events.ts';
 import { hasEnded } from './ttl.ts';
-import type { Verdict } from './verdict.ts';
+import type { JobOutcome } from './verdict.ts';
 
 export function isManagedJob({ kind, spec }: KubeObject): boolean {
   return kind === JOB.kind && textMember(spec, 'managedBy') === MANAGED_BY;
@@ -37,7 +37,7 @@ interface JobState extends Pick<OrderPlan, 'outcome' | 'reason' | 'detail'> {
   readonly state: OrderState;
 }
 
-function reasonOf({ reason, message }: Verdict): Pick<OrderPlan, 'reason' | 'detail'> {
+function reasonOf({ reason, message }: JobOutcome): Pick<OrderPlan, 'reason' | 'detail'> {
   return { reason, detail: message };
 }
 

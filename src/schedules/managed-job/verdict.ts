@@ -26,7 +26,7 @@ function metSuccessRule(
   return position < 0 ? undefined : position;
 }
 
-export interface Verdict {
+export interface JobOutcome {
   readonly ending: 'success' | 'failure';
   readonly reason: string;
   readonly message: string;
@@ -34,15 +34,15 @@ export interface Verdict {
   readonly recorded: boolean;
 }
 
-function failure(reason: string, message: string): Verdict {
+function failure(reason: string, message: string): JobOutcome {
   return { ending: 'failure', reason, message, recorded: false };
 }
 
-function success(reason: string, message: string): Verdict {
+function success(reason: string, message: string): JobOutcome {
   return { ending: 'success', reason, message, recorded: false };
 }
 
-function recordedVerdict({ status }: JobPass): Verdict | undefined {
+function recordedVerdict({ status }: JobPass): JobOutcome | undefined {
   for (const [type, ending] of [
     ['SuccessCriteriaMet', 'success'],
     ['FailureTarget', 'failure'],
@@ -56,7 +56,7 @@ function recordedVerdict({ status }: JobPass): Verdict | undefined {
 }
 
 /** Applies the FailJob rules of podFailurePolicy, including to pods that were already counted. */
-function failJob(pass: JobPass): Verdict | undefined {
+function failJob(pass: JobPass): JobOutcome | undefined {
   const { failureRules } = pass.spec;
   if (failureRules === undefined) return undefined;
   for (const pod of pass.pods) {
@@ -76,7 +76,7 @@ function hasTooManyRestarts({ spec, pods }: JobPass): boolean {
   return spec.backoffLimit === 0 ? sum > 0 : sum >= spec.backoffLimit;
 }
 
-function backoffLimit(pass: JobPass, tally: Tally): Verdict | undefined {
+function backoffLimit(pass: JobPass, tally: Tally): JobOutcome | undefined {
   if (tally.failed <= pass.spec.backoffLimit && !hasTooManyRestarts(pass)) return undefined;
   return failure('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
 }
@@ -100,12 +100,12 @@ export function secondsToDeadline(pass: JobPass): number | undefined {
   return activeDeadlineSeconds - (pass.now - since);
 }
 
-function deadline(pass: JobPass): Verdict | undefined {
+function deadline(pass: JobPass): JobOutcome | undefined {
   if ((secondsToDeadline(pass) ?? 1) > 0) return undefined;
   return failure('DeadlineExceeded', 'Job was active longer than specified deadline');
 }
 
-function failedIndexes({ spec }: JobPass, tally: Tally): Verdict | undefined {
+function failedIndexes({ spec }: JobPass, tally: Tally): JobOutcome | undefined {
   if (tally.failedIndexes === undefined) return undefined;
   const failed = sizeOf(tally.failedIndexes);
   if (spec.maxFailedIndexes !== undefined && failed > spec.maxFailedIndexes) {
@@ -116,14 +116,14 @@ function failedIndexes({ spec }: JobPass, tally: Tally): Verdict | undefined {
   return failure('FailedIndexes', 'Job has failed indexes');
 }
 
-function successPolicy({ spec }: JobPass, tally: Tally): Verdict | undefined {
+function successPolicy({ spec }: JobPass, tally: Tally): JobOutcome | undefined {
   if (!spec.indexed) return undefined;
   const rule = metSuccessRule(spec.successRules, tally.completedIndexes, spec.completions ?? 0);
   return rule === undefined ? undefined : success('SuccessPolicy', `Matched rules at index ${rule}`);
 }
 
 /** The first matching rule decides, in the built-in controller's order. */
-export function verdictOf(pass: JobPass, tally: Tally): Verdict | undefined {
+export function verdictOf(pass: JobPass, tally: Tally): JobOutcome | undefined {
   return (
     recordedVerdict(pass) ??
     failJob(pass) ??
@@ -135,7 +135,7 @@ export function verdictOf(pass: JobPass, tally: Tally): Verdict | undefined {
 }
 
 /** Returns a success if enough pods have succeeded and none is active. Call it after adjusting the number of pods. */
-export function completion({ spec }: JobPass, { succeeded }: Tally, active: number): Verdict | undefined {
+export function completion({ spec }: JobPass, { succeeded }: Tally, active: number): JobOutcome | undefined {
   const wanted = spec.completions ?? 1;
   if (succeeded < wanted || active > 0) return undefined;
   return success('CompletionsReached', 'Reached expected number of succeeded pods');

@@ -44,9 +44,9 @@ export interface ResolvedSchedule {
   readonly handedOver: boolean;
   readonly deadlineSeconds: number | undefined;
   readonly effective: EffectiveTiming;
-  readonly debt: SlotProgress;
+  readonly progress: SlotProgress;
   /** The pin is missing or invalidated, so it must be recomputed. */
-  readonly repins: boolean;
+  readonly needsNewPin: boolean;
   /** Why a target policy is unusable, if one is. */
   readonly missing: string | undefined;
   /** The setting whose change invalidated the pin. */

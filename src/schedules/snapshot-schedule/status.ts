@@ -39,7 +39,7 @@ function unexpired(owed: DueSlots): PinMove {
   return owed.expired === undefined ? 'stays' : { at: owed.expired.next };
 }
 
-function pinMove(input: SettleInput, { repins, handedOver }: ResolvedSchedule): PinMove {
+function pinMove(input: SettleInput, { needsNewPin, handedOver }: ResolvedSchedule): PinMove {
   const { decision } = input;
   switch (decision.state) {
     case 'deleting':
@@ -48,9 +48,9 @@ function pinMove(input: SettleInput, { repins, handedOver }: ResolvedSchedule): 
       return 'stays';
     case 'suspended':
       // No condition records the pause of a handed-over schedule, so its slots are skipped as they pass.
-      return repins || (handedOver && decision.owed !== undefined) ? { at: decision.next } : 'stays';
+      return needsNewPin || (handedOver && decision.owed !== undefined) ? { at: decision.next } : 'stays';
     case 'waiting':
-      return repins ? { at: decision.next } : 'stays';
+      return needsNewPin ? { at: decision.next } : 'stays';
     case 'resumed':
       return { at: decision.next };
     case 'expired':
@@ -72,7 +72,7 @@ function nextSchedule(input: SettleInput, reading: ResolvedSchedule): Json | und
   const { status } = reading.schedule;
   const move = pinMove(input, reading);
   if (move === 'stays') return isObject(status) ? status.nextSchedule : undefined;
-  const cutoff = baseCutoff(timingOf(input.decision), { ...reading.debt, proved: input.proved }, move.at);
+  const cutoff = baseCutoff(timingOf(input.decision), { ...reading.progress, proved: input.proved }, move.at);
   return move.at === undefined ? undefined : pinRecord(move.at, reading.cron, reading.effective, cutoff);
 }
 
@@ -102,8 +102,8 @@ function slotRecord(at: Instant, run: string | undefined): JsonObject {
 }
 
 /** Recovers the latest slot from the runs if its status write was lost and an edit then invalidated the pin. */
-function strayFiring({ runs, now }: SettleInput, { repins }: ResolvedSchedule): Instant | undefined {
-  if (!repins) return undefined;
+function strayFiring({ runs, now }: SettleInput, { needsNewPin }: ResolvedSchedule): Instant | undefined {
+  if (!needsNewPin) return undefined;
   return runs
     .filter((run) => !run.terminating || isFinished(run))
     .map(({ slot }) => (slot !== undefined && slot <= now ? slot : undefined))

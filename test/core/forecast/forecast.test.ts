@@ -20,7 +20,7 @@ function timing(input: Partial<TimingInput>): Timing {
 }
 
 function forecast(compiled: Timing, after: Instant, window: ForecastWindow) {
-  return forecastTriggers([{ compiled, debt: { anchor: after } } as CompiledTrigger], after, window);
+  return forecastTriggers([{ compiled, slotProgress: { anchor: after } } as CompiledTrigger], after, window);
 }
 
 function reported(input: Partial<TimingInput>, after: string, count: number): readonly string[] {

@@ -92,8 +92,8 @@ describe('basesAfter', () => {
 const RULE = { graceSeconds: 90, exactlyOnDeadline: 'wanted', expiredBacklog: 'skipped' } as const;
 
 function decided(pin: string, now: string, deadlineSeconds: number | undefined): unknown {
-  const debt = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
-  const slots = decideSlot(HOURLY, debt, at(now), { ...RULE, deadlineSeconds });
+  const progress = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
+  const slots = decideSlot(HOURLY, progress, at(now), { ...RULE, deadlineSeconds });
   if (slots.state !== 'due' && slots.state !== 'expired') return slots;
   const text = (value: Instant | undefined): string => formatOrNull(value)?.slice(11, 16) ?? 'never';
   const { expired } = slots;
@@ -165,8 +165,11 @@ describe('a pin in the future', () => {
     ['becomes the next slot', '2026-03-01T04:00Z', undefined],
     ['is reported if it skips earlier slots', '2026-03-01T07:00Z', '2026-03-01T04:00:00Z'],
   ])('%s', (_name, pin, overlooked) => {
-    const debt = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
-    const slots = decideSlot(HOURLY, debt, at('2026-03-01T03:30Z'), { ...RULE, deadlineSeconds: undefined });
+    const progress = { anchor: instant(at(pin) - 1), pin: pinned(pin) };
+    const slots = decideSlot(HOURLY, progress, at('2026-03-01T03:30Z'), {
+      ...RULE,
+      deadlineSeconds: undefined,
+    });
     expect(
       slots.state === 'none'
         ? [formatOrNull(slots.next), formatOrNull(slots.overlooked) ?? undefined]

@@ -1,4 +1,7 @@
-/** Turns what an upload has seen in its directory into annotations of the new Backup. */
+/**
+ * The upload step of a backup lists its directory in the storage, and reports a survey. This file turns that report into
+ * annotations of the new Backup. They warn of artifacts from before this cluster, and of another cluster that writes there.
+ */
 
 import {
   EARLIER_BACKUPS_ANNOTATION,
@@ -36,50 +39,77 @@ interface Upload {
   readonly referents: Referents;
 }
 
-/** Whether the file belongs to a Backup, or to a BackupJob that has none yet. */
+/** Matches `NAME.UID.EXTENSION` and `NAME.EXTENSION`. `UID` is the first eight characters of the BackupJob's uid. */
+const ARTIFACT_FILE = /^(.*?)(?:\.([0-9a-f]{8}))?\.[a-z]+$/;
+
+/** Whether the file belongs to a Backup in this cluster, or to a BackupJob that has no Backup yet. */
 function isKnownFile(file: string, { order, referents }: Upload): boolean {
-  const [, name = '', uid] = /^(.*?)(?:\.([0-9a-f]{8}))?\.[a-z]+$/.exec(file) ?? [];
+  const [, name = '', uidPrefix] = ARTIFACT_FILE.exec(file) ?? [];
   const backup = referents.find(BACKUP, order.namespace, name);
   if (backup.state === 'found' && restorePointOf(backup.object).uri?.endsWith(`/${file}`)) return true;
-  const run = referents.find(BACKUP_JOB, order.namespace, name);
-  return run.state === 'found' && uid !== undefined && run.object.metadata.uid?.slice(0, 8) === uid;
+
+  const backupJob = referents.find(BACKUP_JOB, order.namespace, name);
+  if (backupJob.state !== 'found' || uidPrefix === undefined) return false;
+  return backupJob.object.metadata.uid?.slice(0, 8) === uidPrefix;
 }
 
-function earlierBackups(upload: Upload, backups: readonly KubeObject[]): EarlierBackups | undefined {
+/**
+ * Returns the record of stored artifacts that no Backup describes, as after a cluster was rebuilt. Each new Backup repeats
+ * the record until the user imports or dismisses them. A Backup without the record ends the warning for good.
+ */
+function findEarlierBackups(upload: Upload, knownBackups: readonly KubeObject[]): EarlierBackups | undefined {
   const { order, survey, referents } = upload;
   const plan = referents.find(PLAN, order.namespace, planNameOf(order.object) ?? '');
-  if (plan.state !== 'found' || !mayHaveUnknownPast(plan.object, backups)) return undefined;
-  const recorded = unknownEarlierBackups(plan.object, backups);
-  const { stored, isLost } = survey;
-  if (stored === undefined) return recorded ?? (isLost ? { count: 0, foundAt: order.now } : undefined);
-  // After a copy of the bucket, one of this cluster's files can be the oldest.
-  if (recorded !== undefined && stored.count > backups.length) return recorded;
-  if (stored.count === 0 || isKnownFile(stored.oldest, upload)) return undefined;
-  return recorded ?? { count: Math.max(1, stored.count - backups.length), foundAt: order.now };
+  if (plan.state !== 'found' || !mayHaveUnknownPast(plan.object, knownBackups)) return undefined;
+  const previousRecord = unknownEarlierBackups(plan.object, knownBackups);
+
+  const { stored, isReportMissing } = survey;
+  if (stored === undefined) {
+    if (previousRecord !== undefined) return previousRecord;
+    // If the pod was deleted before a tick read its report, a count of 0 makes the next upload count again.
+    return isReportMissing ? { count: 0, foundAt: order.now } : undefined;
+  }
+
+  // Copying a bucket changes the files' times, so one of this cluster's files can become the oldest.
+  // The warning therefore stays while there are more artifacts than Backups.
+  const unknownCount = stored.count - knownBackups.length;
+  if (previousRecord !== undefined && unknownCount > 0) return previousRecord;
+
+  const isOldestUnknown = stored.count !== 0 && !isKnownFile(stored.oldest, upload);
+  if (!isOldestUnknown) return undefined;
+  return previousRecord ?? { count: Math.max(1, unknownCount), foundAt: order.now };
 }
 
-/** An upload sees only the records since the previous one, so a writer with a slower schedule is carried over. */
-function otherWriter(
+/** Returns another cluster that is storing Backups in the same directory. */
+function findOtherWriter(
   { order, uri, survey, referents }: Upload,
-  backups: readonly KubeObject[],
+  knownBackups: readonly KubeObject[],
 ): OtherWriter | undefined {
-  const previous = readyBackups(backups, referents, order.now).find(({ imported }) => !imported);
+  // At this cluster's first upload to a directory, another cluster's files can be those of its predecessor.
+  const previous = readyBackups(knownBackups, referents, order.now).find(({ imported }) => !imported);
   if (previous === undefined || artifactDirectory(previous.uri) !== artifactDirectory(uri)) return undefined;
+
+  // An upload reports only what was stored since the previous one, so an hourly Plan sees a daily writer once a day.
+  // In between, each Backup repeats the previous one's record. Otherwise the warning would come and go.
   if (survey.otherWriter === undefined) return liveOtherWriter(previous.object, order.now);
   return seenBetween(survey.otherWriter, previous.takenAt, order.now);
 }
 
+function earlierBackupsText({ count, foundAt }: EarlierBackups): string {
+  return canonicalJson({ count, foundAt: formatInstant(foundAt) });
+}
+
 export function surveyAnnotations(upload: Upload): Readonly<Record<string, string>> {
   const { order, survey, referents } = upload;
-  const known = knownBackupsOf(referents, order.namespace, planNameOf(order.object) ?? '');
-  const backups = known.filter(({ metadata }) => metadata.name !== order.name);
-  const earlier = earlierBackups(upload, backups);
-  const other = otherWriter(upload, backups);
+  const planBackups = knownBackupsOf(referents, order.namespace, planNameOf(order.object) ?? '');
+  // An interrupted tick may have created this upload's Backup already.
+  const knownBackups = planBackups.filter(({ metadata }) => metadata.name !== order.name);
+  const earlierBackups = findEarlierBackups(upload, knownBackups);
+  const otherWriter = findOtherWriter(upload, knownBackups);
   return omitUndefined({
     [WRITER_ANNOTATION]: survey.writer?.id,
     [WRITER_NAME_ANNOTATION]: survey.writer?.name || undefined,
-    [EARLIER_BACKUPS_ANNOTATION]:
-      earlier && canonicalJson({ ...earlier, foundAt: formatInstant(earlier.foundAt) }),
-    [OTHER_WRITER_ANNOTATION]: other && otherWriterText(other),
+    [EARLIER_BACKUPS_ANNOTATION]: earlierBackups && earlierBackupsText(earlierBackups),
+    [OTHER_WRITER_ANNOTATION]: otherWriter && otherWriterText(otherWriter),
   });
 }

@@ -47,11 +47,11 @@ export function planFinishedRestore(
   isSurplus: boolean,
   input: DriverInput,
 ): OrderPlan {
-  const { object, name, kindInfo: sort, status } = order;
+  const { object, name, kindInfo, status } = order;
   const backup = sourceBackup(order, input);
   const failure = backup && foreignFailure(order);
   if (failure !== undefined) return { ...work, findings: [failure] };
-  if (!isManaged(input) || nameFindings(name, sort).length > 0) return work;
+  if (!isManaged(input) || nameFindings(name, kindInfo).length > 0) return work;
   if (isSurplus) {
     const change = orderDelete(RESTORE_JOB, object, 'HistoryLimit');
     const steps: OrderStep[] = [...claimSteps(order, backup), { verb: 'delete', change }];

@@ -11,18 +11,21 @@ import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** 5 January 1970, the first Monday after the epoch. */
 const FIRST_MONDAY = 4 * 86_400;
-const PERIODS: readonly (readonly [keyof GfsRule, (at: Instant) => string | number])[] = [
-  ['keepHourly', (at) => Math.floor(at / 3600)],
-  ['keepDaily', (at) => Math.floor(at / 86_400)],
-  ['keepWeekly', (at) => Math.floor((at - FIRST_MONDAY) / (7 * 86_400))],
-  ['keepMonthly', (at) => formatInstant(at).slice(0, 7)],
-  ['keepAnnual', (at) => formatInstant(at).slice(0, 4)],
-];
+
+type PeriodField = Exclude<keyof GfsRule, 'keepLatest'>;
+const PERIODS: Readonly<Record<PeriodField, (at: Instant) => string | number>> = {
+  keepHourly: (at) => Math.floor(at / 3600),
+  keepDaily: (at) => Math.floor(at / 86_400),
+  keepWeekly: (at) => Math.floor((at - FIRST_MONDAY) / (7 * 86_400)),
+  keepMonthly: (at) => formatInstant(at).slice(0, 7),
+  keepAnnual: (at) => formatInstant(at).slice(0, 4),
+};
 
 function isWithinRule({ takenAt }: ReadyBackup, newer: readonly ReadyBackup[], rule: GfsRule): boolean {
   return (
     newer.length < (rule.keepLatest ?? 0) ||
-    PERIODS.some(([field, periodOf]) => {
+    (Object.keys(PERIODS) as PeriodField[]).some((field) => {
+      const periodOf = PERIODS[field];
       const periods = new Set(newer.map((one) => periodOf(one.takenAt)));
       return !periods.has(periodOf(takenAt)) && periods.size < (rule[field] ?? 0);
     })

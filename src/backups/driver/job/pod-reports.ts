@@ -89,8 +89,8 @@ export function backupReportOf(
 ): BackupReport {
   const messages = successMessages(pods, job);
   // A shipped strategy reports what it left out. Without that report, the Backup is not known to be complete.
-  const isLost = messages.length === 0 && hasScript(job, 'contents.sh');
-  const contents = isLost ? LOST_CONTENTS : firstReport(ContentsReport, messages)?.contents;
+  const isReportMissing = messages.length === 0 && hasScript(job, 'contents.sh');
+  const contents = isReportMissing ? LOST_CONTENTS : firstReport(ContentsReport, messages)?.contents;
   return {
     // The first succeeded pod that reports them supplies the size and checksum.
     artifact: uri === undefined ? undefined : { uri, ...messages.map(measures).find(Boolean) },
@@ -112,7 +112,7 @@ export interface Survey {
   readonly stored: { readonly count: number; readonly oldest: string } | undefined;
   readonly otherWriter: OtherWriter | undefined;
   /** The pod would have reported, but is gone. */
-  readonly isLost: boolean;
+  readonly isReportMissing: boolean;
 }
 
 export function surveyOf(pods: readonly KubeObject[], job: KubeObject): Survey {
@@ -121,7 +121,7 @@ export function surveyOf(pods: readonly KubeObject[], job: KubeObject): Survey {
     writer: firstReport(WriterReport, messages)?.writer,
     stored: firstReport(StoredReport, messages)?.stored,
     otherWriter: firstReport(OtherWriterReport, messages)?.otherWriter,
-    isLost: messages.length === 0 && hasScript(job, 'survey.sh'),
+    isReportMissing: messages.length === 0 && hasScript(job, 'survey.sh'),
   };
 }
 

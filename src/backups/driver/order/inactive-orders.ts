@@ -13,7 +13,7 @@ import { finishedOrderFacts } from './past-facts.ts';
 
 /** Handles orders that are finished or have an unknown phase. Neither is modified. */
 export function planFinished(order: Order, input: DriverInput): OrderPlan | undefined {
-  const { object, kindInfo: sort, status } = order;
+  const { object, kindInfo, status } = order;
   const phase = orderPhase(object);
   switch (phase) {
     case 'succeeded':
@@ -21,7 +21,7 @@ export function planFinished(order: Order, input: DriverInput): OrderPlan | unde
       const ready = readyReasonOf(object);
       if (ready === SUPERSEDED || ready === NO_DATABASE)
         return orderPlan(order, 'finished', { reason: ready, detail: textMember(status, 'message') });
-      const reason = phase === 'failed' ? sort.failed : sort.completed;
+      const reason = phase === 'failed' ? kindInfo.failed : kindInfo.completed;
       const work = orderPlan(order, 'finished', {
         outcome: phase,
         reason,
@@ -36,7 +36,7 @@ export function planFinished(order: Order, input: DriverInput): OrderPlan | unde
       };
     }
     case 'unknown': {
-      const what = `${sort.type.kind} ${order.name} has the unknown phase ${JSON.stringify(phaseText(object))}`;
+      const what = `${kindInfo.type.kind} ${order.name} has the unknown phase ${JSON.stringify(phaseText(object))}`;
       const why = 'Minutehand does not modify objects with an unknown phase';
       return orderPlan(order, 'invalid', {
         detail: what,

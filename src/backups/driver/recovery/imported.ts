@@ -47,17 +47,17 @@ function recovered(
   completedAt: Instant | undefined,
   startedAt?: Instant,
 ): OrderPlan {
-  const { kindInfo: sort, name, now } = order;
+  const { kindInfo, name, now } = order;
   const isSuccess = phase === 'Succeeded';
   const outcome = isSuccess ? 'succeeded' : 'failed';
-  const reason = isSuccess ? sort.completed : sort.failed;
-  const message = `the ${sort.mode} ${outcome} before this object was imported`;
+  const reason = isSuccess ? kindInfo.completed : kindInfo.failed;
+  const message = `the ${kindInfo.mode} ${outcome} before this object was imported`;
   const status = statusOf(order, {
     phase,
     message,
     completedAt: completedAt ?? now,
     startedAt,
-    ...(isSuccess && sort.mode === 'backup' && { backup: name }),
+    ...(isSuccess && kindInfo.mode === 'backup' && { backup: name }),
     condition: { status: isSuccess ? 'True' : 'False', reason, message },
   });
   return orderPlan(order, 'finished', {

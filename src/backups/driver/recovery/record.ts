@@ -48,10 +48,10 @@ export function annotation(
 
 /** Returns the Backup of a RestoreJob, if it exists and belongs to this driver. */
 export function sourceBackup(
-  { object, namespace, kindInfo: sort }: Order,
+  { object, namespace, kindInfo }: Order,
   { referents }: DriverInput,
 ): KubeObject | undefined {
-  if (sort.mode !== 'restore') return undefined;
+  if (kindInfo.mode !== 'restore') return undefined;
   const found = referents.find(BACKUP, namespace, backupNameOf(object));
   return found.state === 'found' && isJobBackup(found.object) ? found.object : undefined;
 }
@@ -84,7 +84,7 @@ function successSteps(
 }
 
 export function recordSteps(order: Order, status: JsonObject, input: DriverInput): readonly OrderStep[] {
-  const { object, kindInfo: sort, name, uid } = order;
+  const { object, kindInfo, name, uid } = order;
   const backup = sourceBackup(order, input);
   const text = canonicalJson({
     name,
@@ -96,7 +96,7 @@ export function recordSteps(order: Order, status: JsonObject, input: DriverInput
   });
   const claims = [...claimSteps(order, backup), ...successSteps(order, status, backup, input)];
   if (object.metadata.annotations?.[RECORD_ANNOTATION] === text) return claims;
-  const change = annotation(sort.type, object, RECORD_ANNOTATION, text);
+  const change = annotation(kindInfo.type, object, RECORD_ANNOTATION, text);
   // Older roles and admission policies deny this write. The annotation on the Backup is enough to prevent a second
   // restore.
   return [...claims, { verb: 'annotate', change, optional: true }];

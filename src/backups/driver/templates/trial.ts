@@ -45,7 +45,7 @@ interface Parts extends Omit<ContextSource, 'application'> {
 /** Returns undefined if the application is not in the manifests. */
 function trialOrder(
   source: SourcedObject,
-  sort: OrderKindInfo,
+  kindInfo: OrderKindInfo,
   parts: Parts,
   input: FollowInput,
 ): SampleOrder | undefined {
@@ -53,8 +53,8 @@ function trialOrder(
   const { apiGroup: group, kind, name } = parts.application;
   const found = input.referents.find(typeForLookup({ group, kind }), object.metadata.namespace ?? '', name);
   if (found.state !== 'found') return undefined;
-  const context = templateContext(orderOf(sort, source, input), { ...parts, application: found.object });
-  return { mode: sort.mode, text: keyText(keyOf(object)), context };
+  const context = templateContext(orderOf(kindInfo, source, input), { ...parts, application: found.object });
+  return { mode: kindInfo.mode, text: keyText(keyOf(object)), context };
 }
 
 function isOurs({ apiGroup, kind, name }: TypedReference, strategy: KubeObject): boolean {

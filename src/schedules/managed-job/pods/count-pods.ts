@@ -2,7 +2,7 @@ import { isIgnored } from '#schedules/managed-job/failure-policy.ts';
 import { isCountablePod, isFailedPod, type JobPass } from '#schedules/managed-job/pass.ts';
 import { MAX_PODS_PER_PASS } from '#schedules/managed-job/resources.ts';
 import type { JobStatus } from '#schedules/managed-job/status/job-status.ts';
-import type { Verdict } from '#schedules/managed-job/verdict.ts';
+import type { JobOutcome } from '#schedules/managed-job/verdict.ts';
 import type { Backoff } from './backoff.ts';
 import { formatIntervals, hasIndex } from './intervals.ts';
 import type { Pod } from './pod.ts';
@@ -33,7 +33,7 @@ type Entry = 'index' | 'succeeded' | 'failed' | 'ignored' | 'nothing';
 interface CountInput {
   readonly pass: JobPass;
   readonly tally: Tally;
-  readonly verdict: Verdict | undefined;
+  readonly verdict: JobOutcome | undefined;
   /** Removed in this pass, with their finalizers. */
   readonly removals: readonly Pod[];
 }

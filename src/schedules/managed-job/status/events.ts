@@ -3,7 +3,7 @@ import type { KubeObject } from '#core/object/object.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 import type { JobSpec } from '#schedules/managed-job/job-spec.ts';
 import type { Pod } from '#schedules/managed-job/pods/pod.ts';
-import type { Verdict } from '#schedules/managed-job/verdict.ts';
+import type { JobOutcome } from '#schedules/managed-job/verdict.ts';
 import type { JobStatus } from './job-status.ts';
 
 export function suspensionEvent(suspended: boolean, now: Instant): EventDraft {
@@ -18,7 +18,7 @@ export function suspensionEvent(suspended: boolean, now: Instant): EventDraft {
 }
 
 export function endEvents(
-  { ending, reason, message }: Verdict,
+  { ending, reason, message }: JobOutcome,
   { completions }: JobSpec,
   { succeeded }: JobStatus,
 ): readonly EventDraft[] {

@@ -4,7 +4,7 @@ import type { PassDecisions } from '#schedules/managed-job/decide-pass.ts';
 import type { JobPass } from '#schedules/managed-job/pass.ts';
 import { NO_FAILURES } from '#schedules/managed-job/pods/backoff.ts';
 import type { CountersAndBackoff } from '#schedules/managed-job/pods/count-pods.ts';
-import { isResuming, type Verdict } from '#schedules/managed-job/verdict.ts';
+import { isResuming, type JobOutcome } from '#schedules/managed-job/verdict.ts';
 import { type JobStatus, timestampOf } from './job-status.ts';
 
 interface JobCondition {
@@ -59,7 +59,7 @@ function suspension(suspended: boolean): JobCondition {
  * Computes the Suspended condition and startTime. The API server allows a new startTime only in the write
  * that resumes the Job.
  */
-function suspensionState(pass: JobPass, verdict: Verdict | undefined): JobState {
+function suspensionState(pass: JobPass, verdict: JobOutcome | undefined): JobState {
   const { spec, status, now, deleting } = pass;
   const started = status.startTime ?? (spec.suspended ? undefined : timestampOf(now));
   // The API server requires a startTime on a finished Job, even if it never ran.
@@ -71,7 +71,7 @@ function suspensionState(pass: JobPass, verdict: Verdict | undefined): JobState 
   return { conditions, startTime: isResuming(pass) ? timestampOf(now) : started };
 }
 
-function verdictCondition({ reason, message }: Verdict, type: string): JobCondition {
+function verdictCondition({ reason, message }: JobOutcome, type: string): JobCondition {
   return { type, status: 'True', reason, message };
 }
 
