@@ -4,7 +4,7 @@ global:
   imageRegistry: ""
 
 image:
-  # Required. Build the image from the Dockerfile and push it to your registry.
+  # Required, except in a trial. Build the image from the Dockerfile and push it to your registry.
   repository: ""
   # Defaults to the chart's appVersion. A digest takes precedence.
   tag: ""
@@ -67,6 +67,14 @@ notifications:
   # A Secret in the release's namespace, with the URL in the key url. It is mounted at /notifications.
   existingSecret: ""
 
+# Each successful tick requests this URL, so that a service such as Healthchecks.io can alert you when ticks stop.
+# Set url or existingSecret.
+heartbeat:
+  # The chart stores it in the Secret minutehand-heartbeat.
+  url: ""
+  # A Secret in the release's namespace, with the URL in the key url.
+  existingSecret: ""
+
 # Database backups (docs/backups/backups.md). A bucket or a claim installs the strategies, BackupClasses, roles and
 # missing CRDs, and sets config.jobDriver to manage.
 backups:
@@ -127,7 +135,7 @@ deadlines:
 
 # Number of pods that share each tick.
 shards: 1
-# Stops all ticks.
+# Stops all ticks. Without image.repository, the release is a trial (docs/guides/installation.md#a-trial-without-an-image).
 suspend: false
 # A private CA for notifications, metrics and heartbeats, as { configMap: NAME, key: ca.crt } in the release's namespace.
 caBundle: {}

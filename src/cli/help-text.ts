@@ -54,6 +54,7 @@ const ENVIRONMENT: readonly ConditionalRow[] = [
     'OTEL_EXPORTER_OTLP_ENDPOINT',
     'OTLP/HTTP collector for tick metrics; the related OTEL_* variables also apply',
   ],
+  [['ping'], 'MINUTEHAND_PING_URL', 'Default for --ping, which keeps the URL out of the arguments'],
   [['report'], 'GITHUB_WORKSPACE, CI_PROJECT_DIR', 'Checkout that paths in reports are relative to'],
   [['no-color'], 'NO_COLOR', 'Disables colored output if set'],
 ];

@@ -34,7 +34,7 @@ export async function withTelemetry(
   // An invalid URL is dropped. `telemetryFlagProblem` has reported it.
   const usable = (url: string | undefined) => (url === undefined || urlProblem(url) ? undefined : url);
   const pushgateway = usable(flags.pushgateway) ?? configured.pushgateway;
-  const ping = usable(flags.ping) ?? configured.ping;
+  const ping = usable(flags.ping) ?? readPingVariable(log.io) ?? configured.ping;
   const pingFail = usable(flags['ping-fail']) ?? configured.pingFail;
   const pushes = (pushgateway ?? ping ?? pingFail) !== undefined || isOtlpEnabled(io.env);
   if (flags['dry-run'] !== undefined || record.isSkipped || !pushes) return exitCode;
@@ -46,6 +46,16 @@ export async function withTelemetry(
   ];
   for (const note of await sendToSinks(sinks, record, io)) log.io.stderr.write(`note: ${note}\n`);
   return exitCode;
+}
+
+/** The chart takes this variable from a Secret. Unlike an invalid flag, a mistake there does not stop the ticks. */
+function readPingVariable({ env, stderr }: Io): string | undefined {
+  const url = env['MINUTEHAND_PING_URL']?.trim();
+  if (!url) return undefined;
+  const problem = urlProblem(url);
+  if (problem === undefined) return url;
+  stderr.write(`note: MINUTEHAND_PING_URL is ignored, because it ${problem}\n`);
+  return undefined;
 }
 
 export interface TelemetryFlags extends CommonFlags {

@@ -14,11 +14,17 @@
 {{- fail (printf "deadlines.jobSeconds must be longer than deadlines.podSeconds, because it also ends the pod; set it to %d or more" (add $podSeconds 60)) }}
 {{- end }}
 
+{{- if include "minutehand.trial" . }}
+{{- include "minutehand.checkTrial" . }}
+{{- /* A container needs an image. No registry can have this reserved domain. */}}
+{{- $_ = set $tick "image" (print "trial.invalid/minutehand:" .Chart.AppVersion) }}
+{{- else }}
 {{- with .Values.image }}
-{{- $repository := required "image.repository is not set; build and push the image, then pass --set image.repository=REGISTRY/minutehand" .repository }}
+{{- $repository := required "image.repository is not set; build and push the image, then pass --set image.repository=REGISTRY/minutehand, or see docs/guides/installation.md#a-trial-without-an-image" .repository }}
 {{- $version := empty .digest | ternary (print ":" (.tag | default $.Chart.AppVersion)) (print "@" .digest) }}
 {{- $_ = set $tick "image" (include "minutehand.image" (dict "root" $ "image" (print $repository $version))) }}
 {{- $_ = set $tick "imagePullPolicy" .pullPolicy }}
+{{- end }}
 {{- end }}
 {{- $_ = set $tick "args" (concat $tick.args (.Values.extraArgs | default list)) }}
 {{- $_ = set $tick "resources" (.Values.resources | default dict) }}
@@ -31,6 +37,11 @@
 {{- $_ = set $pod.spec "volumes" (append $pod.spec.volumes (dict "name" "ca" "configMap" $source)) }}
 {{- $_ = set $tick "volumeMounts" (append $tick.volumeMounts (dict "name" "ca" "mountPath" "/ca" "readOnly" true)) }}
 {{- $env = append $env (dict "name" "NODE_EXTRA_CA_CERTS" "value" "/ca/ca.crt") }}
+{{- end }}
+{{- with include "minutehand.heartbeatSecret" . }}
+{{- /* A missing Secret must not keep the tick from starting runs. */}}
+{{- $source := dict "secretKeyRef" (dict "name" . "key" "url" "optional" true) }}
+{{- $env = append $env (dict "name" "MINUTEHAND_PING_URL" "valueFrom" $source) }}
 {{- end }}
 {{- $shards := int .Values.shards }}
 {{- if gt $shards 1 }}

@@ -52,6 +52,21 @@ metadata:
 {{- end }}
 {{- end }}
 
+{{/* The name of the Secret with the heartbeat's URL, or nothing. */}}
+{{- define "minutehand.heartbeatSecret" -}}
+{{- with .Values.heartbeat }}
+{{- if and .url .existingSecret }}{{ fail "heartbeat.url and heartbeat.existingSecret are both set; keep one" }}{{ end }}
+{{- if .url }}minutehand-heartbeat{{ else }}{{ .existingSecret | default "" }}{{ end }}
+{{- end }}
+{{- end }}
+
+{{/* Not empty if the values set a heartbeat in any way. */}}
+{{- define "minutehand.hasHeartbeat" -}}
+{{- if or (include "minutehand.heartbeatSecret" .) (.Values.config.telemetry).ping }}true{{ end }}
+{{- range .Values.extraArgs }}{{ if regexMatch "^--ping(=|$)" . }}true{{ end }}{{ end }}
+{{- range .Values.env }}{{ if eq .name "MINUTEHAND_PING_URL" }}true{{ end }}{{ end }}
+{{- end }}
+
 {{/* Not empty if the tick reads health. */}}
 {{- define "minutehand.health" -}}
 {{- if or (.Values.health).enabled (.Values.health).podLogs (.Values.tenants).enabled (include "minutehand.secret" .) (.Values.config.notifications).sinks }}true{{ end }}

@@ -4,6 +4,9 @@ kind: ConfigMap
 data:
   config.yaml: |
     {{- include "minutehand.config" . | nindent 4 }}
+  {{- if include "minutehand.trial" . }}
+  trial: "true"
+  {{- end }}
   {{- if .Values.rbac.create }}
   {{- /* With these, status knows which handed-over schedules the account may run. */}}
   handover: {{ include "minutehand.handover" . | quote }}

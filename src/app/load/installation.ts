@@ -36,6 +36,8 @@ export interface FoundInstallation extends Doubtful {
   readonly cronJob?: KubeObject | undefined;
   /** The CronJob is suspended, or only previews changes. */
   readonly suspended: boolean;
+  /** The chart was installed without an image, so its user runs the ticks. */
+  readonly isTrial?: boolean;
   readonly shards: number;
   /** The CronJob has flags of its own, and the host has no parser to check them. */
   readonly hasUncheckedFlags?: boolean;
@@ -191,6 +193,7 @@ export async function readCandidate(
   const ticks = {
     cronJob,
     suspended: isSuspended(cronJob),
+    isTrial: isSuspended(cronJob) && textAt(files, 'trial') === 'true',
     shards: shardsOf(cronJob),
     hasUncheckedFlags: line.state === 'unchecked',
   };

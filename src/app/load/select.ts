@@ -86,6 +86,14 @@ export function hasFilters({ namespaces, selector }: Selection): boolean {
   return namespaces !== undefined || selector !== undefined;
 }
 
+/** Whether the options leave out no configured schedule. */
+export function selectsAllConfigured(options: CommonOptions, config: Pick<Config, 'namespaces'>): boolean {
+  const chosen = selectionOf(options, {});
+  if (!hasFilters(chosen)) return true;
+  if (chosen.selector !== undefined || config.namespaces === undefined) return false;
+  return config.namespaces.every((name) => coversNamespace(chosen, name));
+}
+
 /** Whether the tick acts on an object. Referents are read either way. */
 export function isSelected(object: KubeObject, { namespaces, selector, isIgnored }: Selection): boolean {
   const { metadata } = object;

@@ -84,7 +84,7 @@ async function readOutage({ store, now }: Session, cronJob: KubeObject): Promise
   return hasPartialTick ? undefined : { lastSuccess };
 }
 
-/** A tenant cannot read the CronJob, whose arguments may hold URLs. The Lease has the time of the last tick. */
+/** The Lease has the time of the last tick. A tenant cannot read the CronJob, and a trial does not use it. */
 async function readLeaseOutage(
   { store, now }: Session,
   { namespace, name }: LeaseName,
@@ -105,6 +105,10 @@ async function readInstalled(session: Session, installation: Installation): Prom
     const { suspended, tenant } = installation;
     const outage = suspended ? 'suspended' : await readLeaseOutage(session, tenant.tickLease);
     return { ...installed, outage };
+  }
+  if (installation.state === 'found' && installation.isTrial && installation.config.lease && !hasConfig) {
+    const hasStopped = (await readLeaseOutage(session, installation.config.lease)) !== undefined;
+    return { ...installed, outage: hasStopped ? 'trial' : undefined };
   }
   const listing = await listTickCronJobs(store);
   // Ignore the CronJobs of other releases, which do not run this release's schedules.

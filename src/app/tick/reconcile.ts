@@ -1,7 +1,7 @@
 import { isolateNamespaces } from '#app/apply/slow-namespaces.ts';
-import { type Config, NO_CONFIG } from '#app/config/config.ts';
+import type { Config } from '#app/config/config.ts';
 import { DEFAULT_LEASE, type LeaseName, type REJECTED_WRITES } from '#app/config/parsers.ts';
-import { hasFilters, selectionOf } from '#app/load/select.ts';
+import { selectsAllConfigured } from '#app/load/select.ts';
 import { type Call, type Loaded, type Session, withSession } from '#app/load/session.ts';
 import type { Optional } from '#app/options.ts';
 import type { Ports } from '#app/ports.ts';
@@ -116,7 +116,7 @@ async function reconcileSession(
   // The run history and the notification state are named after this Lease.
   const named = session.ref.kind === 'cluster' ? lease : DEFAULT_LEASE;
   const tolerance = toleranceOf(options, session.config);
-  const coversAll = session.saved === undefined && !hasFilters(selectionOf(options, NO_CONFIG));
+  const coversAll = session.saved === undefined && selectsAllConfigured(options, session.config);
   const wantsMetrics = observer !== undefined && (options.health || session.config.telemetry?.health);
   const readsHealth = (wantsMetrics || notifies) && !dryRun;
   const isHealthOff = !options.health && !session.config.telemetry?.health && !notifies;

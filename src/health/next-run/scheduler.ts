@@ -6,12 +6,17 @@ import type { ScheduleKind } from '#core/kind/kind.ts';
 import type { KubeObject } from '#core/object/object.ts';
 import { isCertainProblem, type Need, type StartProblem } from '#core/run/start-problem.ts';
 import { configKeyOf } from '#core/text/config-key.ts';
+import { shell } from '#core/text/shell-quote.ts';
 import { formatInstant, type Instant } from '#core/time/instant.ts';
 
 /** What is known about the installed ticks. An undefined field cannot be seen. */
 export interface Scheduler {
   /** Set unless ticks are running, or may be. */
-  readonly outage?: keyof typeof OUTAGES | { readonly lastSuccess: Instant | undefined } | undefined;
+  readonly outage?:
+    | keyof typeof OUTAGES
+    | 'trial'
+    | { readonly lastSuccess: Instant | undefined }
+    | undefined;
   /** A user who passes a configuration may run the ticks outside the cluster. */
   readonly hasConfig?: boolean;
   /** Why the ticks reject their configuration. */
@@ -121,6 +126,15 @@ const OUTAGES = {
   preview: 'only previews changes',
 };
 
+function stoppedTrialProblem({ metadata: { namespace = '' } }: KubeObject): StartProblem {
+  const tick = shell`minutehand reconcile -n ${namespace}`;
+  return {
+    effect: 'stopped',
+    what: 'Minutehand is installed as a trial, and no tick has completed in the last five minutes',
+    fix: `run ${tick} in a loop, or upgrade to the full installation`,
+  };
+}
+
 /** @param assignedBy see `Rehearsal` */
 export function outageOf(
   { kind, object, driver }: Scheduled,
@@ -137,6 +151,7 @@ export function outageOf(
       fix: `${outage.lastSuccess === undefined ? patience : ''}check the log of the ticks`,
     };
   }
+  if (outage === 'trial') return stoppedTrialProblem(object);
   const what = `Minutehand's CronJob ${OUTAGES[outage]}, so no tick is running, unless you start ticks in another way`;
   if (isHandedOver(kind, object)) return { effect: 'stopped', what };
   if (outage !== 'missing')

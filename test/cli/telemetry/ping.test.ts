@@ -37,6 +37,21 @@ describe('a ping', () => {
     expect(received.map(({ path }) => path)).toEqual(['/config', '/flag', '/config-fail']);
   });
 
+  test('URL in MINUTEHAND_PING_URL overrides the configuration, but not the flag, and a dry run ignores it', async () => {
+    const { url, received } = await startReceiver();
+    const cwd = await makeTickDirectory({ 'c.yaml': `telemetry: {ping: "${url}/config"}` });
+    const env = { MINUTEHAND_PING_URL: `${url}/variable\n` };
+    for (const flag of ['--config=c.yaml', `--ping=${url}/flag`, '--dry-run=client'])
+      expect((await tick(cwd, [flag], { env })).code).toBe(0);
+    expect(received.map(({ path }) => path)).toEqual(['/variable', '/flag']);
+  });
+
+  test('with an invalid MINUTEHAND_PING_URL is reported without the value, and the tick succeeds', async () => {
+    const { code, stderr } = await freshTick([], { env: { MINUTEHAND_PING_URL: '5ecret' } });
+    expect([code, stderr]).toEqual([0, expect.stringContaining('MINUTEHAND_PING_URL is ignored')]);
+    expect(stderr).not.toContain('5ecret');
+  });
+
   test('that fails is reported with the host only, never the full URL', async () => {
     const { url } = await startReceiver({ status: 404, text: 'no such check' });
     const { code, stdout, stderr } = await freshTick(['--ping', `${url}/5ecret-id`]);

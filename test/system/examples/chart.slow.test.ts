@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import type { JsonObject } from '#core/object/object.ts';
@@ -45,6 +46,24 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
     );
   });
 
+  test.each([
+    ['config: {namespaces: [a]}', /image.repository is not set/],
+    ['suspend: true', /name one namespace for a trial/],
+    ['{suspend: true, config: {namespaces: [a]}, handover: [cronJob]}', /a trial has no handover/],
+  ])('without an image, rejects the values %j', async (input, error) => {
+    await expect(execa({ input })`helm template charts/minutehand --values=-`).rejects.toThrow(error);
+  });
+
+  test.each([
+    ['{existingSecret: own}', [{ name: 'own', key: 'url', optional: true }]],
+    // With --reuse-values, an earlier release has no such value.
+    ['null', []],
+  ])('with the heartbeat %s, the tick reads the Secrets %j', async (value, expected) => {
+    const [{ spec }] = await render(`heartbeat: ${value}`, 'CronJob');
+    const [{ env }] = spec.jobTemplate.spec.template.spec.containers;
+    expect(env.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef ?? [])).toEqual(expected);
+  });
+
   test('observing grants only reads', async () => {
     const granted = permissions(await render(modeValues('observe'), 'ClusterRole'));
     expect(new Set(granted.map((text) => text.split(' ')[0]))).toEqual(new Set(['get', 'list']));
@@ -53,6 +72,8 @@ describe.skipIf(!HELM)('the chart (needs helm)', () => {
   test.each([
     ['shard: 2', /shard/],
     ['serviceAccount: {name: minutehand-job-driver}', /serviceAccount/],
+    ['heartbeat: {url: "https://a.example", existingSecret: b}', /keep one/],
+    ['heartbeat: {url: a.example}', /heartbeat.url is not valid/],
     ['shards: 0', /shards/],
     ['backups: {classes: {own: true}}', /own/],
     ['workloadNamespaces: [""]', /workloadNamespaces/],

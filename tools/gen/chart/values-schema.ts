@@ -40,6 +40,11 @@ const imageRegistry = { type: ['string', 'null'], pattern: '^([-.\\w]+(:[0-9]+)?
 const env = list(fields({ name: string, value: string, valueFrom: object }, ['name']));
 const resources = fields({ requests: object, limits: object });
 const caBundle = fields({ configMap: name, key: string }, ['configMap']);
+const secretUrl = {
+  // A pattern would make Helm print a mistyped URL.
+  url: string,
+  existingSecret: { ...string, pattern: '^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$' },
+};
 const placement = {
   nodeSelector: strings,
   tolerations: list(object),
@@ -113,10 +118,9 @@ export function valuesSchema(): object {
           body: { type: 'object' },
           alertAfter: { ...string, pattern: '^([0-9]+[wdhms])*$' },
           labels: list(string),
-          // A pattern would make Helm print a mistyped URL.
-          url: string,
-          existingSecret: { ...string, pattern: '^([a-z0-9]([-.a-z0-9]*[a-z0-9])?)?$' },
+          ...secretUrl,
         }),
+        heartbeat: fields(secretUrl),
         backups: backupsSchema(),
         deadlines: fields({ podSeconds: deadline, jobSeconds: deadline, startingSeconds: deadline }),
         shards: { type: 'integer', minimum: 1 },
