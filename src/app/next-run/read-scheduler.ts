@@ -4,6 +4,7 @@ import type { LeaseName } from '#app/config/parsers.ts';
 import { listTickCronJobs } from '#app/load/cluster-installation.ts';
 import {
   CONFIG_MAP,
+  type FoundInstallation,
   type Installation,
   isSuspended,
   mountedConfigMaps,
@@ -84,7 +85,7 @@ async function readOutage({ store, now }: Session, cronJob: KubeObject): Promise
   return hasPartialTick ? undefined : { lastSuccess };
 }
 
-/** The Lease has the time of the last tick. A tenant cannot read the CronJob, and a trial does not use it. */
+/** The Lease has the time of the last tick. */
 async function readLeaseOutage(
   { store, now }: Session,
   { namespace, name }: LeaseName,
@@ -95,21 +96,25 @@ async function readLeaseOutage(
   return now - (lastSuccess ?? -Infinity) <= MAX_TICK_AGE ? undefined : { lastSuccess };
 }
 
+/** A tenant cannot read the CronJob, whose arguments may hold URLs. A trial does not use it. */
+async function readOutageWithoutCronJob(
+  session: Session,
+  { tenant, suspended, config }: FoundInstallation,
+): Promise<Scheduler['outage']> {
+  if (tenant) return suspended ? 'suspended' : readLeaseOutage(session, tenant.tickLease);
+  if (config.lease === undefined) return 'suspended';
+  const outage = await readLeaseOutage(session, config.lease);
+  return outage === undefined ? undefined : 'trial';
+}
+
 /** Reads whether the ticks of one installation on a cluster are running. */
 async function readInstalled(session: Session, installation: Installation): Promise<Scheduler> {
   const { store, hasConfig, config } = session;
   const installed = { ...schedulerOf(installation), hasConfig };
   if (installation.state === 'unusable' && installation.isInvalid && !hasConfig)
     return { configError: installation.problem };
-  if (installation.state === 'found' && installation.tenant && !hasConfig) {
-    const { suspended, tenant } = installation;
-    const outage = suspended ? 'suspended' : await readLeaseOutage(session, tenant.tickLease);
-    return { ...installed, outage };
-  }
-  if (installation.state === 'found' && installation.isTrial && installation.config.lease && !hasConfig) {
-    const hasStopped = (await readLeaseOutage(session, installation.config.lease)) !== undefined;
-    return { ...installed, outage: hasStopped ? 'trial' : undefined };
-  }
+  if (installation.state === 'found' && (installation.tenant || installation.isTrial) && !hasConfig)
+    return { ...installed, outage: await readOutageWithoutCronJob(session, installation) };
   const listing = await listTickCronJobs(store);
   // Ignore the CronJobs of other releases, which do not run this release's schedules.
   const own = !hasConfig && installation.state === 'found' && installation.cronJob && installation.name;

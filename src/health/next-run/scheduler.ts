@@ -126,6 +126,16 @@ const OUTAGES = {
   preview: 'only previews changes',
 };
 
+function lateTicksProblem(lastSuccess: Instant | undefined): StartProblem {
+  const since = lastSuccess === undefined ? 'yet' : `since ${formatInstant(lastSuccess)}`;
+  const patience = 'the first starts within a minute of the installation; later, ';
+  return {
+    effect: 'late',
+    what: `no tick has succeeded ${since}, so the next run may not start`,
+    fix: `${lastSuccess === undefined ? patience : ''}check the log of the ticks`,
+  };
+}
+
 function stoppedTrialProblem({ metadata: { namespace = '' } }: KubeObject): StartProblem {
   const tick = shell`minutehand reconcile -n ${namespace}`;
   return {
@@ -142,15 +152,7 @@ export function outageOf(
   assignedBy: KubeObject | undefined,
 ): StartProblem | undefined {
   if (outage === undefined || (outage === 'missing' && hasConfig)) return undefined;
-  if (typeof outage === 'object') {
-    const since = outage.lastSuccess === undefined ? 'yet' : `since ${formatInstant(outage.lastSuccess)}`;
-    const patience = 'the first starts within a minute of the installation; later, ';
-    return {
-      effect: 'late',
-      what: `no tick has succeeded ${since}, so the next run may not start`,
-      fix: `${outage.lastSuccess === undefined ? patience : ''}check the log of the ticks`,
-    };
-  }
+  if (typeof outage === 'object') return lateTicksProblem(outage.lastSuccess);
   if (outage === 'trial') return stoppedTrialProblem(object);
   const what = `Minutehand's CronJob ${OUTAGES[outage]}, so no tick is running, unless you start ticks in another way`;
   if (isHandedOver(kind, object)) return { effect: 'stopped', what };
