@@ -207,6 +207,28 @@ function statusOf(rows: readonly DeletionRow[], goal: DeletionRow['state']): Res
   return rows.some(({ state }) => state === goal || state === 'failed') ? 'partial' : 'failed';
 }
 
+/** Shows what would be deleted, asks the reviewer, and then deletes. */
+export async function runDeletion(
+  task: Task,
+  options: DeleteOptions,
+  reviewer?: DeletionReviewer,
+): Promise<UseCaseResult<DeleteDocument>> {
+  const { session } = task;
+  const deletions = await preview(task, options);
+  const shown = deletions.map(({ row }) => row);
+  reviewer?.show(shown, clusterName(session));
+  announceNotices(session);
+  const dryRun = options.dryRun !== undefined;
+  const count = deletions.filter(isPlanned).length;
+  const mayDelete = !dryRun && count > 0 && (reviewer === undefined || (await reviewer.approve(count)));
+  const backups = mayDelete ? await deleteAll(task, deletions) : shown;
+  return {
+    status: statusOf(backups, dryRun ? 'planned' : 'deleted'),
+    diagnostics: [],
+    document: () => ({ formatVersion: 1, dryRun, backups }),
+  };
+}
+
 /** Removes the files of Backups, and then their objects. */
 export async function deleteBackups(
   call: Call<DeleteOptions, Ports & SinkPorts>,
@@ -231,19 +253,7 @@ export async function deleteBackups(
         deletes: true,
       });
       const task: Task = { session, selection, namespace, locate };
-      const deletions = await preview(task, options);
-      const shown = deletions.map(({ row }) => row);
-      reviewer?.show(shown, clusterName(session));
-      announceNotices(session);
-      const dryRun = options.dryRun !== undefined;
-      const count = deletions.filter(isPlanned).length;
-      const mayDelete = !dryRun && count > 0 && (reviewer === undefined || (await reviewer.approve(count)));
-      const backups = mayDelete ? await deleteAll(task, deletions) : shown;
-      return {
-        status: statusOf(backups, dryRun ? 'planned' : 'deleted'),
-        diagnostics: [],
-        document: () => ({ formatVersion: 1, dryRun, backups }),
-      };
+      return runDeletion(task, options, reviewer);
     },
   );
 }
