@@ -5,22 +5,16 @@ import { nodeProblem } from './node-version.ts';
 /** Defined by the build. */
 declare const IS_BUILT: boolean | undefined;
 
-async function loadProgram(): Promise<typeof import('./program.ts')> {
+type Program = typeof import('./program.ts');
+
+/** How long an open connection, a DNS lookup or standard input may delay the exit. */
+const EXIT_GRACE_MS = 100;
+
+async function loadProgram(argv: readonly string[]): Promise<Program> {
   if (typeof IS_BUILT === 'undefined') return import('./program.ts');
-  const module = process.getBuiltinModule('node:module');
-  // Node's default cache is in the shared temporary directory, where another user could plant code.
-  // NODE_COMPILE_CACHE and NODE_DISABLE_COMPILE_CACHE take precedence over this call.
-  const { XDG_CACHE_HOME, HOME } = process.env;
-  const caches = XDG_CACHE_HOME || (HOME && `${HOME}/.cache`);
-  if (caches) module.enableCompileCache(`${caches}/minutehand/compiled`);
-  // The cache holds only the functions that are compiled on load, so compile all of them then.
-  // Built-in modules lose their own cache under that flag, so load the largest one first.
-  process.getBuiltinModule('node:crypto');
-  const { setFlagsFromString } = process.getBuiltinModule('node:v8');
-  if (module.getCompileCacheDir() !== undefined) setFlagsFromString('--no-lazy');
-  const program = module.createRequire(import.meta.url)('./program.cjs');
-  setFlagsFromString('--lazy');
-  return program;
+  const { requireCached } = await import('./compile-cache.ts');
+  const command = argv.includes('--help') ? undefined : argv.find((word) => /^[a-z]+$/.test(word));
+  return requireCached(`${import.meta.dirname}/program.cjs`, command ?? 'help') as Program;
 }
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -30,7 +24,11 @@ async function main(argv: readonly string[]): Promise<number> {
     return EXIT.usage;
   }
   try {
-    return await (await loadProgram()).runProgram(argv);
+    const program = await loadProgram(argv);
+    const code = await program.runProgram(argv);
+    // process.exit can deadlock with a V8 thread (nodejs/node#54918), so it is only the fallback.
+    setTimeout(() => process.exit(), EXIT_GRACE_MS).unref();
+    return code;
   } catch (error) {
     const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
     process.stderr.write(`minutehand: internal error; please report this bug\n${detail}\n`);

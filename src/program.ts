@@ -4,6 +4,7 @@ import type { Io, Output } from '#cli/io.ts';
 import { runCli } from '#cli/run.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import { nodePorts } from './node-ports.ts';
+import { disableTurbofan, limitHeapGrowth } from './v8-flags.ts';
 
 /** The exit code for unwritable output. For `reconcile`, the tick has still been applied. */
 const OUTPUT_FAILED_CODE = process.argv.includes('reconcile') ? 3 : 1;
@@ -38,26 +39,6 @@ function outputTo(stream: NodeJS.WriteStream): Output {
 function flush(stream: NodeJS.WriteStream): Promise<unknown> {
   // A write error is emitted after the write's callback.
   return new Promise((done) => stream.write('', () => setImmediate(done)));
-}
-
-/** Reading a repository makes many short-lived objects, which are costly to collect in a smaller space. */
-const REPOSITORY_NEW_SPACE_BYTES = 32 * 1024 * 1024;
-
-/** V8 sizes its heap for the machine. For large inputs, slower growth roughly halves the peak memory. */
-function tuneV8(readsRepository: boolean): void {
-  const { getHeapSpaceStatistics, setFlagsFromString } = process.getBuiltinModule('node:v8');
-  const stopGrowth = (): void => setFlagsFromString('--semi-space-growth-factor=1');
-  setFlagsFromString(`--heap-growing-percent=${readsRepository ? 50 : 25}`);
-  if (!readsRepository) {
-    stopGrowth();
-    return;
-  }
-  const timer = setInterval(() => {
-    const space = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
-    if ((space?.space_size ?? 0) < REPOSITORY_NEW_SPACE_BYTES) return;
-    stopGrowth();
-    clearInterval(timer);
-  }, 10).unref();
 }
 
 async function readStdin(): Promise<Uint8Array> {
@@ -99,16 +80,14 @@ function processIo(onLargeList: () => void): Io {
   };
 }
 
-/** Runs the command line and exits the process. */
-export async function runProgram(argv: readonly string[]): Promise<never> {
+/** Runs the command line, and returns its exit code once the output is written. */
+export async function runProgram(argv: readonly string[]): Promise<number> {
   const readsRepository = argv.some((word) => /^--repo(=|$)/.test(word));
-  if (readsRepository) tuneV8(true);
-  // Only a simulation has a hot loop. Elsewhere, Turbofan costs more than it gains over Maglev, which Node 22 lacks.
-  if (readsRepository && !argv.includes('simulate') && Number.parseInt(process.versions.node, 10) >= 24)
-    process.getBuiltinModule('node:v8').setFlagsFromString('--no-turbofan');
-  const io = processIo(() => tuneV8(readsRepository));
-  const done = await runCli(argv, io);
+  if (readsRepository) limitHeapGrowth(true);
+  // Only a simulation has a hot loop.
+  if (readsRepository && !argv.includes('simulate')) disableTurbofan();
+  const io = processIo(() => limitHeapGrowth(readsRepository));
+  const code = await runCli(argv, io);
   await Promise.all([flush(process.stdout), flush(process.stderr)]);
-  // Exit without waiting for heap teardown, keep-alive connections or DNS lookups.
-  process.exit(outputFailed && done === 0 ? OUTPUT_FAILED_CODE : done);
+  return outputFailed && code === 0 ? OUTPUT_FAILED_CODE : code;
 }

@@ -9,7 +9,7 @@ import { sbomOf } from './sbom.ts';
 
 /*
  * Usage: node tools/build/bundle.ts --outfile=FILE
- * FILE is the entry point. It enables Node's compile cache and then loads program.cjs, the bundle next to it.
+ * FILE is the entry point. It loads program.cjs, the bundle next to it, through the compile cache.
  * index.cjs is the library.
  */
 

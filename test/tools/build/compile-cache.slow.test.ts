@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sharedBundle } from '#test/support/build-bundle.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
@@ -36,4 +37,23 @@ test('an unwritable cache is not an error, and the shared temporary directory is
   const TMPDIR = await temporaryFolder();
   expect(plan({ HOME: '/dev/null', TMPDIR })).toBe(plan({ TMPDIR }));
   expect(globSync(`${TMPDIR}/*`)).toEqual([]);
+});
+
+test('after a command that changes V8 flags, the cache is accepted for it and for the earlier command', async () => {
+  const env = { NODE_COMPILE_CACHE: await temporaryFolder(), NODE_DEBUG_NATIVE: 'COMPILE_CACHE' };
+  plan(env);
+  spawnSync(process.execPath, [entry, 'next', '--repo', await temporaryFolder()], { env });
+  expect(plan(env)).toContain('program.cjs was accepted, for plan,next\n');
+});
+
+test('a new build of the same length at the same path does not run the cached code', async () => {
+  const copy = await temporaryFolder();
+  cpSync(dirname(entry), copy, { recursive: true });
+  const env = { NODE_COMPILE_CACHE: await temporaryFolder() };
+  const args = [join(copy, basename(entry)), '--help'];
+  const help = () => spawnSync(process.execPath, args, { env, encoding: 'utf8' }).stdout;
+  expect(help()).toContain('Find a failure');
+  const program = join(copy, 'program.cjs');
+  writeFileSync(program, readFileSync(program, 'utf8').replace('Find a failure', 'Find a mistake'));
+  expect(help()).toContain('Find a mistake');
 });
