@@ -14,6 +14,7 @@ import { inClusterSection } from './in-cluster.section.ts';
 import { jobsSection } from './jobs.section.ts';
 import { mariadbSection } from './mariadb.section.ts';
 import { NETWORK_ROWS, networkSection } from './network.section.ts';
+import { oneNamespaceSection } from './one-namespace.section.ts';
 import { postgresSection } from './postgres.section.ts';
 import { postgresPodsSection } from './postgres-pods.section.ts';
 import { postgresRestoreSection } from './postgres-restore.section.ts';
@@ -30,7 +31,7 @@ import { type BenchmarkResult, benchmarkResults, table } from './table.ts';
 /*
  * node tools/bench/main.ts [--json FILE] [--size SHARE] [--rounds N] [--namespaces N] [--rows A,B] [--baseline BUNDLE] [SECTION...]
  * One table of medians; without names every section runs.
- * --size scales cron-jobs, the sections of databases, health and the history sections. --rounds applies to action, calendars and the last three, and --namespaces
+ * --size scales cron-jobs, one-namespace, the sections of databases, health and the history sections. --rounds applies to action, calendars and the last four, and --namespaces
  * to the history sections. All three apply to backups, --rounds to the repository sections, and --size to repository-helm.
  * --rows selects rows of network, and --rounds is the number of its idle ticks and status runs.
  * --baseline also measures another build. docs/development/benchmarks.md says in which sections.
@@ -69,6 +70,7 @@ const SECTIONS: readonly Section[] = [
   backupsSection({ size, rounds, namespaces, baseline }),
   cleanupSection({ size, rounds, namespaces }),
   calendarsSection(rounds),
+  oneNamespaceSection(Math.ceil(10_000 * size), rounds),
   jobsSection,
   startUpSection(baseline),
   inClusterSection(baseline),

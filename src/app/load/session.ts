@@ -60,6 +60,8 @@ export interface Call<Options = WriteOptions, Host = Ports> {
   readonly needsInstallation?: boolean;
   /** The name of the object that the call is about. It selects among the targets of a repository. */
   readonly focus?: string | undefined;
+  /** The schedules that the call changes, as `KIND/NAME`. */
+  readonly names?: readonly string[];
   /** Runs before the store is opened, and so before a cluster's configuration is known. */
   readonly beforeOpen?: (loaded: Loaded) => Promise<Partial<Loaded>>;
 }

@@ -3,7 +3,8 @@ import type { Optional, WriteOptions } from '#app/options.ts';
 import { findSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, resultStatusOfReads, withEvaluation } from '#app/tick/tick.ts';
+import { type Evaluation, resultStatusOfReads } from '#app/tick/tick.ts';
+import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { ObjectDocument } from '#core/change/schema-parts.ts';
@@ -45,7 +46,7 @@ export interface AdoptResult extends UseCaseResult<AdoptDocument> {
 /** Takes ownership of a schedule's status fields from another field manager. */
 export async function adopt(call: Call<AdoptOptions>, name: string): Promise<AdoptResult> {
   const ref = parseScheduleRef(call.ports, name);
-  return withEvaluation({ ...call, startsRuns: true }, async (evaluation) => {
+  return withEvaluation({ ...call, names: [name], startsRuns: true }, async (evaluation) => {
     const schedule = findSchedule(evaluation, ref);
     const entry = adoptable(evaluation, schedule);
     const adoptOne = await adopterFor(evaluation, call.options);
@@ -70,7 +71,8 @@ export async function adoptMany(
   const { ports } = call;
   const refs = 'all' in which ? undefined : which.map((name) => parseScheduleRef(ports, name));
   const types = 'all' in which && which.kind !== undefined ? parseScheduleKind(ports, which.kind) : undefined;
-  return withEvaluation({ ...call, startsRuns: true }, async (evaluation) => {
+  const names = 'all' in which ? [] : which;
+  return withEvaluation({ ...call, names, startsRuns: true }, async (evaluation) => {
     const { reconciliation, settings } = evaluation.tick;
     const isCandidate = ({ kind, schedule }: Entry): boolean => {
       const writer = writerOf(kind, schedule.object, settings);

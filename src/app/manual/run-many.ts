@@ -2,7 +2,8 @@ import type { Call } from '#app/load/session.ts';
 import { findStoredSchedule } from '#app/query/find-schedule.ts';
 import { type ObjectRef, parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, withEvaluation } from '#app/tick/tick.ts';
+import type { Evaluation } from '#app/tick/tick.ts';
+import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { toMaskedJson } from '#core/change/change-document.ts';
 import { newMask } from '#core/mask/mask.ts';
 import { distinctBy } from '#core/object/distinct.ts';
@@ -41,7 +42,7 @@ export async function runSchedules(
 ): Promise<RunManyResult> {
   assertCanWait(call);
   const named = names.map((name) => parseScheduleRef(call.ports, name));
-  return withEvaluation({ ...call, startsRuns: true }, async (unlocked): Promise<RunManyResult> => {
+  return withEvaluation({ ...call, names, startsRuns: true }, async (unlocked): Promise<RunManyResult> => {
     const refs = distinctBy(named, (ref) => keyId(findStoredSchedule(unlocked, ref).changes.key));
     if (!call.options.despiteRunning)
       assertSeparateGroups(refs.map((ref) => findStoredSchedule(unlocked, ref).source.object));

@@ -3,7 +3,8 @@ import type { Optional, WriteOptions } from '#app/options.ts';
 import { findSchedule, storedSchedule } from '#app/query/find-schedule.ts';
 import { matchesRef, parseScheduleKind, parseScheduleRef } from '#app/query/object-ref.ts';
 import { invalidOptions, MinutehandError, type Notice, notice, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, withEvaluation } from '#app/tick/tick.ts';
+import type { Evaluation } from '#app/tick/tick.ts';
+import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ScheduleChanges } from '#core/change/change-set.ts';
 import type { ObjectDocument } from '#core/change/schema-parts.ts';
@@ -129,7 +130,8 @@ export async function setSuspendedMany(
   suspended: boolean,
 ): Promise<SuspendManyResult> {
   const findSchedules = scheduleFinder(call, which);
-  return withEvaluation(call, async (evaluation): Promise<SuspendManyResult> => {
+  const names = 'all' in which ? [] : which;
+  return withEvaluation({ ...call, names }, async (evaluation): Promise<SuspendManyResult> => {
     const change = suspensionChanger(evaluation, suspended);
     const { results, failures } = await changeEach(evaluation, findSchedules(evaluation), change);
     const hasFailure = failures.length > 0 || results.some(({ status }) => status !== 'complete');

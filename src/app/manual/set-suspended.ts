@@ -3,7 +3,8 @@ import type { WriteOptions } from '#app/options.ts';
 import { type FoundSchedule, findStoredSchedule } from '#app/query/find-schedule.ts';
 import { parseScheduleRef } from '#app/query/object-ref.ts';
 import { MinutehandError, notice, rejected, type UseCaseResult } from '#app/result.ts';
-import { type Evaluation, withEvaluation } from '#app/tick/tick.ts';
+import type { Evaluation } from '#app/tick/tick.ts';
+import { withEvaluation } from '#app/tick/with-evaluation.ts';
 import { toObjectDocument } from '#core/change/change-document.ts';
 import type { ChangeSetDocument } from '#core/change/change-set-schema.ts';
 import { toChangeSetDocument } from '#core/change/document.ts';
@@ -52,7 +53,7 @@ export async function setSuspended(
   suspended: boolean,
 ): Promise<SuspendResult> {
   const ref = parseScheduleRef(call.ports, name);
-  return withEvaluation(call, (evaluation) => {
+  return withEvaluation({ ...call, names: [name] }, (evaluation) => {
     const change = suspensionChanger(evaluation, suspended);
     return change(findStoredSchedule(evaluation, ref));
   });

@@ -42,13 +42,8 @@ import { formatInstant } from '#core/time/instant.ts';
 import { unreadable } from '#source/files/file-diagnostics.ts';
 import { predictFollowUp } from './follow-up.ts';
 import { joinChangeSets, joinDiagnostics, joinPlans } from './join-plans.ts';
-import {
-  type EvaluateOptions,
-  type Evaluation,
-  evaluate,
-  noteEmptySelection,
-  resultStatusOfReads,
-} from './tick.ts';
+import { evaluateForNamespace } from './one-namespace.ts';
+import { type EvaluateOptions, type Evaluation, noteEmptySelection, resultStatusOfReads } from './tick.ts';
 
 export type PlanOptions = CommonOptions &
   Optional<{
@@ -104,7 +99,7 @@ export function evaluateOptionsOf({ origin }: Loaded, { full, shard }: PlanOptio
 
 async function planTick(session: Session, options: PlanOptions): Promise<PlanResult> {
   const request = evaluateOptionsOf(session, options);
-  const evaluation = await evaluate(session, request);
+  const evaluation = await evaluateForNamespace(session, request);
   await assertPlanIsCurrent(evaluation, request, false);
   if (options.shard === undefined) noteEmptySelection(evaluation);
   const first = checkedPlan(evaluation);
