@@ -1,37 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { FAST, LONG_PARTS, QUICK, SLOW } from './stages.ts';
 import { ClosingLine } from './support/closing-line.ts';
 import { LongestFirst } from './support/longest-first.ts';
-
-/** Tests that need a program other than Node, or that run a large matrix. */
-const SLOW = ['test/{cluster,system/browser,system/pull-request}/**/*.test.ts', 'test/**/*.slow.test.ts'];
-
-/**
- * The bad day's ticks have the deadlines of an installation, so it runs after the other slow tests. It mostly waits.
- * The properties use that time, because each needs only one thread.
- */
-const LAST = ['test/cluster/bad-day/*.test.ts', 'test/system/properties/*.slow.test.ts'];
-
-/**
- * Slow tests for which `.ci/run` has no time. Only `npm run test:long` runs them. Most repeat a tested behaviour with
- * further images, servers or recordings.
- */
-const LONG = [
-  'test/review/merge/observed.slow.test.ts',
-  'test/cluster/backups/{every-engine,lost-backups,round-trip,three-steps}.test.ts',
-  'test/cluster/built-in-controller.test.ts',
-  'test/cluster/soak/soak.test.ts',
-  'test/system/strategies/{postgres,redis}-images.slow.test.ts',
-  'test/system/strategies/s3-servers.slow.test.ts',
-];
-
-/** The pure layers, without their simulations and crash sweeps. */
-const UNIT = [
-  'test/{core,backups,health,render}/**/*.test.ts',
-  'test/kubernetes/api/**/*.test.ts',
-  'test/schedules/*.test.ts',
-  'test/{schedules,review,explain}/!(managed-job|repository|simulation)/**/*.test.ts',
-];
+import { IS_LONG } from './support/test-length.ts';
 
 const ROOT = new URL('..', import.meta.url).pathname;
 
@@ -66,29 +38,34 @@ const WITH_PROGRAMS = {
   sequence: { groupOrder: 1 },
 };
 
+/**
+ * The bad day's ticks have the deadlines of an installation, so its part runs after the others, with fewer workers. It
+ * mostly waits. The properties use that time, because each needs only one thread.
+ */
+const ENDURANCE = { ...COMMON, testTimeout: 600_000, maxWorkers: coresPlus(1), sequence: { groupOrder: 2 } };
+
+function project(name: string, files: ReadonlySet<string>, settings: object) {
+  return { test: { ...settings, name, include: [...files].map((file) => `test/${file}`) } };
+}
+
+const USUAL_PROJECTS = [
+  project('quick', QUICK, COMMON),
+  project('fast', FAST, COMMON),
+  project('slow', SLOW, WITH_PROGRAMS),
+];
+
+const LONG_PROJECTS = [...LONG_PARTS].map(([name, files]) =>
+  project(name, files, name === 'endurance' ? ENDURANCE : WITH_PROGRAMS),
+);
+
 export default defineConfig({
   test: {
     root: ROOT,
     globalSetup: ['test/support/run-directory.ts'],
     // Each worker loads and optimises the sources again.
-    maxWorkers: coresPlus(1),
+    maxWorkers: coresPlus(0),
     sequence: { sequencer: LongestFirst },
     reporters: ['minimal', new ClosingLine()],
-    projects: [
-      { test: { ...COMMON, name: 'unit', include: UNIT, exclude: SLOW } },
-      { test: { ...COMMON, name: 'fast', include: ['test/**/*.test.ts'], exclude: [...SLOW, ...UNIT] } },
-      { test: { ...WITH_PROGRAMS, name: 'slow', include: SLOW, exclude: [...LAST, ...LONG] } },
-      { test: { ...WITH_PROGRAMS, name: 'long', include: LONG } },
-      {
-        test: {
-          ...COMMON,
-          name: 'last',
-          include: LAST,
-          testTimeout: 600_000,
-          maxWorkers: coresPlus(1),
-          sequence: { groupOrder: 2 },
-        },
-      },
-    ],
+    projects: IS_LONG ? LONG_PROJECTS : USUAL_PROJECTS,
   },
 });

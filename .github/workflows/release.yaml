@@ -12,21 +12,7 @@ jobs:
     uses: ./.github/workflows/ci.yaml
 
   long:
-    runs-on: ubuntu-24.04
-    # The same machine as for the slow tests in ci.yaml.
-    container:
-      image: node:24-bookworm
-      options: --privileged --init
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-      - uses: actions/setup-go@v6
-        with:
-          go-version: stable
-          cache: false
-      - uses: mamba-org/setup-micromamba@v3
-      - run: .ci/run long
+    uses: ./.github/workflows/long.yaml
 
   # The job node in ci.yaml runs the other classes' images.
   class-images:

@@ -1,4 +1,5 @@
 /** Uses the encrypted Backups that the releases stored in Azure Blob and on an SFTP server. */
+
 import { afterAll, expect, test } from 'vitest';
 import { containersOf } from '#test/backups/driver/support/storage-site.ts';
 import { MISSING } from '#test/cluster/backups/services.ts';
@@ -6,8 +7,9 @@ import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { BACK_END_PROGRAMS } from '#test/system/strategies/storage-servers.ts';
 import { type BackEndRecording, startBackEnds } from './back-ends.ts';
-import { releasesSince, unpacked } from './interfaces.ts';
+import { unpacked } from './interfaces.ts';
 import { openStoredBackups } from './stored-backups.ts';
+import { testedReleases } from './tested-releases.ts';
 
 const IMAGES = {
   postgres: 'docker.io/library/postgres:15',
@@ -50,7 +52,7 @@ async function define(release: string): Promise<void> {
   );
 }
 
-for (const release of withRepetitions(['0.5.0'], releasesSince('0.6.0')))
+for (const release of testedReleases('0.5.0'))
   describeWith(['helm', ...MISSING, ...BACK_END_PROGRAMS], `the back ends of ${release}`, () =>
     define(release),
   );

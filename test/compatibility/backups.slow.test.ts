@@ -13,7 +13,6 @@ import { startApiServer } from '#test/cluster/support/api-server.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { mustKubectl } from '#test/cluster/support/install-policies.ts';
 import { create, patchStatus } from '#test/cluster/world/api.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { addPassphrase, backupFacts } from './backups.ts';
 import { missingFacts, RELEASED, readAll, released } from './interfaces.ts';
 
@@ -88,7 +87,7 @@ async function upgradedSite(release: string, strategies: string, skip: TestConte
   return { site, services, backups, slots, createBackups, expectRestores, expectDeletion };
 }
 
-test.for(withRepetitions(['current'], ['released']))(
+test.for(['current', 'released'])(
   'the %s strategies restore and delete the Backups of a7072dc9',
   async (strategies, { skip }) => {
     const { createBackups, expectRestores, expectDeletion } = await upgradedSite('0.2.0', strategies, skip);
@@ -99,7 +98,7 @@ test.for(withRepetitions(['current'], ['released']))(
   },
 );
 
-test.for(withRepetitions(['current'], ['released']))(
+test.for(['current', 'released'])(
   'the %s strategies import, restore, test and delete the Backups of 56adae44',
   async (strategies, { skip }) => {
     const release = '0.2.0-56adae44';

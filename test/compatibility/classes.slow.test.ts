@@ -7,10 +7,11 @@ import { BACKUP, RESTORE_JOB } from '#backups/api/resources.ts';
 import { locate, MISSING, PATH } from '#test/cluster/backups/services.ts';
 import { missingReason, readAssets } from '#test/cluster/support/assets.ts';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
+import { withRepetitions } from '#test/support/test-length.ts';
 import { backupFacts } from './backups.ts';
 import { chartClasses, contents, DESK, objectsOf, PLANS, plan, startClassSite } from './class-site.ts';
 import { missingFacts, RELEASED, released, releasesSince, unpacked } from './interfaces.ts';
+import { testedReleases } from './tested-releases.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const stack = new AsyncDisposableStack();
@@ -66,10 +67,7 @@ function defineRelease(release: string) {
     expect(await passedTests(since)).toBe(PLANS.length);
   });
 
-  // The newest release has its strategies tested on S3. A long run adds the other releases and a volume.
-  const usual = release === releasesSince('0.3.0').at(-1) ? ['s3'] : [];
-  const storages = IS_LONG ? ['s3', 'volume'] : usual;
-
+  const storages = withRepetitions([], ['s3', 'volume']);
   test.each(storages)('a copy of its %s strategies backs up, tests and restores', async (storage) => {
     const objects = Object.values<string>(unpacked(`${release}/strategies`)).flatMap(objectsOf);
     const copies = objects.filter(({ kind }) => kind === 'BackupClass');
@@ -92,15 +90,12 @@ function defineRelease(release: string) {
 }
 
 function defineSpecialRestores(release: string) {
-  test.each(withRepetitions([], [release]))(
-    'the Backups of %s are restored without their Plans',
-    async () => {
-      await shop.reset(classes);
-      expect(await restored(Object.values(await shop.addReleasedBackups(release, PLANS)))).toEqual(
-        contents('thé'),
-      );
-    },
-  );
+  test('its Backups are restored without their Plans', async () => {
+    await shop.reset(classes);
+    expect(await restored(Object.values(await shop.addReleasedBackups(release, PLANS)))).toEqual(
+      contents('thé'),
+    );
+  });
 
   test("its MariaDB Backup with a row over the server's packet limit is restored whole", async () => {
     await shop.reset(classes);
@@ -137,13 +132,10 @@ function define() {
   });
   afterAll(() => stack.disposeAsync());
 
-  // The oldest and the newest release differ most from each other.
-  const releases = releasesSince('0.3.0');
-  describe.each(withRepetitions([releases[0], releases.at(-1)], releases.slice(1, -1)))('%s', defineRelease);
-  // Later releases store what today's scripts store, and the contract restores that in the same ways.
-  describe.each(withRepetitions(['0.3.0'], releasesSince('0.4.0')))('%s', defineSpecialRestores);
+  describe.each(testedReleases('0.3.0'))('%s', defineRelease);
+  describe.each(withRepetitions([], releasesSince('0.3.0')))('%s', defineSpecialRestores);
 
-  test.each(releasesSince('0.6.0'))(
+  test.each(testedReleases('0.6.0'))(
     'an import of the bucket of %s gives each Backup its writer',
     async (release) => {
       await shop.reset(classes);

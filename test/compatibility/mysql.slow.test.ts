@@ -1,6 +1,6 @@
 /** Uses the Backups that the releases took of MariaDB 10.11 and MySQL 8.4, and the journals of their killed restores. */
+
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { failure, succeeds } from '#test/system/strategies/contract/mysql-cases.ts';
 import { putBack } from '#test/system/strategies/contract/mysql-engine.ts';
 import {
@@ -14,9 +14,10 @@ import {
 import type { ChartSite } from '#test/system/strategies/contract/site.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { replay } from './binary-log.ts';
-import { releasesSince, unpacked } from './interfaces.ts';
+import { unpacked } from './interfaces.ts';
 import type { MysqlRecording } from './record-mysql.ts';
 import { openStoredBackups } from './stored-backups.ts';
+import { testedReleases } from './tested-releases.ts';
 
 async function define(format: Format, release: string): Promise<void> {
   const { backups, user, logs }: MysqlRecording = unpacked(`${release}/${format}`);
@@ -75,7 +76,7 @@ async function define(format: Format, release: string): Promise<void> {
   });
 }
 
-for (const release of withRepetitions(['0.4.0'], releasesSince('0.5.0'))) {
+for (const release of testedReleases('0.4.0')) {
   describeWith(['helm', 'mariadbd', 'mariadb-dump', 'rclone'], `MariaDB and ${release}`, () =>
     define('mariadb', release),
   );

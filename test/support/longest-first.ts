@@ -2,18 +2,18 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The files and directories whose tests use the most CPU time, or wait for minutes, in the order in which they start. */
 const LONG = [
-  /\/cluster\/(?:disaster|bad-day)\//,
+  /\/cluster\/(?:disaster|bad-day|soak)\//,
   /\/(?:faults|oracle)\.(?:slow\.)?test\.ts$/,
   /\/compatibility\/(?:backups|classes|usage)\./,
   /\/strategies\/(?:contract\/|layouts\/|storage\.|redis|postgres[.-])/,
-  /\/cluster\/(?:chart-life\/|soak\/|health\/health\.|handover|two-writers)/,
+  /\/cluster\/(?:chart-life\/|health\/health\.|handover|two-writers)/,
   /\/cluster\/backups\/(?:lost-backups|proven|round-trip|every-engine|hosted|back-ends)\./,
   /\/(?:pull-request|image|install|three-uses|year)\.(?:slow\.)?test\.ts$/,
 ];
 
 function rank({ moduleId, project }: TestSpecification): number {
   const index = LONG.findIndex((pattern) => pattern.test(moduleId));
-  return ['slow', 'long', 'last'].includes(project.name) && index >= 0 ? index : LONG.length;
+  return !['quick', 'fast'].includes(project.name) && index >= 0 ? index : LONG.length;
 }
 
 /** Without recorded times, vitest starts the largest files first. A long file that starts last leaves a core idle. */

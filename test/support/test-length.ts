@@ -1,4 +1,4 @@
-/** `MINUTEHAND_TEST=long` (`npm run test:long`) plays whole matrices, and searches with new seeds. */
+/** `MINUTEHAND_TEST=long` (`npm run test:long`) adds the further cases of a file, plays whole matrices, and searches with new seeds. */
 export const IS_LONG = process.env['MINUTEHAND_TEST'] === 'long';
 
 /** The cases that every run has, and in a long run also their repetitions: further versions, seeds or cells. */
@@ -12,11 +12,6 @@ export function matrix<Row, Column>(rows: readonly Row[], columns: readonly Colu
   if (rows.length === 0 || columns.length === 0) throw new Error('the matrix is empty');
   const length = Math.max(rows.length, columns.length);
   return Array.from({ length }, (_, index) => [rows[index % rows.length], columns[index % columns.length]]);
-}
-
-/** Whether a row of a table runs on this variant, such as a role or a server. The variants take turns, except in a long run. */
-export function hasTurn<Variant>(variant: Variant, variants: readonly Variant[], row: number): boolean {
-  return IS_LONG || variants[row % variants.length] === variant;
 }
 
 /** The multiplier for the number of runs of randomised tests. */

@@ -78,7 +78,7 @@ async function backfill({
   }
 }
 
-describe.concurrent('backfill --wait', { timeout: 60_000 }, () => {
+describe.concurrent('backfill --wait', () => {
   const FORBID = { concurrencyPolicy: 'Forbid' };
   test.each<[string, Scenario, number[]]>([
     ['Allow', {}, [1, 2, 3]],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sendPush } from '#net/push.ts';
 import { type Received, startReceiver } from '#test/support/receiver.ts';
 import { freshTick } from './ticking.ts';
 
@@ -33,6 +34,8 @@ describe('a telemetry receiver that echoes the request', () => {
           `${withUser}/5ecret-way`,
         ],
         {
+          // A busy machine can exceed the real limit of two seconds.
+          push: (request) => sendPush({ ...request, timeoutMs: 120_000 }, new AbortController().signal),
           env: {
             OTEL_EXPORTER_OTLP_ENDPOINT: `${url}/5ecret-path`,
             OTEL_EXPORTER_OTLP_HEADERS: 'authorization=Bearer%205ecret-token,x-key=5ecret-key',

@@ -12,7 +12,6 @@ import { readAssets } from '#test/cluster/support/assets.ts';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
 import { patchStatus } from '#test/cluster/world/api.ts';
 import { runInProcess } from '#test/cluster/world/command-line.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { runJobs } from './kubelet.ts';
 import { MISSING, PATH, startServices } from './services.ts';
 import { EXAMPLES, installSite, SERVER_OPTIONS, type Site, SLOT } from './site.ts';
@@ -149,7 +148,7 @@ function defineRecoveryDrill(): void {
     await install(await startApiServer(SERVER_OPTIONS));
   });
 
-  test.each(withRepetitions(['without'], ['with']))(
+  test.each(['without', 'with'])(
     'applying the export %s status reruns no backup or restore, and the data can be restored',
     async (mode) => {
       await site.kubectl('delete --all --wait=false plans,backups,backupjobs,restorejobs,jobs,pods');

@@ -1,18 +1,8 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
-import {
-  BACKUPS,
-  CURRENT,
-  FIRST,
-  type Major,
-  NONE,
-  type Release,
-  released,
-  SECOND,
-  testWithHelm,
-} from './release.ts';
+import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
+import { BACKUPS, CURRENT, FIRST, NONE, type Release, released, SECOND, testWithHelm } from './release.ts';
 
 const CLAIM = 'backups: { claim: dumps, classes: { postgis: { type: postgres, image: postgis } } }';
 const COPIES = 'test/compatibility/released/0.2.0-56adae44/strategies';
@@ -30,8 +20,6 @@ interface Start {
   readonly prepare: (release: Release) => Promise<unknown>;
   /** The major versions of Helm under which the next upgrade must stop and print its command. */
   readonly stopsWith?: readonly number[];
-  /** The major versions of Helm outside a long run. */
-  readonly majors: readonly Major[];
 }
 
 const deployAll =
@@ -41,18 +29,16 @@ const deployAll =
   };
 
 const STARTS: readonly Start[] = [
-  { name: 'the first revision of 0.7.0', prepare: deployAll('0.7.0', FIRST), majors: [4] },
-  { name: 'the first revision of 0.6.0', prepare: deployAll('0.6.0', FIRST), majors: [] },
-  { name: 'the first revision of 0.5.0', prepare: deployAll('0.5.0', FIRST), majors: [] },
-  // upgrades.test.ts also upgrades from these three.
-  { name: 'the first revision of 0.4.0', prepare: deployAll('0.4.0', FIRST), stopsWith: [3], majors: [] },
-  { name: 'a later revision of 0.4.0', prepare: deployAll('0.4.0', FIRST, FIRST), majors: [] },
-  { name: 'the first revision of 0.3.0', prepare: deployAll('0.3.0', FIRST), stopsWith: [3], majors: [] },
+  { name: 'the first revision of 0.7.0', prepare: deployAll('0.7.0', FIRST) },
+  { name: 'the first revision of 0.6.0', prepare: deployAll('0.6.0', FIRST) },
+  { name: 'the first revision of 0.5.0', prepare: deployAll('0.5.0', FIRST) },
+  { name: 'the first revision of 0.4.0', prepare: deployAll('0.4.0', FIRST), stopsWith: [3] },
+  { name: 'a later revision of 0.4.0', prepare: deployAll('0.4.0', FIRST, FIRST) },
+  { name: 'the first revision of 0.3.0', prepare: deployAll('0.3.0', FIRST), stopsWith: [3] },
   {
     name: '0.3.0 after an upgrade that Helm 3 does not apply',
     prepare: deployAll('0.3.0', FIRST, 'backups: { bucket: other }'),
     stopsWith: [3],
-    majors: [3],
   },
   {
     name: 'the first 0.2.0 with --reuse-values',
@@ -64,7 +50,6 @@ const STARTS: readonly Start[] = [
       await release.deploy(CURRENT, FIRST, '--reuse-values');
       expect((await release.live())['postgres-17'].strategies[0].parameters.bucket).toBe('first');
     },
-    majors: [4],
   },
   {
     name: '0.2.0 with copied strategies',
@@ -75,7 +60,6 @@ const STARTS: readonly Start[] = [
       await release.kubectl('delete backupclasses --all');
     },
     stopsWith: [3, 4],
-    majors: [4],
   },
 ];
 
@@ -111,37 +95,38 @@ async function walk(release: Release, seed: number) {
   }
 }
 
-testWithHelm(
-  [4],
-  'failed upgrades, a claim, no backups, a rollback and a reinstallation keep the Backup',
-  async (release) => {
-    await release.upgrade(FIRST);
-    const stored = await release.storeBackup();
-    for (const fault of FAULTS) await failUpgrade(release, SECOND, fault);
-    // After the last fault, Helm 3 asks to delete the changed classes first.
-    await release.upgradeAsTold(CLAIM);
-    await release.upgrade(NONE);
-    await release.rollBack(1, FIRST);
-    await release.uninstall();
-    await release.upgrade(SECOND);
-    expect(await release.list(BACKUPS)).toEqual([stored]);
-  },
-);
-
-testWithHelm(
-  [],
-  'from a new release, random steps leave what the values say, and the Backup',
-  async (release, major) => {
-    await release.upgrade(FIRST);
-    const stored = await release.storeBackup();
-    await walk(release, major * 10);
-    expect(await release.list(BACKUPS)).toEqual([stored]);
-  },
-);
-
-for (const [index, { name, prepare, stopsWith = [], majors }] of STARTS.entries())
+if (IS_LONG)
   testWithHelm(
-    majors,
+    'failed upgrades, a claim, no backups, a rollback and a reinstallation keep the Backup',
+    async (release) => {
+      await release.upgrade(FIRST);
+      const stored = await release.storeBackup();
+      for (const fault of FAULTS) await failUpgrade(release, SECOND, fault);
+      // After the last fault, Helm 3 asks to delete the changed classes first.
+      await release.upgradeAsTold(CLAIM);
+      await release.upgrade(NONE);
+      await release.rollBack(1, FIRST);
+      await release.uninstall();
+      await release.upgrade(SECOND);
+      expect(await release.list(BACKUPS)).toEqual([stored]);
+    },
+  );
+
+if (IS_LONG)
+  testWithHelm(
+    'from a new release, random steps leave what the values say, and the Backup',
+    async (release, major) => {
+      await release.upgrade(FIRST);
+      const stored = await release.storeBackup();
+      await walk(release, major * 10);
+      expect(await release.list(BACKUPS)).toEqual([stored]);
+    },
+  );
+
+const starts = withRepetitions(STARTS.slice(0, 1), STARTS.slice(1));
+
+for (const [index, { name, prepare, stopsWith = [] }] of starts.entries())
+  testWithHelm(
     `from ${name}, each step leaves what the values say, and the Backup`,
     async (release, major) => {
       await prepare(release);

@@ -32,7 +32,6 @@ const COZYSTACK = [
 ];
 
 testWithHelm(
-  [4],
   'crds.install with --take-ownership, as Flux runs it, adds only the CRDs that no operator provides',
   async (release) => {
     const repository = foreignCrd('kopiur.home-operations.com', 'Repository', 'repositories');
@@ -55,7 +54,6 @@ testWithHelm(
 );
 
 testWithHelm(
-  [4],
   "with default values on Cozystack, Helm 3 leaves its CRD, and Helm 4's forced apply is reported",
   async (release, major) => {
     const before = await createCrds(release, ...COZYSTACK);
@@ -68,7 +66,6 @@ testWithHelm(
 );
 
 testWithHelm(
-  [4],
   'after an operator takes a CRD of crds.install over, an upgrade neither overwrites nor deletes it',
   async (release) => {
     const values = 'crds: { install: true, groups: [etcd-operator.cozystack.io] }';
@@ -91,7 +88,6 @@ testWithHelm(
 );
 
 testWithHelm(
-  [3],
   'the first upgrade from 0.3.0 stops after a CRD was replaced, and keeps its Backup',
   async (release) => {
     await release.deploy(released('0.3.0'), FIRST);
@@ -104,18 +100,14 @@ testWithHelm(
   },
 );
 
-testWithHelm(
-  [3],
-  "a user's own class and the CRDs that kubectl created outlast the release",
-  async (release) => {
-    await createCrds(release, parse(readFileSync('policies/crd/backups.cozystack.io_backups.yaml', 'utf8')));
-    const [before] = await release.list(CRDS);
-    await release.deploy(CURRENT, FIRST);
-    const own = { kind: 'BackupClass', metadata: { name: 'own' }, spec: { strategies: [] } };
-    await release.kubectl('create -f -', { apiVersion: 'backups.cozystack.io/v1alpha1', ...own });
-    await release.deploy(CURRENT, SECOND, '--take-ownership');
-    await release.helm('uninstall');
-    expect(await release.list(CRDS)).toContainEqual(before);
-    expect(await release.live()).toEqual({ own: own.spec });
-  },
-);
+testWithHelm("a user's own class and the CRDs that kubectl created outlast the release", async (release) => {
+  await createCrds(release, parse(readFileSync('policies/crd/backups.cozystack.io_backups.yaml', 'utf8')));
+  const [before] = await release.list(CRDS);
+  await release.deploy(CURRENT, FIRST);
+  const own = { kind: 'BackupClass', metadata: { name: 'own' }, spec: { strategies: [] } };
+  await release.kubectl('create -f -', { apiVersion: 'backups.cozystack.io/v1alpha1', ...own });
+  await release.deploy(CURRENT, SECOND, '--take-ownership');
+  await release.helm('uninstall');
+  expect(await release.list(CRDS)).toContainEqual(before);
+  expect(await release.live()).toEqual({ own: own.spec });
+});

@@ -149,16 +149,11 @@ async function newRelease(program: string) {
 export type Release = Awaited<ReturnType<typeof newRelease>>;
 
 const HELMS = { 3: otherVersion('helm-3', 'helm'), 4: HELM };
-export type Major = keyof typeof HELMS;
+type Major = keyof typeof HELMS;
 
-/** Defines a test on an empty server for these major versions of Helm. A long run repeats it with the other one. */
-export function testWithHelm(
-  majors: readonly Major[],
-  title: string,
-  run: (release: Release, major: Major) => Promise<void>,
-) {
-  const others = ([3, 4] as const).filter((major) => !majors.includes(major));
-  for (const major of withRepetitions(majors, others)) {
+/** Defines a test on an empty server with Helm 4. A long run repeats it with Helm 3. */
+export function testWithHelm(title: string, run: (release: Release, major: Major) => Promise<void>) {
+  for (const major of withRepetitions<Major>([4], [3])) {
     const program = HELMS[major];
     const isMissing = !program || missingReason(readAssets()) !== undefined;
     test.skipIf(isMissing)(`${title} (needs Helm ${major} and npm run cluster:setup)`, async () => {

@@ -4,7 +4,6 @@ import { BACKUPS, CLASSES, CRDS, CURRENT, FIRST, NONE, released, SECOND, testWit
 const REJECTED_CRON_JOB = 'resources: { limits: { memory: 1Mi } }';
 
 testWithHelm(
-  [4],
   'without backups only two CRDs are installed, and turning backups on needs no command',
   async (release) => {
     await release.upgrade(NONE);
@@ -20,7 +19,6 @@ testWithHelm(
 );
 
 testWithHelm(
-  [3],
   'turning backups on in a release of 0.4.0 stops with the command that adds the two CRDs',
   async (release) => {
     await release.deploy(released('0.4.0'), NONE);
@@ -32,7 +30,6 @@ testWithHelm(
 );
 
 testWithHelm(
-  [4],
   "an upgrade that removes a class of 0.4.0's first revision stops, and the class goes",
   async (release, major) => {
     await release.deploy(released('0.4.0'), FIRST);
@@ -45,7 +42,6 @@ testWithHelm(
 );
 
 testWithHelm(
-  [3],
   'after a failed upgrade has changed the bucket, an upgrade with the earlier values restores it',
   async (release, major) => {
     await release.upgrade(FIRST);
@@ -59,12 +55,11 @@ testWithHelm(
   },
 );
 
-for (const [version, count, majors] of [
-  ['0.4.0', 17, []],
-  ['0.3.0', 0, []],
+for (const [version, count] of [
+  ['0.4.0', 17],
+  ['0.3.0', 0],
 ] as const)
   testWithHelm(
-    majors,
     `a rollback to the first revision of ${version} leaves ${count} classes and strategies, and an upgrade follows`,
     async (release) => {
       await release.deploy(released(version), FIRST);
@@ -76,7 +71,6 @@ for (const [version, count, majors] of [
   );
 
 testWithHelm(
-  [3],
   'an upgrade from a later revision of 0.4.0 can be rolled back, and keeps a class mongodb from outside the chart',
   async (release) => {
     for (const values of [FIRST, FIRST]) await release.deploy(released('0.4.0'), values);

@@ -1,13 +1,10 @@
 import { expect, test } from 'vitest';
 import { describeOnServer, sharedServer } from '#test/cluster/support/with-server.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
 import { quarters, reportText } from './report.ts';
 import { runSoak, type SoakOptions } from './soak.ts';
 
 const SEED = Number(process.env['MINUTEHAND_SEED'] ?? 20_260_610);
-const SIZE = IS_LONG
-  ? { schedules: 2000, minutely: 1, seconds: 600, minutes: 0, edits: 12, outages: 0.02 }
-  : { schedules: 60, minutely: 10, seconds: 0, minutes: 16, edits: 2, outages: 0.05 };
+const SIZE = { schedules: 2000, minutely: 1, seconds: 600, edits: 12, outages: 0.02 };
 /** The allowed growth from the first quarter to the last. A leak would exceed it by far. */
 const FLAT = 1.25;
 
@@ -33,8 +30,7 @@ describeOnServer(
         const reads = tally.minutes.map((minute) => minute.reads);
         const later = reads.splice(reads.length / 2);
         expect(Math.min(...later)).toBeLessThan(Math.min(...reads) * FLAT);
-        // A short test has too few runs for this ratio.
-        if (IS_LONG) expect(last?.writesPerRun).toBeLessThan((first?.writesPerRun ?? 0) * FLAT);
+        expect(last?.writesPerRun).toBeLessThan((first?.writesPerRun ?? 0) * FLAT);
       },
       (SIZE.seconds + 3000) * 1000,
     );

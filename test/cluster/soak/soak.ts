@@ -21,9 +21,8 @@ import { newSoakStats, type SoakStats } from './report.ts';
 
 export interface SoakOptions extends GeneratorOptions {
   readonly seed: number;
-  /** The minimum duration, in real seconds and in simulated minutes. */
+  /** The duration in real seconds. */
   readonly seconds: number;
-  readonly minutes: number;
   /** The maximum number of schedule edits per minute. */
   readonly edits: number;
   /** The probability of a long gap between ticks. */
@@ -112,7 +111,7 @@ async function soakOn(soak: Soak, start: Instant, say: (line: string) => void): 
   }
   say(`warm, ${soak.ledger.created()} runs`);
   const end = performance.now() + options.seconds * 1000;
-  for (let minute = 1; minute <= options.minutes || performance.now() < end; minute++) {
+  for (let minute = 1; performance.now() < end; minute++) {
     const now = nextMinute(last, soak);
     tally.edits += await operator.passTime(last, now, chances.below(options.edits + 1));
     await playMinute(soak, now, { isDisturbed: true, isMeasured: true });

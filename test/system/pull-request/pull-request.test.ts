@@ -12,7 +12,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { runWorkflow, type WorkflowRun } from './act.ts';
 import type { Comment } from './mock-host.ts';
 import { EXAMPLE, GIT_ENV, openPullRequest, type PullRequest } from './repository.ts';
@@ -276,14 +275,11 @@ describe.skipIf(!canRun('act'))("the guide's workflow (needs root and act)", () 
     [{ path: '$(touch ~/9)' }, 64],
   ];
 
-  test.each(withRepetitions(INPUTS.slice(0, 1), INPUTS.slice(1)))(
-    'treats %j as data and exits with %i',
-    async (inputs, code) => {
-      const opened = await openChanged();
-      expect(onMerge(withInputs(inputs), opened)).toMatchObject({ code });
-      expect(existsSync(join(opened.runner.home, '9'))).toBe(false);
-    },
-  );
+  test.each(INPUTS)('treats %j as data and exits with %i', async (inputs, code) => {
+    const opened = await openChanged();
+    expect(onMerge(withInputs(inputs), opened)).toMatchObject({ code });
+    expect(existsSync(join(opened.runner.home, '9'))).toBe(false);
+  });
 });
 
 describe.skipIf(!canRun('act'))('github-fork-safe-*.yaml (needs root and act)', () => {

@@ -1,30 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { temporaryFolder } from '#test/support/temporary-folder.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
 import { type Replay, replayOn, replayScenario } from './support/replay.ts';
 import { loadScenario, scenarioNames } from './support/scenario.ts';
 import { SECRETS, withSecrets } from './support/secrets.ts';
 
-function fieldsOf(value: unknown, path: string): string[] {
-  if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(item, path));
-  if (typeof value !== 'object' || value === null) return [path];
-  return Object.entries(value).flatMap(([key, child]) => fieldsOf(child, `${path}.${key}`));
-}
-
-/** A capture differs from its source in the fields that it drops or masks, so every field needs one scenario. */
-function withNewField(names: readonly string[]): string[] {
-  const seen = new Set<string>();
-  return names.filter((name) => {
-    const known = seen.size;
-    const fields = loadScenario(name).objects.flatMap((object) => fieldsOf(object, object.kind));
-    for (const field of fields) seen.add(field);
-    return seen.size > known;
-  });
-}
-
-const NAMES = IS_LONG ? scenarioNames() : withNewField(scenarioNames());
-/** The scenarios with pod templates, where most secrets occur. `npm run test:long` uses all scenarios. */
-const TEMPLATED = NAMES.filter((name) => IS_LONG || /^(?:cron-job|job-driver|public)\//.test(name));
+const NAMES = scenarioNames();
 const JSON_PLAN = [['plan', '-o', 'json']];
 
 function expectSame({ captured, pairs }: Replay): void {
@@ -46,7 +26,7 @@ describe('a capture gives byte for byte the same plan as its source', () => {
 });
 
 describe('a capture omits all secrets and still gives the same plan', () => {
-  test.each(TEMPLATED)('for the scenario %s', async (name) => {
+  test.each(NAMES)('for the scenario %s', async (name) => {
     const { ticks, ...scenario } = loadScenario(name);
     const [replay] = await replayScenario({ ...scenario, ticks: ticks.slice(0, 1) }, withSecrets);
     if (replay === undefined) throw new Error('a scenario has a tick');

@@ -1,10 +1,9 @@
-import { mkdir, truncate, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, onTestFinished, test } from 'vitest';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { SCRIPTS } from '#tools/gen/strategies.ts';
 import { succeeds } from './contract/contract.ts';
 import { prepareShop } from './contract/mysql-engine.ts';
@@ -105,10 +104,13 @@ describeWith(['helm', 'rclone', 'busybox', 'sqlite3', 'mariadbd'], 'the disk of 
     },
   );
 
-  test.each(withRepetitions([], Object.entries(PROGRAMS)))(
+  test.each(Object.entries(PROGRAMS))(
     'a dump of over 8 GiB is packed with %s, and both tars find the file after it',
     async (_, path) => {
-      const cwd = await directory();
+      // /tmp may be in memory.
+      const cwd = await mkdtemp('/var/tmp/minutehand-pack-');
+      onTestFinished(() => rm(cwd, { recursive: true }));
+      await chmod(cwd, 0o777);
       await mkdir(join(cwd, '1-db'));
       await writeFile(join(cwd, '1-db/dump'), '');
       await truncate(join(cwd, '1-db/dump'), 2 ** 33 + 1);
@@ -116,7 +118,6 @@ describeWith(['helm', 'rclone', 'busybox', 'sqlite3', 'mariadbd'], 'the disk of 
       await run(PACK, cwd, path);
       for (const reader of Object.values(PROGRAMS))
         expect((await run('tar -xOf packed 1-db/roles', cwd, reader)).stdout).toBe('last');
-      await truncate(join(cwd, 'packed'));
     },
     600_000,
   );

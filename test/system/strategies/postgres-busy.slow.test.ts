@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { failed, succeeded, useServer } from './postgres-backup.ts';
 import { type Env, findPostgres } from './postgres-server.ts';
 
@@ -11,7 +10,7 @@ const rewrite = (table: string) => `ALTER TABLE ${table} ADD token uuid DEFAULT 
 const AWAIT_DUMP =
   'WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) AND NOT EXISTS (TABLE stop) LOOP PERFORM pg_sleep(0.02); END LOOP';
 
-for (const version of withRepetitions([17], [14, 18]))
+for (const version of [17, 14, 18])
   describe.skipIf(!findPostgres(version))(`backing up a busy PostgreSQL ${version}`, () => {
     const server = useServer(version);
     let count = 0;

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { APP, backUp, failed, startWithRoles, succeeded, useServer } from './postgres-backup.ts';
 import { ADMINISTERED, LOOKALIKES, MIGRATION, RICH, SMALL, WRITES } from './postgres-cases.ts';
 import { hasImages } from './postgres-images.ts';
@@ -13,7 +12,7 @@ describe.skipIf(!findPostgres(17) || !hasImages)(
   () => {
     const server = useServer(17);
 
-    test.each(withRepetitions(['alpine', 'cloudnativepg'], ['debian']))(
+    test.each(['alpine', 'cloudnativepg', 'debian'])(
       'the programs of the %s image back up, test, swap, restore in place and merge',
       async (image) => {
         const db = await backUp(server, RICH + LOOKALIKES.replace(SMALL, ''), APP, "LOCALE 'C.utf8'");

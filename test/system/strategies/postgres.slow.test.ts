@@ -2,14 +2,13 @@ import { existsSync } from 'node:fs';
 import { readFile, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { APP, backUp, failed, LOGIN, MERGE, succeeded, useServer } from './postgres-backup.ts';
 import { ADMINISTERED, GATED, MIGRATION, RICH, SMALL, UNLOADABLE, WRITES } from './postgres-cases.ts';
 import { DEFAULT_IMAGE } from './postgres-images.ts';
 import { findPostgres, startPostgres } from './postgres-server.ts';
 import { stateOf } from './postgres-state.ts';
 
-for (const version of withRepetitions([17], [15]))
+for (const version of [17, 15])
   describe.skipIf(!findPostgres(version))(`restoring on PostgreSQL ${version}`, () => {
     const server = useServer(version);
 

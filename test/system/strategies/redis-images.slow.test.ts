@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { freePort } from '#test/support/free-port.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { HOST_REDIS, REDIS_7_ALPINE, REDIS_8, VALKEY, VALKEY_ALPINE } from './redis-images.ts';
 import {
   beforeComparison,
@@ -38,7 +37,7 @@ const SPECIAL_DATA = [
   `set "${'\\xff'.repeat(40_000)}" 1`,
 ];
 
-for (const spec of withRepetitions([REDIS_7_ALPINE, VALKEY], [HOST_REDIS, REDIS_8, VALKEY_ALPINE]))
+for (const spec of [REDIS_7_ALPINE, VALKEY, HOST_REDIS, REDIS_8, VALKEY_ALPINE])
   describeOn([spec], spec.name, async () => {
     const { startRedis, backUp, restore, verify } = await siteOf(spec);
 

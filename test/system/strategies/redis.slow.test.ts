@@ -2,7 +2,6 @@ import { truncate } from 'node:fs/promises';
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import {
   HOST_REDIS,
   type ImageSpec,
@@ -32,7 +31,7 @@ import {
   without,
 } from './redis-site.ts';
 
-for (const spec of withRepetitions([HOST_REDIS], [REDIS_7_ALPINE, REDIS_8, VALKEY, VALKEY_ALPINE]))
+for (const spec of [HOST_REDIS, REDIS_7_ALPINE, REDIS_8, VALKEY, VALKEY_ALPINE])
   describeOn([spec], `the Redis strategy on ${spec.name}`, () => define(spec));
 
 async function define(spec: ImageSpec) {

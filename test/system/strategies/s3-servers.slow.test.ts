@@ -13,7 +13,6 @@ import { runContainers } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
 import { freePort } from '#test/support/free-port.ts';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { podOf } from './pod-of.ts';
 import { describeWith, suiteResources } from './pods.ts';
 
@@ -135,9 +134,8 @@ describeWith(['minio', 'mc', 'rclone', 'busybox'], 'S3 servers', async () => {
     }
 
     // The method matters with KMS, where an ETag is no checksum.
-    const uploads = bucket === 'kms' ? UPLOADS : withRepetitions(UPLOADS.slice(0, 1), UPLOADS.slice(1));
 
-    test.each(uploads)(
+    test.each(UPLOADS)(
       'an upload in $upload is restored, checked and deleted',
       async ({ lines, parts, settings }) => {
         const backup = await newBackup({ lines, settings }).store();

@@ -8,7 +8,7 @@ import {
   type StoredBackups,
   storedBackupsOf,
 } from '#test/compatibility/stored-backups.ts';
-import { hasTurn } from '#test/support/test-length.ts';
+import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { cancelAt } from './gate.ts';
 import { refusing } from './refusals.ts';
 import { ChartSite, type Setup } from './site.ts';
@@ -44,8 +44,6 @@ export interface Engine<S extends Subject> {
   readonly page: string;
   /** Runs only the first test, for a class that differs from a tested one only in its version. */
   readonly isBrief?: boolean;
-  /** The roles of all classes that have these scripts, if another class has some of them. */
-  readonly sharedRoles?: readonly Role[];
   /** Whether the data is in a file, so that no connection can be refused. */
   readonly hasNoServer?: boolean;
   /** Is called in each test, so it and the cases can use `onTestFinished`. */
@@ -82,22 +80,17 @@ export async function documentedCommands(page: string, heading: string): Promise
 
 export const succeeds = ({ ok, message }) => expect(ok, message).toBe(true);
 
-/** Defines the tests of the contract in docs/backups/guarantees.md. Each title starts with the number of its point. */
+/**
+ * Defines the tests of the contract in docs/backups/guarantees.md. Each title starts with the number of its point.
+ * Outside a long run, the first role has a round trip, and a failed, a killed and a cancelled restore.
+ */
 export function describeContract<S extends Subject>(
   name: string,
   engine: Engine<S>,
   directory: () => Promise<string>,
   roles = ROLES,
 ): void {
-  describe.each(roles)(`the class ${name}, as %s`, (role) => {
-    /** The roles take turns on a case that does not depend on the role. */
-    function turnsOf<Case>(casesOf: (role: Role) => Record<string, Case>): [string, Case][] {
-      return Object.entries(casesOf(role)).filter(([title], row) => {
-        const rivals = (engine.sharedRoles ?? roles).filter((other) => title in casesOf(other));
-        return hasTurn(role, rivals, row);
-      });
-    }
-
+  describe.each(withRepetitions(roles.slice(0, 1), roles.slice(1)))(`the class ${name}, as %s`, (role) => {
     async function backUp(subject: S) {
       const site = await ChartSite.open(subject.setup, await directory());
       succeeds(await site.take());
@@ -160,7 +153,8 @@ export function describeContract<S extends Subject>(
 
     if (engine.isBrief) return;
 
-    test.each(Object.entries(engine.obstacles))(
+    const obstacles = Object.entries(engine.obstacles);
+    test.each(withRepetitions(obstacles.slice(0, 1), obstacles.slice(1)))(
       '1: with %s, a restore changes nothing and is not retried',
       async (_, obstruct) => {
         const { subject, changed, changesNothing } = await backedUp();
@@ -185,7 +179,29 @@ export function describeContract<S extends Subject>(
       await restoresExactly();
     });
 
-    test.each(turnsOf(() => engine.aims))(
+    test('1: a restore cancelled at each stage leaves all old or all new data, and says which', async () => {
+      const { subject, site, original, changed } = await backedUp();
+      await changed();
+      const outcomes = [];
+      for (let point = 1; ; point++) {
+        const old = await subject.state();
+        const result = await cancelAt(point, site, engine.clients, await directory());
+        if (!result) break;
+        const where = `at point ${point}: ${result.output}`;
+        expect(result.wasIgnored, where).toBe(false);
+        expect(await subject.state(), where).toEqual(result.outcome === 'restored' ? original : old);
+        expect(['unchanged', 'restored'], where).toContain(result.outcome);
+        expect(result.ok || result.isRetried, where).toBe(true);
+        outcomes.push(result.outcome);
+        if (result.outcome === 'restored') await changed();
+      }
+      expect(outcomes).toContain('unchanged');
+      expect(await subject.state()).toEqual(original);
+    });
+
+    if (!IS_LONG) return;
+
+    test.each(Object.entries(engine.aims))(
       '1: a restore aimed elsewhere by %s leaves the original alone',
       async (_, point) => {
         const { subject, site, original, changed } = await backedUp();
@@ -217,26 +233,6 @@ export function describeContract<S extends Subject>(
       if (copies) expect(copies).toContainEqual(old);
     });
 
-    test('1: a restore cancelled at each stage leaves all old or all new data, and says which', async () => {
-      const { subject, site, original, changed } = await backedUp();
-      await changed();
-      const outcomes = [];
-      for (let point = 1; ; point++) {
-        const old = await subject.state();
-        const result = await cancelAt(point, site, engine.clients, await directory());
-        if (!result) break;
-        const where = `at point ${point}: ${result.output}`;
-        expect(result.wasIgnored, where).toBe(false);
-        expect(await subject.state(), where).toEqual(result.outcome === 'restored' ? original : old);
-        expect(['unchanged', 'restored'], where).toContain(result.outcome);
-        expect(result.ok || result.isRetried, where).toBe(true);
-        outcomes.push(result.outcome);
-        if (result.outcome === 'restored') await changed();
-      }
-      expect(outcomes).toContain('unchanged');
-      expect(await subject.state()).toEqual(original);
-    });
-
     if (!engine.hasNoServer && role === roles[0])
       test('1: a backup and a restore wait for a server that refuses them, but not after SIGTERM or a wrong password', async () => {
         const subject = await engine.prepare(role);
@@ -258,7 +254,7 @@ export function describeContract<S extends Subject>(
       expect(await changesNothing()).toMatch(/\d ?([kKMG]i?B|bytes)( \w+){0,3} missing/);
     });
 
-    test.each(turnsOf(engine.gaps))(
+    test.each(Object.entries(engine.gaps(role)))(
       '3: with %s, the Backup records it and is not healthy',
       async (_, open) => {
         const { site, expected } = await backedUp(open);
@@ -268,13 +264,16 @@ export function describeContract<S extends Subject>(
       },
     );
 
-    test.each(turnsOf(() => engine.oddities))('4: with %s, the test predicts the restore', async (_, add) => {
-      const { site, expected, changed, restoresExactly, changesNothing } = await backedUp(add);
-      const { ok, message } = await site.verify();
-      expect(ok, message).toBe(expected);
-      await changed();
-      await (ok ? restoresExactly() : changesNothing());
-    });
+    test.each(Object.entries(engine.oddities))(
+      '4: with %s, the test predicts the restore',
+      async (_, add) => {
+        const { site, expected, changed, restoresExactly, changesNothing } = await backedUp(add);
+        const { ok, message } = await site.verify();
+        expect(ok, message).toBe(expected);
+        await changed();
+        await (ok ? restoresExactly() : changesNothing());
+      },
+    );
 
     test.each(Object.entries(engine.disasters))('5: with %s, a restore is exact', async (_, strike) => {
       const { subject, restoresExactly } = await backedUp();

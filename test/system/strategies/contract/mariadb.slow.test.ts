@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { until } from '#test/cluster/support/until.ts';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 import { APP, describeMysql, failure, succeeds } from './mysql-cases.ts';
 import { ATTACHMENT } from './mysql-engine.ts';
@@ -10,6 +11,7 @@ const RELEASED_DUMP = `MYSQL_PWD=$DB_PASSWORD mariadb-dump -h "$DB_HOST" -P "$DB
 
 describeWith(['mariadbd', 'mariadb-dump', 'helm'], 'MariaDB', async () => {
   const given = await describeMysql('mariadb');
+  if (!IS_LONG) return;
 
   test("an attachment of 9 MB is restored by the application's user", async () => {
     const shop = await given(ATTACHMENT, APP);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { locate } from '#test/cluster/backups/services.ts';
 import { until } from '#test/cluster/support/until.ts';
-import { type Engine, ROLES, type Role } from './contract.ts';
+import type { Engine, Role } from './contract.ts';
 import { loginOf, PASSWORD, type Resources, type Server } from './mysql-server.ts';
 import { type Setup, statefulSet } from './site.ts';
 
@@ -103,7 +103,6 @@ const OTHER_NAME = /names the database drill, but the Backup has shop.*was not c
 export function mysqlEngine(server: () => Server, { directory }: Resources): Engine<Shop> {
   return {
     page: 'docs/backups/mysql.md',
-    sharedRoles: ROLES,
     prepare: (role) => prepareShop(server(), role),
     checks: [
       "USE shop; # It's the only one\nSELECT count(*) = 2\nFROM orders\nSELECT '\\';' <> ''",

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { TOOLS } from '#test/system/strategies/postgres-server.ts';
 import { ROLES, succeeds } from './contract.ts';
@@ -28,7 +27,7 @@ describeWith(
     ] as const;
     const server = await startServer('mysql', path, resources);
 
-    test.each(withRepetitions([ROLES[1]], [ROLES[0]]))(
+    test.each(ROLES)(
       'a VECTOR column that %s backs up passes its test and restores exactly',
       async (role) => {
         const shop = await prepareShop(server, role);

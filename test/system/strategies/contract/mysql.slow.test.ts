@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { IS_LONG } from '#test/support/test-length.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 import { APP, describeMysql, failure } from './mysql-cases.ts';
 import { PROGRAMS } from './mysql-engine.ts';
@@ -6,6 +7,7 @@ import { MISSING_MYSQL } from './mysql-server.ts';
 
 describeWith([...MISSING_MYSQL, 'mariadb-dump', 'helm'], 'MySQL', async () => {
   const given = await describeMysql('mysql');
+  if (!IS_LONG) return;
 
   test("triggers that the binary log forbids fail the user's test and restore, until the named setting is on", async () => {
     const shop = await given(PROGRAMS.replaceAll('CREATE', 'CREATE DEFINER = app'), APP);

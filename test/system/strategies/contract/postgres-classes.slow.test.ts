@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { useServer } from '#test/system/strategies/postgres-backup.ts';
 import { findPostgres, TOOLS } from '#test/system/strategies/postgres-server.ts';
@@ -12,7 +11,6 @@ import { statefulSet } from './site.ts';
 
 const PGVECTOR = {
   className: 'pgvector',
-  role: OWNER,
   image: 'pgvector/pgvector:0.8.1-pg17',
   classImage: /\/pgvector\/pgvector:.*pg17/,
   asAdministrator: 'CREATE EXTENSION vector',
@@ -36,7 +34,6 @@ const LARGE_INDEX = `
 
 const POSTGIS = {
   className: 'postgis',
-  role: ROLES[0],
   image: 'postgis/postgis:17-3.5',
   classImage: /\/cloudnative-pg\/postgis:17-/,
   // The image creates these extensions. The second and fourth also change the database's search_path.
@@ -95,11 +92,7 @@ describeWith(
         return { db, site };
       }
 
-      const roles = withRepetitions(
-        [extension.role],
-        ROLES.filter((one) => one !== extension.role),
-      );
-      test.each(roles)('a Backup of %s passes its test and restores exactly', async (role) => {
+      test.each(ROLES)('a Backup of %s passes its test and restores exactly', async (role) => {
         const { db, site } = await given(role);
         // pg_dump reads the tables of the schemas tiger and topology, which belong to the administrator.
         if (role === OWNER && extension === POSTGIS) {
@@ -132,8 +125,6 @@ describeWith(
           expect((await site.restoreNewest({ indexMemoryMB: '1GB' })).message).toContain('such as 512');
           succeeds(await site.restoreNewest({ indexMemoryMB: '300', restoreMode: 'merge' }));
         });
-
-      if (extension === POSTGIS && !IS_LONG) return;
 
       test('a Backup of the class postgres fails its test, which names the right class', async () => {
         const { site } = await given('the administrator', 'postgres');

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { withRepetitions } from '#test/support/test-length.ts';
+import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { startWithRoles, useServer } from '#test/system/strategies/postgres-backup.ts';
 import { canMount } from '#test/system/strategies/postgres-images.ts';
@@ -7,7 +7,6 @@ import { findPostgres } from '#test/system/strategies/postgres-server.ts';
 import { fails, passes } from '#test/system/strategies/stored-dumps.ts';
 import { describeContract } from './contract.ts';
 import { CLOUDNATIVE_PG, cluster, Database, OWNER, PACKAGED, postgres } from './postgres.ts';
-import { rolesOf } from './role-turns.ts';
 import { ChartSite } from './site.ts';
 
 describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
@@ -18,17 +17,11 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
     return site;
   }
 
-  const otherVersions = withRepetitions([14, 18], [15, 16]);
-  for (const version of otherVersions)
+  for (const version of withRepetitions([], [14, 15, 16, 18]))
     describe.skipIf(!findPostgres(version))(`${version}`, () => {
       const server = useServer(version, { settings: PACKAGED });
       const engine = postgres(() => server);
-      describeContract(
-        `postgres-${version}`,
-        { ...engine, isBrief: true },
-        directory,
-        rolesOf(version, otherVersions),
-      );
+      describeContract(`postgres-${version}`, { ...engine, isBrief: true }, directory);
     });
 
   describe.skipIf(!findPostgres(17) || !canMount)('17', () => {
@@ -36,6 +29,7 @@ describeWith(['helm', 'rclone', 'busybox'], 'PostgreSQL', async () => {
     const operated = useServer(17, { settings: CLOUDNATIVE_PG });
     const engine = postgres((role) => (role === OWNER ? operated : packaged));
     describeContract('postgres-17', engine, directory);
+    if (!IS_LONG) return;
 
     test('an empty database beside another is failing, until the Plan names it', async () => {
       const db = await Database.on(operated, OWNER, '');

@@ -3,13 +3,12 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { freePort } from '#test/support/free-port.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { describeWith } from '#test/system/strategies/pods.ts';
 import { REDIS_7_ALPINE, REDIS_8, VALKEY } from '#test/system/strategies/redis-images.ts';
 import { describeOn, HOST, siteOf, whileCopying } from '#test/system/strategies/redis-site.ts';
-import { describeContract, documentedCommands, type Role } from './contract.ts';
+import { describeContract, documentedCommands, ROLES, type Role } from './contract.ts';
 import { prepareServer, REDIS, type RedisSubject } from './redis.ts';
-import { rolesOf } from './role-turns.ts';
 import { ChartSite, statefulSet } from './site.ts';
 
 const OK = { ok: true };
@@ -17,18 +16,14 @@ const fails = (text: RegExp) => ({ ok: false, message: expect.stringMatching(tex
 type Given = (change?: (subject: RedisSubject) => unknown) => Promise<RedisSubject & { site: ChartSite }>;
 
 describeWith(['helm', 'rclone'], 'Redis and Valkey', () => {
-  for (const [name, spec] of Object.entries({
-    'redis-7': REDIS_7_ALPINE,
-    'redis-8': REDIS_8,
-    'valkey-9': VALKEY,
-  }))
+  const others = Object.entries({ 'redis-8': REDIS_8, 'valkey-9': VALKEY });
+  for (const [name, spec] of withRepetitions([['redis-7', REDIS_7_ALPINE]], others))
     describeOn([spec], spec.name, async () => {
       const servers = await siteOf(spec);
       const prepare = (role: Role) => prepareServer(name, servers, role);
-      const isBrief = name !== 'redis-7' && !IS_LONG;
-      // The application's user has the fewest rights, so it gets the whole contract.
-      const roles = rolesOf(name, ['redis-8', 'redis-7', 'valkey-9']);
-      describeContract(name, { ...REDIS, prepare, isBrief }, servers.directory, roles);
+      // The application's user has the fewest rights, so it comes first.
+      describeContract(name, { ...REDIS, prepare }, servers.directory, ROLES.toReversed());
+      if (!IS_LONG) return;
 
       const given: Given = async (change) => {
         const subject = await prepare('the administrator');

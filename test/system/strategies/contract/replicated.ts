@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { withRepetitions } from '#test/support/test-length.ts';
 import { inTurn, type Route, seeded, startBalancer } from './balancer.ts';
 import { type Subject, succeeds } from './contract.ts';
 import { ChartSite } from './site.ts';
@@ -76,7 +75,7 @@ export function describeReplicated(engine: ReplicatedEngine, directory: () => Pr
     expect(result).toMatchObject(REFUSAL);
   });
 
-  test.each(withRepetitions([0.75], [0.25, 0.5, 0.9]))(
+  test.each([0.75, 0.25, 0.5, 0.9])(
     '1: if the Service moves to a replica after %d of a restore, only the primary is written, and the message is true',
     async (share) => {
       const { site, subject, primary, replicas, route, backUp, allHave } = await given();
@@ -100,7 +99,7 @@ export function describeReplicated(engine: ReplicatedEngine, directory: () => Pr
     },
   );
 
-  test.each(withRepetitions([1], [0]))(
+  test.each([1, 0])(
     '3: a Backup through a Service whose pod %d answers first records the server that its data is from',
     async (first) => {
       const { site, subject, primary, replicas, route, diverge } = await given();

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
 import { locate } from '#test/cluster/backups/services.ts';
-import { IS_LONG } from '#test/support/test-length.ts';
+import { IS_LONG, withRepetitions } from '#test/support/test-length.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
 import { describeContract } from './contract.ts';
 import { asCancellation } from './gate.ts';
@@ -19,22 +19,14 @@ describeWith(['sqlite3', 'busybox', 'helm', 'rclone'], 'SQLite', async () => {
   const { directory } = await suiteResources();
   const image = await sqliteImage(await directory());
   // SQLite has no accounts, so the two runs differ in the journal and the shell.
-  for (const [name, journal, path] of [
-    ['sqlite in WAL mode with BusyBox', 'wal', image],
-    ['sqlite with a rollback journal and bash', 'delete'],
-  ]) {
+  for (const [name, journal, path] of withRepetitions(
+    [['sqlite in WAL mode with BusyBox', 'wal', image]],
+    [['sqlite with a rollback journal and bash', 'delete']],
+  )) {
     const prepare = async () => prepareClaim(await directory(), journal, path);
-    const fewer = {
-      aims: {},
-      obstacles: {},
-      gaps: () => ({}),
-      oddities: {},
-      disasters: Object.fromEntries(Object.entries(SQLITE.disasters).slice(0, 2)),
-    };
-    describeContract(name, { ...SQLITE, ...(!path && !IS_LONG && fewer), prepare }, directory, [
-      "the application's user",
-    ]);
+    describeContract(name, { ...SQLITE, prepare }, directory, ["the application's user"]);
   }
+  if (!IS_LONG) return;
 
   async function given(change?: (claim: Claim) => unknown) {
     const claim = await prepareClaim(await directory(), 'wal', image);

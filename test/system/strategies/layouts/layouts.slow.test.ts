@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { memoized } from '#core/object/memoized.ts';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
 import { LAYOUTS } from '#test/support/layouts.ts';
-import { hasTurn } from '#test/support/test-length.ts';
 import { MISSING_MYSQL } from '#test/system/strategies/contract/mysql-server.ts';
 import { ChartSite } from '#test/system/strategies/contract/site.ts';
 import { describeWith, suiteResources } from '#test/system/strategies/pods.ts';
@@ -47,9 +46,8 @@ describeWith(
       const operated = truth.alsoApplications.filter(({ apiGroup }) => apiGroup !== 'apps');
 
       const references = [truth.application, ...operated];
-      const row = LAYOUTS.indexOf(layout);
 
-      test.each(references.filter((one) => hasTurn(one, references, row)))(
+      test.each(references)(
         'that names the $kind backs up and restores the primary, and connects to no other Service',
         async (reference) => {
           const engine = truth.engine === 'valkey' ? 'redis' : truth.engine;

@@ -1,0 +1,25 @@
+/** `npm run test:long -- [PART...]`. Without a name, all parts run. */
+
+import { readFileSync } from 'node:fs';
+import { execa } from 'execa';
+import { FAST, LONG_PARTS, ONLY_LONG, QUICK, SCRIPT_TESTS, SLOW } from './stages.ts';
+
+const parts = process.argv.slice(2);
+const unknown = parts.find((part) => !LONG_PARTS.has(part));
+if (unknown !== undefined) {
+  console.error(`unknown part ${unknown}: use ${[...LONG_PARTS.keys()].join(', ')}`);
+  process.exit(64);
+}
+
+const getsNewSeeds = (file: string): boolean => readFileSync(`test/${file}`, 'utf8').includes("'fast-check'");
+const properties = [...QUICK, ...FAST, ...SLOW].filter(getsNewSeeds);
+// `vitest related` runs these files and their importers. Any other file would only repeat `.ci/run`.
+const related = [...ONLY_LONG, ...SCRIPT_TESTS, ...properties, 'support/test-length.ts'];
+
+const args = [...related.map((file) => `test/${file}`), ...parts.map((part) => `--project=${part}`)];
+const { exitCode } = await execa('vitest', ['related', '--run', '--config=test/vitest.config.ts', ...args], {
+  env: { MINUTEHAND_TEST: 'long' },
+  stdio: 'inherit',
+  reject: false,
+});
+process.exitCode = exitCode ?? 1;

@@ -1,0 +1,80 @@
+/** Assigns the test files to the three stages. The patterns are relative to this directory. */
+
+import { globSync } from 'node:fs';
+
+const ALL = globSync('**/*.test.ts', { cwd: import.meta.dirname, exclude: ['fixtures', '**/released'] });
+
+function files(...patterns: string[]): Set<string> {
+  const found = patterns.flatMap((pattern) => {
+    const matches = globSync(`${pattern}.test.ts`, { cwd: import.meta.dirname });
+    if (matches.length === 0) throw new Error(`no test matches ${pattern}; correct it in test/stages.ts`);
+    return matches;
+  });
+  return new Set(found);
+}
+
+/** Tests that need a program other than Node, or that run a large matrix. */
+const NOT_FAST = files('{cluster,system/browser,system/pull-request}/**/*').union(
+  new Set(ALL.filter((file) => file.endsWith('.slow.test.ts'))),
+);
+
+/** `npm test`: the rules, the scenarios, and each of the three uses through the command line. */
+export const QUICK = files(
+  '{core,backups,health,schedules,source}/**/*',
+  'kubernetes/{api,pods}/*',
+  'review/{coverage,diff}/**/*',
+  'app/{apply,backup-files,import,manual}/*',
+  'app/tick/{follow-up,groups,lease,orders,plan-anchor,run-tick,saved-plan,shard}',
+  'system/{calendars,scenarios}/*',
+  'system/three-uses',
+).difference(NOT_FAST);
+
+/** The other tests that need only Node. */
+export const FAST = new Set(ALL).difference(NOT_FAST).difference(QUICK);
+
+/** Files that only `.ci/run long` runs. Other files leave some of their tests to it, through test-length.ts. */
+export const ONLY_LONG = files(
+  'system/strategies/{postgres,redis}*',
+  'system/strategies/{back-ends,disk,s3-servers}.slow',
+  'system/strategies/contract/{*-replicas,postgres-*,mysql-vector,timescale}.slow',
+  'system/strategies/layouts/layouts.slow',
+  'cluster/backups/{every-engine,hosted,lost-backups,major-upgrade,round-trip}',
+  'cluster/chart-life/{crd-owners,upgrades}',
+  'cluster/{bad-day/*,soak/*,built-in-controller,faults}',
+  'compatibility/{backups,recordings}.slow',
+  'review/merge/observed.slow',
+  'system/{image/image.slow,pull-request/pull-request,scenarios/replay.slow}',
+);
+
+export const SLOW = NOT_FAST.difference(ONLY_LONG);
+
+/** Every test of an engine's scripts. The shared scripts and the classes of several engines are in `storage`. */
+const SCRIPT_PARTS = {
+  postgres: files('system/strategies/**/{postgres,timescale}*', 'cluster/backups/major-upgrade'),
+  mysql: files('{system/strategies/contract,compatibility}/{mariadb,mysql}*'),
+  redis: files('system/strategies/**/redis*'),
+  sqlite: files('system/strategies/**/sqlite*'),
+  mongodb: files('{system/strategies/contract,compatibility}/mongodb*'),
+  storage: files('system/strategies/**/*'),
+};
+
+/** Gives each file to the first part that has it. */
+function withoutOverlap(parts: Record<string, Set<string>>): Map<string, Set<string>> {
+  const result = new Map<string, Set<string>>();
+  let taken = new Set<string>();
+  for (const [name, part] of Object.entries(parts)) {
+    result.set(name, part.difference(taken));
+    taken = taken.union(part);
+  }
+  return result;
+}
+
+export const LONG_PARTS = withoutOverlap({
+  ...SCRIPT_PARTS,
+  releases: files('{compatibility,cluster/chart-life}/*'),
+  endurance: files('{cluster/bad-day,cluster/soak,system/properties}/*'),
+  cluster: files('cluster/**/*'),
+  others: new Set(ALL),
+});
+
+export const SCRIPT_TESTS = Object.values(SCRIPT_PARTS).reduce((all, part) => all.union(part));
