@@ -1,7 +1,7 @@
 import { chmod, mkdir, mkdtemp, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { describe, expect, onTestFinished, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { HAS_MOUNTS } from '#test/cluster/backups/container.ts';
 import { PATH } from '#test/cluster/backups/services.ts';
 import { SCRIPTS } from '#tools/gen/strategies.ts';
