@@ -3,7 +3,9 @@ import { defineConfig } from 'vitest/config';
 import { FAST, LONG_PARTS, QUICK, SLOW } from './stages.ts';
 import { ClosingLine } from './support/closing-line.ts';
 import { LongestFirst } from './support/longest-first.ts';
-import { IS_LONG } from './support/test-length.ts';
+
+// A long run selects the files that depend on test-length.ts, so importing it here would select all of them.
+const IS_LONG = process.env['MINUTEHAND_TEST'] === 'long';
 
 const ROOT = new URL('..', import.meta.url).pathname;
 
