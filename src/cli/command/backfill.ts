@@ -27,7 +27,7 @@ const FLAGS = {
     brief: 'Maximum runs to create, oldest slots first (default: 10, or no limit with --wait)',
   },
   'despite-running': switchFlag(
-    'Ignore concurrencyPolicy: start all slots at once, even while runs are unfinished',
+    'Ignore concurrencyPolicy and the concurrency group, and start all slots at once',
   ),
   wait: {
     ...waitFlag,

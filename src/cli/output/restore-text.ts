@@ -6,6 +6,7 @@ import type { CommonFlags } from '#cli/args/flags.ts';
 import { listed } from '#core/text/plural.ts';
 import { sizeText } from '#core/text/size-text.ts';
 import { distanceText } from '#core/text/span-text.ts';
+import { formatDuration } from '#core/time/duration.ts';
 import { escapeText } from '#render/text/escape-text.ts';
 import type { TextOptions } from '#render/text/palette.ts';
 import { hanging } from '#render/text/wrap.ts';
@@ -178,7 +179,7 @@ function unconfirmedLines({ unconfirmed, namespace, plan }: RestoreRow, flags: F
   const words = [
     ...repeatWords(unconfirmed.name, flags, undefined),
     ...(flags['backup-first'] ? ['--backup-first'] : []),
-    ...(flags.wait === undefined ? [] : [`--wait=${flags.wait}s`]),
+    ...(flags.wait === undefined ? [] : [`--wait=${formatDuration(flags.wait)}`]),
   ];
   return [
     `Plan ${namespace}/${plan} was not restored, because you must choose between its current data and a Backup.`,
